@@ -1,12 +1,12 @@
 /**
- * `npm run bench -- before FOLDER`: this build beside an older one, which was built in FOLDER. Each serves a database of its own on
- * the same server, filled through its own forms. They answer by turns, and processor time of web server and database
- * counts, as other work on the machine makes it little longer.
+ * `npm run bench -- before FOLDER`: compares this build with an older one that was built in FOLDER. Each build has its
+ * own database on the same server, filled through its own forms. The builds are measured alternately. The metric is the
+ * CPU time of the web server and the database, because other load on the machine hardly affects it.
  */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import autocannon from 'autocannon'
-// @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
+// @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
 import { startServers } from '../scripts/servers.mjs'
 import { getCpuMsBetween, takeCpuSnapshot } from './cpu.ts'
 import { createBenchDatabase } from './database.ts'
@@ -25,12 +25,15 @@ const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 interface Deployment {
   app: RunningServer
   visitor: BenchClient
-  /** The list as it was filled: it takes 10,000 items at most. */
+  /** Deletes the items added since the initial fill, because a list holds at most 10,000 items. */
   resetList(): Promise<unknown>
   databasePid: number | undefined
 }
 
-/** @throws Error where there is no build in the folder */
+/**
+ * Compares the CPU cost of this build with the build in `folder`.
+ * @throws Error if the folder contains no build
+ */
 export async function compareWithOlderBuild([folder = '']: string[]): Promise<void> {
   const older = resolve(folder)
   if (folder === '' || !existsSync(`${older}/dist/cli.js`)) throw new Error(`no build in ${older}: npm run build there`)
@@ -74,7 +77,10 @@ const listPageRequest: RequestBuilder = ({ visitor }) => ({
   path: '/carrinho/',
   headers: { cookie: visitor.cookie }
 })
-/** Each as its own page sends it: what is there already may become more on one and be another row on the other. */
+/**
+ * Adds an item with the form that each build's own page sends. A duplicate may be merged by one build and become a new
+ * row in the other.
+ */
 const addItemRequest: RequestBuilder = ({ visitor }) => ({
   method: 'POST',
   path: '/carrinho/',

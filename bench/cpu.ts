@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Linux tells processor time in hundredths of a second, whatever its kernel counts in. */
+/** Linux reports CPU time in hundredths of a second, whatever the kernel's tick rate. */
 const TICK_MS = 10
 
 interface ProcessStat {
   name: string
   parentPid: number
-  /** Of all its threads. */
+  /** CPU time of all the process's threads. */
   ownMs: number
-  /** Of its children that have ended. */
+  /** CPU time of the children that have exited. */
   exitedChildrenMs: number
 }
 
@@ -31,7 +31,7 @@ function readStat(pid: number): ProcessStat | undefined {
   }
 }
 
-/** Processor time that a process and its children have used so far, in milliseconds; those of the children that ended, too. */
+/** Returns the CPU time that a process and its children, including exited ones, have used so far. */
 export function getTotalCpuMs(pid: number): number {
   const self = readStat(pid)
   if (!self) throw new Error(`no such process: ${pid}`)
@@ -42,7 +42,9 @@ export function getTotalCpuMs(pid: number): number {
   return self.ownMs + self.exitedChildrenMs + children.reduce((sum, child) => sum + (child?.ownMs ?? 0), 0)
 }
 
-/** Until the database has done what a fill leaves it to do later; at most a minute. */
+/**
+ * Waits, for at most a minute, until the database process has finished the background work that follows a bulk insert.
+ */
 export async function waitUntilIdle(pid: number | undefined): Promise<void> {
   if (pid === undefined) return
   for (let second = 0; second < 60; second++) {
@@ -55,7 +57,7 @@ export async function waitUntilIdle(pid: number | undefined): Promise<void> {
 export const getProcessName = (pid: number): string | undefined => readStat(pid)?.name
 export const getParentPid = (pid: number): number | undefined => readStat(pid)?.parentPid
 
-/** Processor time of a process's threads and its children's, each by its number, in milliseconds. */
+/** CPU time in milliseconds of each thread of a process and of its children, by thread id. */
 export type CpuSnapshot = ReadonlyMap<string, number>
 
 export function takeCpuSnapshot(pid: number): CpuSnapshot {
@@ -63,7 +65,7 @@ export function takeCpuSnapshot(pid: number): CpuSnapshot {
   return new Map([String(pid), ...children].flatMap(readThreadTimes))
 }
 
-/** What was used since; of a thread or child that ended meanwhile nothing is known. */
+/** Returns the CPU time used between two snapshots. Threads and children that exited in between are not counted. */
 export const getCpuMsBetween = (before: CpuSnapshot, after: CpuSnapshot): number =>
   [...after].reduce((sum, [thread, ms]) => sum + ms - (before.get(thread) ?? 0), 0)
 

@@ -14,7 +14,7 @@ async function connect(server: string): Promise<AdminConnection> {
   return admin
 }
 
-/** A fresh database on a server, with the schema of the build in `folder`, or of this one. */
+/** Creates an empty database on `server` and migrates it with the build in `folder` (default: this build). */
 export async function createBenchDatabase(
   server: string,
   name: string,

@@ -4,12 +4,12 @@ import pg from 'pg'
 
 export const BENCH_EMAIL = 'bench@example.org'
 export const PHONE_BENCH_EMAIL = 'phone@example.org'
-/** People who log in at the same time: guesses at one account wait for each other. */
+/** Accounts for concurrent logins. Each login needs its own account, because attempts on one account are serialised. */
 export const CONCURRENT_LOGIN_EMAILS = Array.from({ length: 8 }, (_, n) => `guest-${n}@example.org`)
 export const BENCH_PASSWORD = 'a password for the bench'
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
-/** The accounts of the measurements: one with 20 items, one with 30, and guests with none. */
+/** Inserts the benchmark accounts: one with 20 items, one with 30, and empty ones for concurrent logins. */
 export async function seedMariadbAccounts(url: string): Promise<void> {
   const db = await mysql.createConnection(url)
   const hash = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
@@ -30,7 +30,7 @@ export async function seedMariadbAccounts(url: string): Promise<void> {
   await db.end()
 }
 
-/** The same 20 items for the account that signed up there. */
+/** Inserts 20 items into PostgreSQL for the benchmark account, which must have signed up already. */
 export async function seedPostgresItems(url: string): Promise<void> {
   const db = new pg.Client({ connectionString: url })
   await db.connect()

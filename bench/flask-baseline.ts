@@ -1,6 +1,6 @@
 /**
- * The lab guide's Flask application, `bench/guide/`, as the guide prints it but for its style sheet and a picture. The guide runs it on
- * Flask's development server with the debugger; here it has Gunicorn.
+ * Runs the baseline: the lab guide's Flask application in `bench/guide/`, as printed in the guide except for its style
+ * sheet and a picture. The guide uses Flask's development server with the debugger; here it runs on Gunicorn.
  */
 
 import { spawn, spawnSync } from 'node:child_process'
@@ -15,7 +15,10 @@ const folder = fileURLToPath(new URL('guide', import.meta.url))
 const PACKAGES =
   'gunicorn python3-flask python3-flask-sqlalchemy python3-flask-login python3-flaskext.wtf python3-pymysql python3-email-validator'
 
-/** Starts it on a database of ours, where it knows the password of `EMAIL`, too; undefined where its packages are missing. */
+/**
+ * Starts the Flask application on a carrinho database, so that it can log in as `BENCH_EMAIL`. Returns undefined if its
+ * Python packages are missing.
+ */
 export async function startFlaskBaseline(databaseUrl: string): Promise<RunningServer | undefined> {
   const env = {
     ...process.env,
@@ -28,13 +31,13 @@ export async function startFlaskBaseline(databaseUrl: string): Promise<RunningSe
   }
   await storeWerkzeugHash(databaseUrl)
   const port = await freePort()
-  // Gunicorn's default worker closes each connection, which the load generator counts as a lost request. With more threads than this
-  // worker's one, a page takes up to twice the processor time.
+  // Gunicorn's default worker closes each connection, which the load generator counts as a lost request. The gthread
+  // worker keeps its default of one thread: with more, a page takes up to twice the CPU time.
   const args = ['--bind', `127.0.0.1:${port}`, '--worker-class', 'gthread', 'carrinho:app']
   return spawnAndWaitUntilReady(port, '/login', () => spawn('gunicorn', args, { cwd: folder, env, stdio: 'ignore' }))
 }
 
-/** It cannot read argon2's; ours reads both. */
+/** Stores the password as a PBKDF2 hash. The Flask application cannot verify argon2 hashes; carrinho verifies both. */
 async function storeWerkzeugHash(databaseUrl: string): Promise<void> {
   const db = await mysql.createConnection(databaseUrl)
   const hash = pbkdf2Sync(BENCH_PASSWORD, 'salt', 1000, 32, 'sha256').toString('hex')

@@ -1,4 +1,7 @@
-/** `npm run bench -- imports`: what the largest file of each format costs a web server, sent through the import page's form. */
+/**
+ * `npm run bench -- imports`: measures what the largest allowed file of each format costs a web server when it is
+ * uploaded through the import form.
+ */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { writeXlsx } from 'hucre/xlsx'
@@ -11,7 +14,7 @@ import { formatNumber, reportResult } from './results.ts'
 import { BenchClient } from './visitor.ts'
 
 const names = Array.from({ length: MAX_ITEMS }, (_, n) => `Produto ${n}.`)
-/** With this note on each item, a file has nearly the largest size. */
+/** This note on every item brings a file close to the size limit. */
 const note = ''.padEnd(MAX_IMPORT_SIZE / MAX_ITEMS - 64, 'sem sal ')
 const buildLines = (formatLine: (name: string) => string) => names.map(formatLine).join('\n')
 
@@ -25,7 +28,10 @@ const files: Record<string, () => string | Promise<Uint8Array>> = {
     writeXlsx({ sheets: [{ name: 'Casa', rows: [['Artigo', 'Nota'], ...names.map(name => [name, name + note])] }] })
 }
 
-/** @param serve starts a web server: each file gets its own, as a process remembers only its highest use of memory */
+/**
+ * Reports CPU time, peak memory and event loop blocking for each import format.
+ * @param serve starts a web server. Each file gets a new one, because a process records only one memory peak
+ */
 export async function measureImports(serve: () => Promise<RunningServer>): Promise<void> {
   for (const [format, buildFile] of Object.entries(files)) {
     const app = await serve()
@@ -63,7 +69,7 @@ export async function measureImports(serve: () => Promise<RunningServer>): Promi
   }
 }
 
-/** How long the slowest health check took while `work` ran. */
+/** Returns the duration in milliseconds of the slowest health check while `work` ran. */
 async function measureLongestHealthCheck(app: RunningServer, work: () => Promise<void>): Promise<number> {
   const done = work().then(() => true)
   let longest = 0

@@ -5,9 +5,12 @@ import { longValueCalls } from '../test/helper/long-field-values.ts'
 import { forEachLongestInput } from '../test/helper/longest-inputs.ts'
 import { formatNumber, reportResult } from './results.ts'
 
-/** The most that a request may cost, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
+/** The maximum cost of a request, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
 const MAX_REQUEST_HASHES = 7
-/** About a second. Parsers are called directly, past their forms' limits; a quadratic pattern takes several times this. */
+/**
+ * The maximum cost of parsing one value, in the same unit: about a second. Parsers are called directly, bypassing the
+ * forms' length limits; a quadratic pattern takes several times this.
+ */
 const MAX_VALUE_HASHES = 140
 /** The first run includes compilation, and others may include garbage collection. */
 const RUNS = 3

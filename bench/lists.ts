@@ -1,18 +1,18 @@
 /**
- * `npm run bench -- lists`, or `lists mariadb`: on each database, in one run,
- * - a page, a tick, an addition and the memory of a grown site, to those of a small one. The grown site has 100,000 accounts, a
- *   million items, a list of 10,000, a long history and 500 open streams;
- * - a list with 100,000 changes in its history, to a new one;
- * - a list of as many items as it takes.
- * Requests go one after the other, and rounds alternate between the two that are compared. Processor time of web server and
- * database counts, as other work on the machine makes it little longer, while it makes everything else wait.
+ * `npm run bench -- lists`, or `lists mariadb`: measures on each database engine, in one run,
+ * - a page, a tick, an addition and the memory use of a large site, relative to a small one. The large site has 100,000
+ * accounts, a million items, a list of 10,000 items, a long history and 500 open streams;
+ * - a list with 100,000 changes in its history, relative to a new list;
+ * - a list with the maximum number of items.
+ * Requests are sequential, and rounds alternate between the two cases being compared. The metric is the CPU time of the
+ * web server and the database: other load on the machine hardly affects it, but does affect latency.
  */
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { Agent, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-// @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
+// @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
 import { startServers } from '../scripts/servers.mjs'
 import { LIST_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
 import { MAX_ITEMS } from '../src/lists/items/schema.ts'
@@ -35,7 +35,9 @@ const ENGINES = ['sqlite', 'mariadb', 'postgres'] as const
 type Engine = (typeof ENGINES)[number]
 const ENGINE_NAMES: Record<Engine, string> = { sqlite: 'SQLite', mariadb: 'MariaDB', postgres: 'PostgreSQL' }
 
-/** The accounts that are measured, by id. Numbers of items that are given leave room for the others'. */
+/**
+ * Ids of the measured accounts. Their explicit item ids start high enough to leave room for the other accounts' items.
+ */
 const SHORT_LIST_ACCOUNT = 1
 const LONG_LIST_ACCOUNT = 2
 const LONG_HISTORY_ACCOUNT = 3
@@ -44,15 +46,18 @@ const FIRST_LISTENER_ACCOUNT = 100
 const FIRST_ITEM_ID = 500_000_000
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
-/** A web server and its database. */
+/** A web server together with its database. */
 interface Deployment {
   app: RunningServer
   db: BenchDatabase
-  /** Of the database's first process, where it has one. */
+  /** The id of the database's main process, if the engine has one. */
   databasePid: number | undefined
 }
 
-/** @param engines none: all */
+/**
+ * Runs the list benchmarks.
+ * @param engines the engines to measure; empty for all
+ */
 export async function measureLists(engines: string[]): Promise<void> {
   const wanted = ENGINES.filter(name => engines.length === 0 || engines.includes(name))
   const servers = await startServers({ wanted: wanted.filter(name => name !== 'sqlite') })
@@ -132,7 +137,10 @@ async function seedLargeSite(db: BenchDatabase): Promise<void> {
   await db.addItems(1000, ACCOUNTS, ITEMS)
 }
 
-/** So many items by shops, and a history that is longer: they are ticked and unticked. */
+/**
+ * Inserts `items` items spread over shops and a history of `changes` changes. The changes after the additions tick and
+ * untick the items.
+ */
 async function fillList(db: BenchDatabase, account: number, items: number, changes: number): Promise<void> {
   const first = FIRST_ITEM_ID + account * 1_000_000
   const now = Date.now()
@@ -187,9 +195,9 @@ async function insertInBatches(
 }
 
 interface Cost {
-  /** Processor time of web server and database, a request. */
+  /** CPU time of the web server and the database per request. */
   cpuMs: number
-  /** From question to answer, the median. */
+  /** Median time from request to response. */
   waitMs: number
 }
 type Action = () => Promise<unknown>
@@ -207,7 +215,7 @@ async function measureCost({ app, databasePid }: Deployment, action: Action, cou
   return { cpuMs: used / count, waitMs: median(latencies) }
 }
 
-/** What the second costs to what the first does, round by round. */
+/** Reports the cost of the second action relative to the first, as the median of the per-round ratios. */
 async function compare(
   label: string,
   [a, b]: [Deployment, Deployment],
@@ -368,7 +376,7 @@ async function measureLongList(engine: Engine, deployment: Deployment): Promise<
 
 const agent = new Agent({ keepAlive: true, maxSockets: 1 })
 
-/** Takes the answer compressed, as a browser does, and throws it away. */
+/** Sends a request that accepts compression, as a browser does, and discards the response body. */
 function send(visitor: BenchClient, path: string, accept: string, form?: Record<string, string>): Promise<void> {
   const body =
     form && new URLSearchParams({ ...form, operation: randomUUID(), csrf_token: visitor.csrfToken }).toString()

@@ -1,7 +1,7 @@
 /**
- * `unshare -n node --import ./scripts/typescript.mjs bench/packet-loss.ts 0.2`, as root on Linux: what becomes of an answer of 29 KB
- * on a way that loses such a part of its packets, with the lab's HAProxy between and without. The client and the web server are in
- * network namespaces of their own.
+ * `unshare -n node --import ./scripts/typescript.mjs bench/packet-loss.ts 0.2`, as root on Linux: measures how a 29 KB
+ * response fares on a link that drops the given fraction of its packets, with and without the lab's HAProxy in between.
+ * The client and the web server each have their own network namespace.
  */
 import { execFileSync, execSync, spawn } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -21,7 +21,7 @@ const loader = fileURLToPath(new URL('../scripts/typescript.mjs', import.meta.ur
 const cli = fileURLToPath(new URL('../dist/cli.js', import.meta.url))
 const webCfg = fileURLToPath(new URL('../lab/config/haproxy/web.cfg', import.meta.url))
 
-/** Each on a new connection. How long it took, and whether it came whole. */
+/** Sends one request on a new connection. Returns its duration and whether the response arrived completely. */
 const timeRequest = (url: string, token: string) =>
   new Promise<{ ms: number; outcome: string }>(resolve => {
     const startedAt = performance.now()
@@ -64,7 +64,7 @@ async function measure(loss: string): Promise<void> {
     const [device, net] = [devices[n], `10.98.${n + 1}`]
     sh(`ip netns add ${namespace} && ip link add ${device} type veth peer name eth0 netns ${namespace}`)
     sh(`ip addr add ${net}.1/24 dev ${device} && ip -n ${namespace} addr add ${net}.2/24 dev eth0`)
-    // One packet at a time, as on a wire: the kernel would lose whole bundles of them.
+    // Disable segmentation offload so that packets are dropped one by one, as on a wire, not in batches.
     sh(`ip link set ${device} gso_max_segs 1 up && ip -n ${namespace} link set eth0 gso_max_segs 1 up`)
     sh(`ip -n ${namespace} route add default via ${net}.1`)
   }

@@ -1,6 +1,6 @@
 /**
- * The list of 30 items on a slow phone: a processor of a quarter of this one's speed, 400 ms from question to answer,
- * 400 kbit/s. Chromium slows itself down, through its devtools' protocol.
+ * Measures a list of 30 items on a slow phone: a CPU at a quarter of this machine's speed, a round trip of 400 ms and
+ * 400 kbit/s. Chromium is throttled through the DevTools protocol.
  */
 import type { Browser, BrowserContext, CDPSession } from 'playwright-core'
 import { chromium } from 'playwright-core'
@@ -16,7 +16,7 @@ const NETWORK_CONDITIONS = {
   offline: false
 }
 
-/** Texts, as they run in the page. */
+/** These scripts are strings because they are evaluated in the page. */
 const OBSERVE_LONG_TASKS_SCRIPT = `
   window.longTaskEnd = 0
   new PerformanceObserver(list => {
@@ -30,11 +30,14 @@ const READ_TIMINGS_SCRIPT = `({
 
 interface VisitMetrics {
   bytes: number
-  /** Until it is painted, and works: it needs no script. */
+  /** Time to the first contentful paint. The page is usable from then on, because it needs no script. */
   paintedMs: number
-  /** Until its scripts have run, and no long task followed. */
+  /** Time until the page's scripts have run and its last long task has ended. */
   readyMs: number
-  /** The same, reckoned: how long the link takes for it, and the page's thread, one after the other. */
+  /**
+   * The estimated network time. Added to `threadMs`, the main thread's time, it gives a calculated equivalent of
+   * `readyMs`.
+   */
   linkMs: number
   threadMs: number
 }
@@ -55,7 +58,7 @@ export async function measurePhone(visitor: BenchClient, executablePath: string)
   for (const [index, name] of names.entries()) {
     const getValues = (metric: keyof VisitMetrics) => (visits[index] ?? []).map(sample => sample[metric])
     const bytes = median(getValues('bytes'))
-    // Other work on the machine only makes it longer.
+    // Use the lower quartile, because other load on the machine can only make a visit slower.
     const lowerQuartile = (metric: keyof VisitMetrics) => quantile(getValues(metric), 0.25)
     const formatMetric = (metric: keyof VisitMetrics) =>
       `${formatNumber(lowerQuartile(metric))} ms, the best quarter of ${ROUNDS} (median ${formatNumber(median(getValues(metric)))}, least ${formatNumber(Math.min(...getValues(metric)))})`
@@ -103,7 +106,7 @@ async function measureVisit(context: BrowserContext, url: string): Promise<Visit
   await devtools.send('Performance.enable', { timeDomain: 'threadTicks' })
   await devtools.send('Page.enable')
   let bytes = 0
-  /** Until its scripts have run: what comes later holds up neither the page nor them. */
+  /** True until the page's scripts have run. Later downloads block neither the page nor its scripts. */
   let isLoading = true
   let threadAtReady: ReturnType<typeof getMainThreadMs> | undefined
   devtools.on('Page.domContentEventFired', () => {
@@ -141,7 +144,10 @@ async function getMainThreadMs(devtools: CDPSession): Promise<number> {
   return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN)
 }
 
-/** Styles and scripts are asked for as the page's first bytes are there; the rest of it comes while they are waited for. */
+/**
+ * Estimates the network time of a visit. Styles and scripts are requested when the first bytes of the page arrive, and
+ * the rest of the page downloads during that round trip.
+ */
 function estimateNetworkMs(pageBytes: number, assetBytes: number): number {
   const { latency, downloadThroughput } = NETWORK_CONDITIONS
   const ms = (bytes: number) => (1000 * bytes) / downloadThroughput

@@ -24,16 +24,16 @@ const NODE_FLAGS = [
 export interface RunningServer {
   pid: number
   url: string
-  /** Milliseconds from the start of the process to the first answer that said ready. */
+  /** Time from the start of the process to its first successful readiness check. */
   readyMs: number
-  /** Resident memory in MB, now. */
+  /** Returns the current resident memory. */
   residentMb(): number
-  /** The most resident memory so far, in MB. */
+  /** Returns the peak resident memory so far. */
   peakMb(): number
   stop(): Promise<void>
 }
 
-/** Starts the web server that is built in `folder`, with the settings that the Dockerfile gives it, and waits until it is ready. */
+/** Starts the web server built in `folder` with the Dockerfile's settings, and waits until it is ready. */
 export async function startBenchServer(env: Record<string, string>, folder = root): Promise<RunningServer> {
   const port = await freePort()
   return spawnAndWaitUntilReady(port, '/health/ready', () =>
@@ -45,7 +45,10 @@ export async function startBenchServer(env: Record<string, string>, folder = roo
   )
 }
 
-/** @param path answers with 200 once the server is ready */
+/**
+ * Spawns a server and polls it until it is ready. Throws if it exits or is not ready within a minute.
+ * @param path a URL path that returns 200 once the server is ready
+ */
 export async function spawnAndWaitUntilReady(
   port: number,
   path: string,

@@ -1,4 +1,4 @@
-/** What a run found, a row for each figure. */
+/** Collects the results of a benchmark run, one row per measurement. */
 
 const rows: { label: string; measured: string; target: string; isMet: boolean }[] = []
 
@@ -15,7 +15,7 @@ export function printResults(): void {
     console.log(`| ${label} | ${measured}${isMet ? '' : ' **missed**'} | ${target} |`)
 }
 
-/** The value below which the part `share` of them lies. */
+/** Returns the value below which the given fraction (0 to 1) of `values` lies, or NaN if there are no values. */
 export const quantile = (values: readonly number[], fraction: number): number =>
   values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * fraction))] ?? Number.NaN
 

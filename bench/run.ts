@@ -1,12 +1,12 @@
 /**
- * `npm run bench`: the figures of docs/performance.md. Processor time counts, as other work on the machine makes it little longer,
- * while it makes everything else wait; what is a ratio compares two things of the same run.
+ * `npm run bench`: produces the numbers in docs/performance.md. The metric is CPU time: other load on the machine
+ * hardly affects it, but does affect latency. A ratio always compares two measurements of the same run.
  */
 import { get } from 'node:http'
 import { brotliDecompressSync } from 'node:zlib'
 import argon2 from 'argon2'
 import autocannon from 'autocannon'
-// @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
+// @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
 import { startServers } from '../scripts/servers.mjs'
 import { PASSWORD_HASH_CONCURRENCY } from '../src/config/config.ts'
 import { getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
@@ -34,10 +34,10 @@ const CONNECTIONS = 16
 const PAGES = 2000
 const OTHER_ACCOUNTS_ITEMS = 1_000_000
 const LIST_PAGE_LABEL = 'a signed-in page of 20 items: CPU time of the web server'
-/** `npm run bench -- list login` measures these parts only. */
+/** The benchmarks of a default run. `npm run bench -- list login` runs only the named ones. */
 const BENCHMARKS = ['list', 'together', 'imports', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
 const args = process.argv.slice(2)
-// On their own: they fill databases for minutes.
+// These benchmarks only run on their own, because they fill databases for minutes.
 if (args[0] === 'scale') {
   const { measureScale } = await import('./scale.ts')
   await measureScale(args.slice(1))
@@ -148,13 +148,18 @@ function reportMemory(app: RunningServer, engine: string): void {
   reportResult(`resident memory after this load, ${engine}`, `${formatNumber(mb)} MB`, 'at most 150 MB', mb <= 150)
 }
 
-/** Who opens the list, and the processes that count, each with its children. */
+/**
+ * The client that requests the list page, and the processes whose CPU time (including their children's) is measured.
+ */
 interface PageTarget {
   visitor: BenchClient
   pids: number[]
 }
 
-/** What a signed-in page of the list costs each side in processor time: medians of rounds that take turns, after one that warms up. */
+/**
+ * Returns the CPU time of a signed-in list page for each target: the median of alternating rounds, after one warm-up
+ * round.
+ */
 async function measurePageCpuMs(...targets: PageTarget[]): Promise<number[]> {
   for (const { visitor } of targets) {
     if (!(await visitor.open('/carrinho/')).includes('Produto número 19'))
@@ -180,7 +185,10 @@ async function measureRoundCpuMs({ visitor, pids }: PageTarget): Promise<number>
   return used.reduce((sum, ms) => sum + ms, 0) / PAGES
 }
 
-/** @param guide the lab guide's application on the same database, if it can run here */
+/**
+ * Reports the CPU time of the list page.
+ * @param baseline the lab guide's Flask application on the same database, if it can run here
+ */
 async function measureList(
   app: RunningServer,
   visitor: BenchClient,
@@ -202,7 +210,7 @@ async function measureList(
   )
 }
 
-/** Whether a page costs more, on the web server and in the database, once other people have many items. */
+/** Measures whether the list page costs the web server and the database more when other accounts have many items. */
 async function measureWithOtherAccounts(app: RunningServer, visitor: BenchClient, url: string): Promise<void> {
   const db = await openMariadb(url)
   const pid = await db.findPid()
@@ -223,8 +231,8 @@ async function measureWithOtherAccounts(app: RunningServer, visitor: BenchClient
 
 async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<void> {
   const hash = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
-  // Capacity, not latency: one login after the other would measure the client's round trips as well. The guests keep the
-  // server's one lane for hashing filled, and the comparison hashes one at a time, too.
+  // Measure throughput, not latency: sequential logins would include the client's round trips. The clients saturate the
+  // server's single hashing lane, and the reference also computes one hash at a time.
   const clients = CONCURRENT_LOGIN_EMAILS.slice(0, 4).map(email => ({ email, visitor: new BenchClient(app.url) }))
   const measureRate = async (work: () => Promise<unknown>, lanes: number) => {
     const end = performance.now() + 1000 * SECONDS
@@ -265,7 +273,7 @@ async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<
       await loginVisitor.timeLogin(email, BENCH_PASSWORD)
     }
   })
-  // A person's pace, not a flood: what is asked is how long a page waits for other people's logins.
+  // Use a moderate request rate, because this measures how long other users' logins delay a page.
   const { p99Ms } = await runLoad({
     url: `${app.url}/carrinho/`,
     headers: { cookie: signedIn.cookie },
@@ -283,7 +291,7 @@ async function measureFirstVisit(app: RunningServer, visitor: BenchClient): Prom
   const transferred = (path: string) => rawFetch(app.url + path, headers)
   const page = await transferred('/carrinho/')
   const html = page.encoding === 'br' ? brotliDecompressSync(page.body).toString() : page.body.toString()
-  // But for what is fetched when somebody begins to write.
+  // Skip the hints, which are only fetched when the user starts typing.
   const assets = new Set(html.match(/\/static\/(?!hints\.)[\w.]+/g))
   let bytes = page.body.length
   for (const asset of assets) bytes += (await transferred(asset)).body.length

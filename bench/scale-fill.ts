@@ -6,19 +6,24 @@ import pg from 'pg'
 import { getParentPid, getProcessName } from './cpu.ts'
 import { BENCH_PASSWORD } from './fill.ts'
 
-/** Five items a visit, so that those of an account lie where its visits left them, between other people's. */
+/**
+ * Items are inserted five per account at a time, so that the accounts' rows are interleaved as real visits would leave
+ * them.
+ */
 const ITEMS_PER_VISIT = 5
 const BATCH_SIZE = 100_000
 
 export interface BenchDatabase {
   run(sql: string): Promise<unknown>
-  /** Accounts from id `from` on, each with its list, a session and no item. */
+  /** Inserts `count` accounts with ids starting at `from`, each with an empty list and a session. */
   addAccounts(from: number, count: number): Promise<void>
-  /** So many items in all, each with its change, for the accounts from id `from` on. */
+  /**
+   * Inserts `count` items in total, each with its change, spread over `accounts` accounts with ids starting at `from`.
+   */
   addItems(from: number, accounts: number, count: number): Promise<void>
-  /** Bytes of each table with its indexes. */
+  /** Returns the size in bytes of each table, including its indexes. */
   getTableSizes(): Promise<Record<string, number>>
-  /** Of the database's first process; undefined where that is on another machine. */
+  /** Returns the id of the database's main process, or undefined if it runs on another machine. */
   findPid(): Promise<number | undefined>
   end(): Promise<void>
 }
@@ -26,10 +31,13 @@ export interface BenchDatabase {
 export const getAccountEmail = (account: number) => `p${account}@example.org`
 const TABLES = ['clientes', 'compras', 'lists', 'changes', 'sessions']
 
-/** What both databases understand, but for how they count (`n`), hash, and make JSON and keys. */
+/**
+ * The SQL fragments that differ between engines: number series (column `n`), division, concatenation, hashes, JSON and
+ * random keys.
+ */
 interface SqlDialect {
   series(from: number, to: number): string
-  /** Whole numbers by whole numbers. */
+  /** Integer division. */
   divide(a: string, b: number): string
   concat(...parts: string[]): string
   hash(text: string): string
@@ -155,7 +163,10 @@ export async function openPostgres(url: string): Promise<BenchDatabase> {
   }
 }
 
-/** @param folder the web server's DATA_DIR, after `migrate` */
+/**
+ * Opens a web server's SQLite database for seeding.
+ * @param folder the server's DATA_DIR, already migrated
+ */
 export async function openSqlite(folder: string): Promise<BenchDatabase> {
   const db = new DatabaseSync(`${folder}/carrinho.db`, { timeout: 60_000 })
   const run = async (sql: string) => db.exec(sql)

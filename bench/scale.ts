@@ -1,10 +1,11 @@
 /**
- * `npm run bench -- scale`, or `scale mariadb`, `scale postgres`: what a page, a write and a login cost in processor time, on the web server and in the database,
- * beside few other people's data and beside much; and the bytes of an account, an item and a change. Processor time, as other
- * work on the machine makes it little longer, while it makes everything else wait.
+ * `npm run bench -- scale`, or `scale mariadb`, `scale postgres`: measures the CPU time of a page, a write and a login
+ * on the web server and in the database, with little and with much data in other accounts. Also measures the size of an
+ * account, an item and a change. CPU time is used because other load on the machine hardly affects it, but does affect
+ * latency.
  */
 import { Agent, request } from 'node:http'
-// @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
+// @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
 import { startServers } from '../scripts/servers.mjs'
 import { getTotalCpuMs, waitUntilIdle } from './cpu.ts'
 import { BENCH_PASSWORD } from './fill.ts'
@@ -19,19 +20,21 @@ const WARM_UP_ROUNDS = 2
 const PAGES = 800
 const WRITES = 400
 const LOGINS = 4
-/** Half of them read lists of 20 items, the others write, so that the pages stay the same. */
+/**
+ * Half of the visitors only read their lists of 20 items and the others only write, so that the pages do not change.
+ */
 const VISITORS = 16
 const ITEMS_PER_VISITOR = 20
 
-/** What is supposed of a shopper; docs/operating.md says why. */
+/** A shopper's assumed requests per week. See docs/operating.md for the reasoning. */
 const WEEKLY_USAGE = { pages: 10, adds: 15, removes: 15, logins: 0.25 }
-/** The part of a week's requests that comes in its busiest hour, and how busy a processor may be then. */
+/** The share of a week's requests that falls in its busiest hour, and the CPU utilisation allowed in that hour. */
 const PEAK_HOUR_SHARE = 0.05
 const MAX_CPU_UTILISATION = 0.5
 
 interface Cost {
   webMs: number
-  /** NaN where the database is on another machine. */
+  /** NaN if the database runs on another machine. */
   databaseMs: number
 }
 type RequestKind = 'page' | 'write' | 'login'
@@ -40,7 +43,10 @@ type Costs = Record<RequestKind, Cost>
 const median = (values: number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
 
-/** @param engines `mariadb`, `postgres`; none: both */
+/**
+ * Runs the scale benchmarks.
+ * @param engines `mariadb`, `postgres`; empty for both
+ */
 export async function measureScale(engines: string[]): Promise<void> {
   const wanted = ['mariadb', 'postgres'].filter(name => engines.length === 0 || engines.includes(name))
   const servers = await startServers({ wanted })
@@ -52,10 +58,10 @@ export async function measureScale(engines: string[]): Promise<void> {
   }
 }
 
-/** A database with some visitors in it, and a web server on it. */
+/** A web server, its database, and the visitors who have accounts in it. */
 interface Deployment {
   db: BenchDatabase
-  /** Of the database's first process. */
+  /** The id of the database's main process. */
   pid: number | undefined
   app: RunningServer
   visitors: BenchClient[]
@@ -107,7 +113,7 @@ async function measureEngine(
   }
 }
 
-/** One after the other: who waits too long for a turn at the processors is sent away. */
+/** Logs the visitors in sequentially, because the server rejects a login that waits too long for the CPU. */
 async function logIn(visitors: BenchClient[]): Promise<void> {
   for (const [n, visitor] of visitors.entries()) await visitor.logIn(getAccountEmail(n + 1), BENCH_PASSWORD)
 }
@@ -117,7 +123,7 @@ const measureByKind: Record<RequestKind, (deployment: Deployment) => Promise<Cos
   page: deployment =>
     measureCost(deployment, PAGES, () => spreadRequests(deployment.visitors.slice(0, VISITORS / 2), PAGES, openList)),
   async write(deployment) {
-    // So that each round has additions of both kinds: of what is on the list, and of what is not.
+    // Delete earlier additions, so that each round adds both new items and duplicates.
     await deployment.db.run(`delete from compras where id_cliente <= ${VISITORS} and tipo not like 'Produto %'`)
     return measureCost(deployment, WRITES, () =>
       spreadRequests(deployment.visitors.slice(VISITORS / 2), WRITES, addItem)
@@ -125,7 +131,10 @@ const measureByKind: Record<RequestKind, (deployment: Deployment) => Promise<Cos
   }
 }
 
-/** Rounds alternate between the two, so that what else the machine does befalls both; the medians, after some rounds that warm up. */
+/**
+ * Returns the median costs after the warm-up rounds. Rounds alternate between the deployments, so that other load on
+ * the machine affects both.
+ */
 async function measureAlternately(...deployments: [Deployment, Deployment]): Promise<[Costs, Costs]> {
   const samples = deployments.map((): Record<RequestKind, Cost[]> => ({ login: [], page: [], write: [] }))
   for (const deployment of deployments) await logIn(deployment.visitors)
@@ -159,7 +168,7 @@ async function measureCost({ app, pid }: Deployment, count: number, action: () =
   return { webMs: (end.web - start.web) / count, databaseMs: (end.database - start.database) / count }
 }
 
-/** `count` requests, which the visitors make one after the other, all visitors at once. */
+/** Sends `count` requests in total. The visitors run concurrently, and each sends its share sequentially. */
 const spreadRequests = (
   visitors: BenchClient[],
   count: number,
@@ -173,7 +182,7 @@ const spreadRequests = (
 
 const openList = (visitor: BenchClient) => send(visitor, 'GET', 200, { accept: 'text/html' })
 
-/** As the page's script does. */
+/** Adds an item the way the page's script does. */
 const addItem = (visitor: BenchClient) =>
   send(
     visitor,
@@ -189,7 +198,7 @@ const addItem = (visitor: BenchClient) =>
 
 const agent = new Agent({ keepAlive: true })
 
-/** Takes the answer compressed, as a browser does, and throws it away. */
+/** Sends a request that accepts compression, as a browser does, and discards the response body. */
 function send(
   visitor: BenchClient,
   method: string,
@@ -234,7 +243,7 @@ function printSizes(engine: string, empty: Record<string, number>, full: Record<
   console.log(`| change | ${formatInteger(getGrowth('changes') / ITEMS)} |`)
 }
 
-/** How many shoppers one processor of the web servers, and of the database, carries in the busiest hour. */
+/** Prints how many shoppers one web server CPU and one database CPU can serve in the busiest hour. */
 function printCapacity(engine: string, costs: Costs): void {
   const weekMs = (metric: keyof Cost) =>
     // After each addition the page fetches the list.

@@ -1,4 +1,4 @@
-/** `npm run bench -- together`: what it costs that several people use a list, and have it open. */
+/** `npm run bench -- together`: measures the cost of a list with several members, and of open live update streams. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import autocannon from 'autocannon'
 import { SimulatedBrowser } from '../lab/workload/browser.ts'
@@ -25,7 +25,7 @@ async function signUpUser(site: string): Promise<SimulatedBrowser> {
   return browser
 }
 
-/** Somebody with a list of 20 items. */
+/** Signs up a user and adds 20 items to their list. */
 async function signUpUserWithList(site: string): Promise<SimulatedBrowser> {
   const owner = await signUpUser(site)
   for (let n = 0; n < ITEMS; n += 1) {
@@ -44,7 +44,7 @@ async function addMember(owner: SimulatedBrowser, site: string): Promise<{ membe
   return { member, path: String(headers.location) }
 }
 
-/** Half of the list is ticked off, each time by the next of these. */
+/** Ticks half of the list, rotating through the members. */
 async function tickHalf(members: readonly { member: SimulatedBrowser; path: string }[]): Promise<void> {
   for (let n = 0; n < ITEMS / 2; n += 1) {
     const { member, path } = members[n % members.length] as (typeof members)[number]
@@ -111,7 +111,10 @@ async function measureStreams(app: RunningServer): Promise<void> {
   )
 }
 
-/** @param fresh a server that has done nothing yet, so that what it needs is the streams' */
+/**
+ * Reports the page cost of a shared list and the cost of idle streams.
+ * @param idleApp a server that has handled no requests yet, so that its resource use can be attributed to the streams
+ */
 export async function measureSharedLists(app: RunningServer, idleApp: RunningServer): Promise<void> {
   await comparePages(app)
   await measureStreams(idleApp)

@@ -4,8 +4,8 @@ import { get, type IncomingMessage } from 'node:http'
 export const STREAM_COUNT = 500
 
 /**
- * Opens the stream of live updates once for each cookie, as a page does. Returns a function that closes them all, and throws if
- * one had ended before: the figures would then be of fewer streams than they say.
+ * Opens one live update stream per cookie, as a page does. The returned function closes them all. It throws if a stream
+ * ended early, because the measurement would then cover fewer streams than it reports.
  */
 export async function openLiveUpdateStreams(site: string, cookies: readonly string[]): Promise<() => void> {
   const streams: IncomingMessage[] = []

@@ -1,14 +1,16 @@
 import { randomUUID } from 'node:crypto'
 import { type PageForm, parseListPageForms } from '../lab/workload/forms.ts'
 
-/** What one person buys time and again. Some of it is on the list already and becomes more, so that no list grows long. */
+/**
+ * The items that a user adds in rotation. Repeated names are merged into the existing item, so that no list grows long.
+ */
 const ITEM_NAMES = [
   ...['Leite', 'Pão', 'Ovos', 'Manteiga', 'Queijo', 'Iogurte', 'Arroz', 'Massa', 'Feijão', 'Grão'],
   ...['Azeite', 'Sal', 'Açúcar', 'Farinha', 'Café', 'Chá', 'Bananas', 'Maçãs', 'Laranjas', 'Limões'],
   ...['Batatas', 'Cebolas', 'Alho', 'Cenouras', 'Tomates', 'Alface', 'Frango', 'Bacalhau']
 ]
 
-/** A signed-in browser's cookies and form token, for a load generator to send. */
+/** An HTTP client that holds a signed-in user's cookies and CSRF token, for a load generator to send. */
 export class BenchClient {
   readonly url: string
   readonly #cookies = new Map<string, string>()
@@ -49,7 +51,7 @@ export class BenchClient {
   async logIn(email: string, password: string): Promise<void> {
     await this.open('/login')
     const response = await this.#fetch('/login', { email, password })
-    // The guide's application says 302, also to who may not in.
+    // Check the location, not the status: the Flask baseline returns 302 for a failed login too.
     if (!response.headers.get('location')?.includes('/carrinho')) throw new Error(`login returned ${response.status}`)
     await this.open('/carrinho/')
   }
@@ -61,14 +63,14 @@ export class BenchClient {
     await this.open('/carrinho/')
   }
 
-  /** What the list's page sends for this item, under a key of its own. */
+  /** Returns the fields that the list page submits to add this item, with a new idempotency key. */
   buildAddForm(name: string, quantity: number, shop: string): Record<string, string> {
     if (!this.#addForm) throw new Error('the list was not opened yet')
     const values = { product_type: name, quantity: String(quantity), local: shop, operation: randomUUID() }
     return this.#addForm.buildSubmission(values).form as Record<string, string>
   }
 
-  /** The same for the next thing that this person buys. */
+  /** Returns the fields that add the next item in the rotation. */
   buildNextAddForm(): Record<string, string> {
     return this.buildAddForm(ITEM_NAMES[this.#addedCount++ % ITEM_NAMES.length] ?? '', 2, 'Mercado')
   }
@@ -78,7 +80,7 @@ export class BenchClient {
     if (response.status !== 303) throw new Error(`adding returned ${response.status}`)
   }
 
-  /** One login as a whole: the form's answer, in milliseconds. */
+  /** Submits the login form and returns the milliseconds until the response is complete. */
   async timeLogin(email: string, password: string): Promise<number> {
     const start = performance.now()
     const response = await this.#fetch('/login', { email, password })
@@ -87,7 +89,7 @@ export class BenchClient {
     return performance.now() - start
   }
 
-  /** Signed out, with a token for the login form. */
+  /** Drops the session and fetches a CSRF token for the login form. */
   async reset(): Promise<void> {
     this.#cookies.clear()
     await this.open('/login')

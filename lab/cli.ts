@@ -49,7 +49,10 @@ function takeFlag(args: string[], name: string): boolean {
   return index !== -1
 }
 
-/** A broken promise has a code of its own: whoever runs this again because machines are busy must not run that again. */
+/**
+ * A broken guarantee has its own exit code, so that a caller that retries failures on a busy machine does not retry
+ * this one.
+ */
 const EXIT_CODES = { passed: 0, failed: 1, 'promise broken': 3 } as const
 
 const print = (text: string) => console.log(`  ${text}`)
@@ -100,7 +103,7 @@ async function runUpCommand(lab: Lab): Promise<number> {
   return 0
 }
 
-/** The process's exit code. */
+/** Runs a command and returns the process's exit code. */
 async function main([command = '', ...args]: string[]): Promise<number> {
   const keep = takeFlag(args, '--keep')
   const withData = takeFlag(args, '--data')
@@ -144,7 +147,7 @@ async function main([command = '', ...args]: string[]): Promise<number> {
   }
 }
 
-// A reader that leaves early, as `| head` does, must not end a run before it has healed.
+// A reader that closes the pipe early, such as `| head`, must not end a run before its faults are healed.
 process.stdout.on('error', () => undefined)
 
 try {

@@ -1,4 +1,4 @@
-// Builds dist/ from src/, web/ and static/. Does nothing, quickly, when nothing changed since the last build.
+// Builds dist/ from src/, web/ and static/. Exits quickly if nothing has changed since the last build.
 
 import {
   chmodSync,
@@ -29,11 +29,14 @@ const inputs = [
   'package.json',
   'scripts/build.mjs',
   'scripts/bundle.mjs',
-  // Tells the version of each package.
+  // Records the installed version of each package.
   'node_modules/.package-lock.json'
 ]
 
-/** Every file under `path`, relative to `base`. Names that start with a dot are ours, not output. */
+/**
+ * Lists the files under `path`, relative to `base`. Skips dot files, which are this script's bookkeeping and not
+ * output.
+ */
 function listFiles(path, base = path) {
   const files = []
   for (const entry of readdirSync(path, { withFileTypes: true })) {
@@ -45,7 +48,9 @@ function listFiles(path, base = path) {
   return files
 }
 
-/** One line per input with size and time of change, so that a removed file changes it as well. */
+/**
+ * Returns one line per input file with its size and modification time, so that deleting a file also changes the result.
+ */
 function describeInputs() {
   const lines = []
   const add = path => {
@@ -77,7 +82,7 @@ function isRunning(pid) {
   }
 }
 
-/** Waits while another build runs. The lock of a build that died is taken over. */
+/** Acquires the build lock, waiting while another build holds it. Takes over the lock of a build that has died. */
 async function acquireLock() {
   mkdirSync(dist, { recursive: true })
   const deadline = Date.now() + 120_000
@@ -98,14 +103,14 @@ async function acquireLock() {
     } catch {
       continue
     }
-    // Without a number the owner is between creating and writing: give it a second.
+    // A lock file without a process id has just been created: give its owner a second to write the id.
     if (owner ? !isRunning(owner) : ageMs > 1000) rmSync(lockFile, { force: true })
     else if (Date.now() > deadline) throw new Error(`another build (process ${owner}) holds ${lockFile}`)
     else await new Promise(resolve => setTimeout(resolve, 50))
   }
 }
 
-/** Moves the new files into dist one by one, so that a server running from it never sees a gap. */
+/** Moves the new files into dist one by one, so that a server running from dist never finds a file missing. */
 function publish(stagingDir) {
   const builtFiles = listFiles(stagingDir)
   for (const file of builtFiles) {
@@ -133,7 +138,7 @@ async function main() {
   let stamp = describeInputs()
   if (isUpToDate(stamp)) return 0
   if (!existsSync(join(root, 'node_modules/esbuild'))) {
-    // An image holds what was built elsewhere.
+    // A container image has a prebuilt dist/ and no esbuild.
     if (existsSync(join(dist, 'cli.js'))) return 0
     console.error('dist/ is missing and esbuild is not installed. Run `npm install` first.')
     return 1
@@ -147,7 +152,7 @@ async function main() {
       if (name.startsWith('.next-')) rmSync(join(dist, name), { recursive: true, force: true })
     }
     await build()
-    // The inputs as they were before: a file saved during the build makes the next run build again.
+    // Record the inputs as they were before the build, so that a file saved during it triggers another build.
     writeFileSync(stampFile, stamp)
     return 0
   } finally {

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { brotliCompress, constants, gzip } from 'node:zlib'
 import { build } from 'esbuild'
 
-/** The oldest that everything has to work in; `test/browser/old-browsers.ts` holds it to that. */
+/** The oldest supported browsers. `test/browser/old-browsers.ts` enforces them. */
 const BROWSER_TARGETS = ['safari14', 'chrome87', 'firefox84']
 
 const compressors = {
@@ -28,7 +28,10 @@ function getAssetName(file) {
   return ASSET_NAMES[name] ?? name
 }
 
-/** The one script that fetches another. Each is a file whole: what both use is in both, or it would be a third to wait for. */
+/**
+ * app.ts is the only script that imports another dynamically. Shared code is duplicated in both, because a shared chunk
+ * would be a third request to wait for.
+ */
 const isApp = ({ out }) => out === 'app'
 const hashedImportsPlugin = hashedNames => ({
   name: 'hashed-dynamic-imports',
@@ -41,12 +44,15 @@ const hashedImportsPlugin = hashedNames => ({
   }
 })
 
-/** Packages with native code, which is looked for beside them; two that others ask for, and go without; one that servers load late. */
+/**
+ * Packages that are not bundled: three that load native code from their own folder, two optional dependencies of other
+ * packages, and one that servers load lazily.
+ */
 const EXTERNAL_PACKAGES = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-native', 'chokidar', 'openid-client']
 
 /**
- * What keeps its name from build to build: the command, the process that it starts for files, and what either loads only once
- * it needs it, which may be after a build beside it; the others are asked for by tests and the lab.
+ * Entry points, whose file names stay the same across builds: the CLI, its file worker process, and the modules that
+ * they load lazily, possibly after a rebuild. Tests and the lab import the others.
  */
 const ENTRY_POINTS = [
   ...[
@@ -60,8 +66,8 @@ const ENTRY_POINTS = [
 ]
 
 /**
- * Makes the programs of src/, with the packages that they use, into `toDir`. As a thousand files, each looked up and read by
- * itself, they would take half as long again to start.
+ * Bundles the server code in src/ and its dependencies into `toDir`. Resolving and reading a thousand separate files
+ * would make start-up 50% slower.
  */
 export const bundlePrograms = (root, toDir) =>
   build({
@@ -75,14 +81,15 @@ export const bundlePrograms = (root, toDir) =>
     platform: 'node',
     target: 'node20',
     external: EXTERNAL_PACKAGES,
-    // Older packages call it, and modules have none.
+    // CommonJS packages call `require`, which ES modules do not have.
     banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
     logLevel: 'warning'
   })
 
 /**
- * Makes what browsers get, into an emptied `toDir`: a bundle of each script directly in web/ and each file of static/, under
- * a name with a hash of what is in it, with compressed siblings. `manifest.json` has for each plain name the hashed one.
+ * Empties `toDir` and builds the browser assets into it: one bundle per script directly in web/, and each file in
+ * static/. Each gets a content hash in its name, and compressed copies. `manifest.json` maps plain names to hashed
+ * names.
  */
 export async function bundle(root, toDir) {
   await rm(toDir, { recursive: true, force: true })
@@ -98,7 +105,7 @@ export async function bundle(root, toDir) {
       outdir: toDir,
       entryNames: '[name].[hash]',
       assetNames: '[name].[hash]',
-      // What is in pages, too, is not beside what it names there.
+      // Use absolute URLs, because an asset that is inlined into a page cannot use relative ones.
       publicPath: PUBLIC_PATH,
       loader: { '.svg': 'copy', '.png': 'copy' },
       bundle: true,
@@ -106,7 +113,8 @@ export async function bundle(root, toDir) {
       format: 'esm',
       charset: 'utf8',
       target: BROWSER_TARGETS,
-      // esbuild takes Safari 14.0 for a browser without it, for a bug in a corner that nothing here comes near.
+      // esbuild treats Safari 14.0 as lacking destructuring, because of an edge-case bug that does not affect this
+      // code.
       supported: { destructuring: true },
       metafile: true,
       logLevel: 'warning'
@@ -125,7 +133,7 @@ export async function bundle(root, toDir) {
   await writeFile(join(toDir, 'manifest.json'), JSON.stringify(hashedNames))
 }
 
-/** esbuild does not look into it: its icons get their hashed names here. */
+/** Writes the web app manifest with the hashed names of its icons, because esbuild does not process this file type. */
 async function addWebManifest(file, hashedNames, toDir) {
   const content = JSON.parse(await readFile(file, 'utf8'))
   for (const icon of content.icons) icon.src = hashedNames[icon.src]

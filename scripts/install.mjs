@@ -1,4 +1,4 @@
-// Installs missing test servers with apt-get: only as root on Debian or Ubuntu, and says so before it does.
+// Installs missing test servers with apt-get. Runs only as root on Debian or Ubuntu, and announces what it installs.
 
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -16,12 +16,12 @@ const packages = {
   apache: 'apache2',
   caddy: 'caddy',
   chromium: 'chromium-headless-shell',
-  // What single tests use: a compiler, certificates, limits, the databases' own programs for backups, a pooler, what reads units, a small
-  // system's shell.
+  // Tools that individual tests need: a C compiler, openssl, prlimit, the database backup clients, a connection pooler,
+  // systemd-analyze and the BusyBox shell.
   tools: 'gcc libc6-dev openssl util-linux mariadb-client postgresql-client pgbouncer systemd busybox'
 }
 
-/** The services that those packages start by themselves, for machines with systemd. */
+/** The systemd services that those packages start automatically. */
 const services = {
   mariadb: 'mariadb',
   postgres: 'postgresql',
@@ -39,7 +39,7 @@ function readOsRelease() {
   }
 }
 
-/** Which of the missing servers apt-get can bring here; the others keep their reason. */
+/** Returns those of the missing servers that apt-get can install on this machine. */
 export function filterInstallable(missing) {
   const release = readOsRelease()
   if (process.getuid?.() !== 0 || !/^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(release)) return []
@@ -54,7 +54,10 @@ function run(command, args) {
   return false
 }
 
-/** Debian starts a service as soon as its package is there. The tests start their own, so nothing else may. */
+/**
+ * Runs `work` with service autostart disabled. Debian starts a service when its package is installed, but the tests
+ * start their own.
+ */
 function withoutServiceStarts(work) {
   if (existsSync(policyFile) && !readFileSync(policyFile, 'utf8').includes(policyMark)) return work()
   writeFileSync(policyFile, `#!/bin/sh\n${policyMark}\nexit 101\n`, { mode: 0o755 })
@@ -68,7 +71,7 @@ function withoutServiceStarts(work) {
   }
 }
 
-/** Installs what `installable` named. A failure is reported and leaves the server missing. */
+/** Installs the servers that `filterInstallable` returned. A failure is reported and leaves the server missing. */
 export function install(names) {
   const packageNames = names.flatMap(name => packages[name].split(' '))
   console.error(`Installing with apt-get, for the tests: ${packageNames.join(', ')}`)

@@ -1,11 +1,13 @@
-// Ports of this machine that no two processes of tests take, however many run at once.
+// Allocates TCP ports without collisions between test processes, however many run in parallel.
 
 import { createServer } from 'node:net'
 
-/** Below the range that systems give to outgoing connections. */
+/** The range lies below the ephemeral ports that systems use for outgoing connections. */
 const FIRST_PORT = 20_000
 const LAST_PORT = 32_000
-/** Whoever listens on the first port of a block has the others. The system frees it, however a process ends. */
+/**
+ * A process reserves a block by listening on its first port. The system releases that port however the process ends.
+ */
 const BLOCK_SIZE = 100
 
 function listen(port) {
@@ -22,7 +24,7 @@ async function reserveBlock() {
   for (let n = 0; n < blocks; n++) {
     const first = FIRST_PORT + ((startIndex + n) % blocks) * BLOCK_SIZE
     const guard = await listen(first)
-    // Nobody is kept waiting by it.
+    // The reservation must not keep the process alive.
     guard?.unref()
     if (guard) return first
   }
@@ -47,7 +49,7 @@ async function findFreePort() {
   }
 }
 
-/** A port of 127.0.0.1 that nothing listens on, and that is given to nobody else while this process lives. */
+/** Returns an unused port on 127.0.0.1, which no other test process receives while this process is running. */
 export function freePort() {
   queue = queue.then(findFreePort)
   return queue

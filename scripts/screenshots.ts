@@ -1,6 +1,8 @@
-// Takes the pictures of docs/, from a server of its own with made-up data: node --import ./scripts/typescript.mjs scripts/screenshots.ts
-// `--cluster` takes those of /cluster only, `--together` those of two phones, `--offline` those without a signal.
-// Chromium and HAProxy are found as the tests find them. The pictures of docs/week come from test/browser/weekly-shopping.test.ts.
+// Takes the screenshots in docs/, using its own server and sample data:
+// node --import ./scripts/typescript.mjs scripts/screenshots.ts
+// `--cluster` takes only those of /cluster, `--together` those of two phones, and `--offline` those without a
+// connection.
+// Chromium and HAProxy are located as in the tests. The screenshots in docs/week come from test/browser/weekly-shopping.test.ts.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -57,7 +59,7 @@ async function addEntries(page: Page, text: string): Promise<void> {
   await page.locator('#items .i', { hasText: last }).waitFor()
 }
 
-/** Makes an invitation to the page's list, and returns its path. */
+/** Creates an invitation to the user's first list, and returns its path. */
 async function createInvitation(page: Page): Promise<string> {
   await page.goto('/carrinho/partilhar')
   await page.click('#f-invite')
@@ -66,7 +68,7 @@ async function createInvitation(page: Page): Promise<string> {
 
 const commonOptions = { locale: 'pt-PT', reducedMotion: 'reduce' } as const
 
-/** The page for demonstrations, at work, while one of the two web servers is frozen for a moment. */
+/** Captures the cluster demo page while it writes, after one of the two web servers was briefly frozen. */
 async function captureClusterPage(browser: Browser, baseURL: string, frozen: ChildProcess): Promise<void> {
   for (const colorScheme of ['light', 'dark'] as const) {
     const viewport = { width: 1280, height: 800 }
@@ -85,7 +87,7 @@ async function captureClusterPage(browser: Browser, baseURL: string, frozen: Chi
   }
 }
 
-/** Two phones side by side: what is done on one of them, and what the other one shows. */
+/** Captures two phones side by side: an action on one, and its effect on the other. */
 async function captureTwoPhones(browser: Browser, baseURL: string): Promise<void> {
   const viewport = { width: 360, height: 740 }
   const open = async (name: string, email: string) => {
@@ -123,7 +125,7 @@ async function captureTwoPhones(browser: Browser, baseURL: string): Promise<void
   await ines.getByRole('checkbox', { name: 'Pães' }).check()
   for (const page of [ines, rui]) {
     await page.locator('.done li').nth(1).waitFor()
-    // The message is over the basket, and goes when it is tapped.
+    // The toast covers the ticked items; a tap dismisses it.
     await page.locator('toast-region p').tap()
   }
   await capture('3-basket')
@@ -145,7 +147,7 @@ async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<vo
   mkdirSync(join(docs, 'offline'), { recursive: true })
   await signUp(page, 'Inês', 'ines.sem@exemplo.pt')
   await addEntries(page, '2 Leite @Pingo Doce\nCafé @Pingo Doce\nArroz @Pingo Doce\n6 Pães @Padaria')
-  // The worker keeps what the page needs.
+  // Wait until the service worker has cached what the page needs.
   await page.waitForFunction("caches.match('/sem-ligacao').then(kept => kept !== undefined)")
   await page.reload()
   await page.waitForLoadState('networkidle')
@@ -167,7 +169,7 @@ async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<vo
   await phone.close()
 }
 
-/** The README's pictures: Ana's list, on which two others have each ticked an item. */
+/** Captures the README's screenshots: Ana's list, on which two other members have each ticked an item. */
 async function captureListPage(browser: Browser, baseURL: string): Promise<void> {
   const ana = await browser.newPage({ ...commonOptions, baseURL })
   await signUp(ana, 'Ana', 'ana@exemplo.pt')
@@ -214,7 +216,7 @@ async function captureAll(url: string, balancer: string, second: ChildProcess): 
   }
 }
 
-// For these two, nothing is started: only their paths are looked up.
+// This starts nothing: for Chromium and HAProxy it only looks up the paths.
 const programs = await startServers({ wanted: ['chromium', 'haproxy'], installs: false })
 await programs.stop()
 for (const { name, reason } of programs.missing) throw new Error(`${name}: ${reason}`)
@@ -239,7 +241,7 @@ function startServer(name: string, port: number): ChildProcess {
   })
 }
 
-/** HAProxy, with the names and the address that the lab uses. */
+/** Starts HAProxy with the balancer name and virtual IP address that the lab uses. */
 function startBalancer(port: number, ports: number[]): ChildProcess {
   const file = join(dataDir, 'haproxy.cfg')
   writeFileSync(

@@ -1,4 +1,4 @@
-// Starts the servers that tests and bench need, each in a folder of its own and on a free port of 127.0.0.1.
+// Starts the servers that the tests and benchmarks need, each in its own folder and on a free port of 127.0.0.1.
 
 import { spawn, spawnSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
@@ -67,7 +67,7 @@ function postgresFolders() {
 
 const macApps = ['Google Chrome', 'Chromium'].map(name => `/Applications/${name}.app/Contents/MacOS/${name}`)
 
-/** The programs of each server, or undefined where one of them is not on this machine. */
+/** For each server, a function that locates its executables, or returns a falsy value if one is missing. */
 const binaryFinders = {
   mariadb() {
     const server = findBinary(['mariadbd', 'mysqld'])
@@ -83,7 +83,7 @@ const binaryFinders = {
   nginx: () => findBinary(['nginx']),
   apache: () => findBinary(['apache2']),
   caddy: () => findBinary(['caddy']),
-  // The headless shell is what Playwright runs by default: the whole browser draws a window of its own for each test.
+  // Prefer the headless shell, Playwright's default: the full browser draws a window for each test.
   chromium: () =>
     findBinary(['chromium-headless-shell']) ??
     findBinary(['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome']) ??
@@ -96,7 +96,10 @@ const REQUIRED_TOOLS = [
   ...['pgbouncer', 'systemd-analyze', 'busybox']
 ]
 
-/** User and group to run a server as, when we are root: database servers refuse to be root, or had better not be. */
+/**
+ * Returns the user and group to run a server as when this process is root, because database servers cannot or should
+ * not run as root.
+ */
 function getUnprivilegedUser(name) {
   if (process.getuid?.() !== 0) return {}
   for (const user of [name, 'nobody']) {
@@ -111,7 +114,10 @@ function getUnprivilegedUser(name) {
 
 const setpriv = process.platform === 'linux' && findBinary(['setpriv'])
 
-/** Starts a server that ends with us, however we end, and that the terminal's Ctrl-C does not reach before we do. */
+/**
+ * Spawns a server that exits when this process does, even after a crash. It is detached, so that Ctrl-C reaches this
+ * process first.
+ */
 function spawnServer(command, args, { logFile, ...options }) {
   const log = openSync(logFile, 'a')
   const [file, argv] = setpriv ? [setpriv, ['--pdeathsig', 'TERM', command, ...args]] : [command, args]
@@ -135,7 +141,7 @@ function tail(file) {
   return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(-15).join('\n') : ''
 }
 
-/** Runs a set-up program to its end, without blocking the other servers that start meanwhile. */
+/** Runs a set-up command to completion, without blocking the servers that start in parallel. */
 function runToCompletion(command, args, options) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] })
@@ -213,10 +219,10 @@ async function startMariadb(folder, { server, installer }, password, options = [
       '--bind-address=127.0.0.1',
       `--init-file=${init}`,
       '--skip-log-bin',
-      // An acknowledged write is on the disk: what the tests promise and what the bench must pay for.
+      // Flush every commit to disk: the tests rely on durable writes, and the benchmarks must include their cost.
       '--innodb-flush-log-at-trx-commit=1',
       '--innodb-buffer-pool-size=256M',
-      // Looking names up is a way for a machine's DNS to slow every connection down.
+      // Host name lookups would let slow DNS delay every connection.
       '--skip-name-resolve',
       '--max-connections=400',
       '--character-set-server=utf8mb4',
@@ -249,7 +255,7 @@ async function startPostgres(folder, { initdb, server }, password, options = [])
   const settings = ['max_connections=200', 'unix_socket_directories=', 'listen_addresses=127.0.0.1']
   const args = ['-D', data, '-p', String(port), ...settings.flatMap(pair => ['-c', pair]), ...options]
   const child = spawnServer(server, args, { ...owner, cwd: folder, logFile })
-  // SIGINT: end the sessions and stop, without waiting for clients to leave.
+  // SIGINT is PostgreSQL's fast shutdown: it ends sessions without waiting for clients to disconnect.
   const stop = () => stopChild(child, 'SIGINT')
   const isDead = () => child.exitCode !== null || child.signalCode !== null
   await waitUntilConnectable(() => pingPostgres(port, password), isDead).catch(async error => {
@@ -287,7 +293,7 @@ async function startContainer({ image, containerPort, env, args, ask }) {
   }
 }
 
-/** The same servers from their official images, where Docker runs and the programs themselves are not installed. */
+/** Starts the servers from their official images, for machines that have Docker but not the executables. */
 const startInDocker = {
   async mariadb(_folder, password) {
     const { port, stop } = await startContainer({
@@ -309,7 +315,7 @@ const startInDocker = {
     })
     return { url: `postgres://postgres:${password}@127.0.0.1:${port}/postgres`, stop }
   },
-  /** A program that behaves like `haproxy` and runs it in a container on the host's own network. */
+  /** Writes a wrapper script that behaves like `haproxy` and runs it in a container on the host's network. */
   async haproxy(folder) {
     if (process.platform !== 'linux') throw new Error('its container needs the network of a Linux host')
     await runToCompletion('docker', ['pull', '--quiet', DOCKER_IMAGES.haproxy])
@@ -322,7 +328,7 @@ const startInDocker = {
   }
 }
 
-/** What tests start themselves, each with settings of its own: they are told where it is. */
+/** For executables that tests start with their own settings: starts nothing, and only passes on the path. */
 const providePathOnly = async (_folder, path) => ({ url: path, stop: async () => {} })
 
 const startNatively = {
@@ -337,8 +343,8 @@ const startNatively = {
 }
 
 /**
- * One more server, of a test's own, with its data in `folder`; undefined where its programs are not on this machine.
- * `options` are further ones of the server's command line.
+ * Starts an extra server for one test, with its data in `folder`. Returns undefined if the server is not installed.
+ * `options` are additional command-line arguments.
  */
 export async function startDedicatedServer(
   name,
@@ -360,15 +366,15 @@ async function startServer(name, base, mayDownload) {
   throw new Error(startInDocker[name] ? 'not installed, and Docker is unavailable' : 'not installed')
 }
 
-/** What the data of a whole run of the tests need, with room to spare. */
+/** Enough space for the data of a full test run, with a margin. */
 const MIN_MEMORY_BYTES = 4 * 1024 ** 3
 
 const SHARED_MEMORY_DIR = '/dev/shm'
 
-/** A folder in memory, where this system has room for it; undefined elsewhere. */
+/** Creates a folder in /dev/shm, or returns undefined if that is missing or has too little space. */
 function createMemoryFolder() {
   if (process.platform !== 'linux' || !existsSync(SHARED_MEMORY_DIR)) return undefined
-  // Whoever was killed could not clear up, and memory is dear.
+  // Delete the folders of killed runs, which could not clean up, because they occupy memory.
   for (const name of readdirSync(SHARED_MEMORY_DIR)) {
     const [, pid] = /^carrinho-test-(\d+)-/.exec(name) ?? []
     if (pid && !existsSync(`/proc/${pid}`)) rmSync(join(SHARED_MEMORY_DIR, name), { recursive: true, force: true })
@@ -378,7 +384,7 @@ function createMemoryFolder() {
   return createReadableFolder(join(SHARED_MEMORY_DIR, `carrinho-test-${process.pid}-`))
 }
 
-/** The servers run as other users, and each must be able to reach its own folder. */
+/** Creates a temporary folder that everyone can read, because the servers run as other users. */
 function createReadableFolder(prefix) {
   const folder = mkdtempSync(prefix)
   chmodSync(folder, 0o755)
@@ -388,7 +394,7 @@ function createReadableFolder(prefix) {
 const getConfiguredServer = name => process.env[ENV_VARIABLES[name]]
 
 /**
- * Installs the wanted servers that this machine lacks, where apt-get can.
+ * Installs the wanted servers that are missing, where apt-get can.
  * @param {string[]} wanted
  */
 export function installMissing(wanted) {
@@ -397,11 +403,12 @@ export function installMissing(wanted) {
 }
 
 /**
- * Starts what is wanted, at once. A server whose CARRINHO_TEST_… variable is already set is taken as it is.
- * `installs: false`: only what is on this machine, so that nothing is fetched either.
- * `inMemory`: no test takes the power from these servers, and making a database is mostly waiting for the disk.
- * `memory` is the folder for that, where there is one. `missing` tells what could not be had, and why. `stop` ends every server
- * and removes its files.
+ * Starts the wanted servers in parallel. A server whose CARRINHO_TEST_… variable is already set is used as it is.
+ * - `installs: false` uses only what is already installed, and downloads nothing.
+ * - `inMemory` stores the databases in memory: no test cuts their power, and creating a database mostly waits for the
+ * disk.
+ * In the result, `memory` is that folder if there is one, `missing` lists the unavailable servers with a reason, and
+ * `stop` stops every server and deletes its files.
  */
 export async function startServers({ wanted = ALL_SERVERS, inMemory = false, installs = true } = {}) {
   const env = {}

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
 
-/** A reporter for node's test runner: what took the longest, for whoever wants to shorten the tests. */
+/** A reporter for Node's test runner that lists the 12 slowest top-level tests and suites. */
 export default async function* reportSlowest(events) {
   const durations = []
   for await (const { type, data } of events) {
-    // A file's process is told, too, as a test that has its name.
+    // Each file's process is also reported, as a test named after the file.
     const isFile = resolve(data?.name ?? '') === data?.file
     if (type === 'test:complete' && data.nesting === 0 && !isFile) durations.push([data.details.duration_ms, data.name])
   }

@@ -1,12 +1,12 @@
-// `npm test` and `npm run test:all`: build, start the servers, run the tests, stop everything.
+// `npm test` and `npm run test:all`: builds, starts the servers, runs the tests and stops everything.
 //
-//   npm test                              what is quick, with the servers that this machine has
-//   npm run test:all                      everything, with all servers: installs those that are missing
-//   npm test -- --fast                    with no server and no browser, on the embedded database alone
-//   npm test -- test/http/items.test.ts   these files (or folders) whole
-//   npm test -- --test-name-pattern=sign  options of node's test runner
-//   npm test -- --servers                 only the servers, until Ctrl-C, for running single tests by hand
-//   npm test -- --install                 only install the missing servers
+// - `npm test`: the quick tests, with the servers that are installed
+// - `npm run test:all`: all tests with all servers; installs those that are missing
+// - `npm test -- --fast`: the quick tests on SQLite only, with no server and no browser
+// - `npm test -- test/http/items.test.ts`: every test in these files or folders
+// - `npm test -- --test-name-pattern=sign`: passes options to Node's test runner
+// - `npm test -- --servers`: only runs the servers until Ctrl-C, for running single tests by hand
+// - `npm test -- --install`: only installs the missing servers
 
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -22,16 +22,16 @@ const isFast = cliArgs.includes('--fast')
 const options = cliArgs.filter(arg => arg.startsWith('-') && !['--all', '--fast'].includes(arg))
 const paths = cliArgs.filter(arg => !arg.startsWith('-'))
 const isOnlyServers = options.includes('--servers')
-/** What is asked for by its name runs whole, as everything does with --all. */
+/** Files that are named on the command line run in full, as everything does with --all. */
 const isQuick = isFast || !(isAll || isOnlyServers || paths.length > 0)
-/** Folders that only `test:all` runs; what takes long goes into one of them. */
+/** Folders that only `test:all` runs. Slow tests belong in one of them. */
 const SLOW_FOLDERS = ['test/browser', 'test/cluster', 'test/limits', 'test/release']
-/** But this, so that the pages are seen in a browser each time. */
+/** The exception to SLOW_FOLDERS, so that every run opens the pages in a browser. */
 const BROWSER_SMOKE_TEST = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']
 const mustHaveAll = isAll && Boolean(process.env.CI)
 
-/** What runs for a second or two is done before faster code of it would be. */
+/** A process that runs for a second or two ends before V8's optimising compiler pays off. */
 const QUICK_NODE_FLAGS = ['--no-opt']
 
 /** The file from which .ci/stages.sh takes the failures for its summary. */
@@ -54,10 +54,10 @@ function findTestFiles(path) {
     })
 }
 
-/** Of one folder, which need the same modules: to load them takes a process longer than the tests of most files. */
+/** Files in one folder share a process, because loading their common modules takes longer than most files' tests. */
 const FILES_PER_PROCESS = 8
 
-/** Files that import the given ones, some of a folder each, in a new folder. */
+/** Groups the test files by folder, and writes one temporary entry file per group that imports its files. */
 function groupTestFiles(files) {
   const folder = mkdtempSync(join(tmpdir(), 'carrinho-tests-'))
   const groups = []
@@ -74,7 +74,10 @@ function groupTestFiles(files) {
   return { paths, remove: () => rmSync(folder, { recursive: true }) }
 }
 
-/** Within this a second signal is the first one again: npm hands on what the terminal has already sent to everyone. */
+/**
+ * A second signal within this time is a duplicate: npm forwards the signal that the terminal already sent to the whole
+ * process group.
+ */
 const DUPLICATE_SIGNAL_MS = 1000
 
 let interrupted
@@ -83,7 +86,7 @@ let onInterrupt = () => {}
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.on(signal, () => {
     if (interrupted) {
-      // The second one does not wait for anything.
+      // A second signal exits immediately.
       if (performance.now() - interruptedAt > DUPLICATE_SIGNAL_MS) process.exit(128 + constants.signals[signal])
       return
     }
@@ -96,7 +99,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
 function runTests(files, env) {
   return new Promise(resolve => {
     const reporter = options.some(option => option.startsWith('--test-reporter')) ? [] : REPORTERS
-    // The tests wait a lot, for servers that start and stop, so more files than cores keep the cores busy.
+    // The tests often wait for servers to start and stop, so running more files than cores keeps the cores busy.
     const concurrency = `--test-concurrency=${availableParallelism() + 1}`
     const nodeArgs = [...(isQuick ? QUICK_NODE_FLAGS : []), '--import', './scripts/typescript.mjs']
     const args = [...nodeArgs, '--test', concurrency, ...reporter, ...options, ...files]
@@ -115,7 +118,7 @@ function runTests(files, env) {
   })
 }
 
-/** A second time after the tests' own output, where it is seen. */
+/** Reports the missing servers. It is called again after the tests' output, where it is easier to notice. */
 function reportMissing(missing) {
   if (missing.length === 0) return
   const names = missing.map(({ name, reason }) => `${name} (${reason})`).join(', ')
@@ -148,7 +151,7 @@ async function main() {
       return 0
     }
     if (interrupted) return 1
-    // What the embedded database writes: none of the quick tests takes the power away, or fills a disk.
+    // Store the SQLite files in memory: no quick test cuts the power or fills a disk.
     if (isQuick && memory) env.TMPDIR = memory
     const files = (paths.length > 0 ? paths : [join(root, 'test')])
       .flatMap(path => findTestFiles(path))

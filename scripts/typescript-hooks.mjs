@@ -1,5 +1,6 @@
-// Types become blanks and nothing else is touched, so that every line and column is the one in the file. That is not for looks:
-// a loader that joins lines sends `assert.ok`, which reads the failed line for its message, through the file for minutes.
+// Types are replaced with spaces and nothing else changes, so that lines and columns match the source. This matters:
+// `assert.ok` reads the failing line for its message, and with a loader that joins lines it searches the file for
+// minutes.
 
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
@@ -10,7 +11,10 @@ const require = createRequire(import.meta.url)
 const cache = new URL('../node_modules/.cache/carrinho-typescript/', import.meta.url)
 mkdirSync(cache, { recursive: true })
 
-/** Packages of hundreds of files each, which every file of tests would read one by one: this makes a few of them. */
+/**
+ * Packages with hundreds of files each. They are bundled into a few files, so that test processes do not read them one
+ * by one.
+ */
 const PREBUNDLED_PACKAGES = [
   'typebox',
   'drizzle-orm',
@@ -29,7 +33,7 @@ export async function resolve(specifier, context, nextResolve) {
   }
 }
 
-/** The folder that they are in, of the versions that are installed. */
+/** Bundles the installed versions of the packages, unless they are cached, and returns the folder. */
 async function prebundlePackages() {
   const versions = ['typebox', 'drizzle-orm'].map(name => {
     const file = new URL(`../node_modules/${name}/package.json`, import.meta.url)
@@ -55,7 +59,7 @@ async function prebundlePackages() {
   try {
     renameSync(temporary, folder)
   } catch {
-    // Another process was first.
+    // Another process created the folder first.
     rmSync(temporary, { recursive: true, force: true })
   }
   return folder
@@ -74,9 +78,9 @@ function stripTypes(path) {
   try {
     return readFileSync(cacheFile, 'utf8')
   } catch {
-    // Loaded only when there is something to do: it is 3 MB.
+    // Load SWC only on a cache miss, because it is 3 MB.
     const { code } = require('@swc/wasm-typescript').transformSync(source, { mode: 'strip-only', filename: path })
-    // Others write it, too, and read it.
+    // Write atomically, because other processes read and write the same file.
     const temporary = new URL(`${cacheFile.href}.${process.pid}`)
     writeFileSync(temporary, code)
     renameSync(temporary, cacheFile)

@@ -1,4 +1,4 @@
-// `node --import ./scripts/typescript.mjs FILE.ts`: node runs TypeScript whose types can be taken out.
+// `node --import ./scripts/typescript.mjs FILE.ts` runs TypeScript by stripping its types.
 
 import { register } from 'node:module'
 

@@ -109,7 +109,7 @@ interface AppDeps {
 const MAX_HEADER_BYTES = 32 * 1024
 const MEGABYTE = 1024 * 1024
 
-/** The web application, ready to listen. */
+/** Builds the Fastify application with all its plugins and routes. It does not listen yet. */
 export async function buildApp({
   config,
   serverState,
@@ -121,7 +121,7 @@ export async function buildApp({
   const { headersMs, requestMs, readMs } = config.clientLimits
   const app: FastifyInstance = Fastify({
     logger: logger ?? false,
-    logController: new LogController({ disableRequestLogging: true }), // one line a request, see context.ts
+    logController: new LogController({ disableRequestLogging: true }), // context.ts logs one line per request
     trustProxy: config.trustProxy.length > 0 ? config.trustProxy : false,
     genReqId: createRequestIdGenerator(config.trustProxy),
     bodyLimit: MAX_BODY_BYTES,
@@ -138,9 +138,9 @@ export async function buildApp({
       maxHeaderSize: MAX_HEADER_BYTES
     },
     clientErrorHandler: (error, socket) => handleSocketError(error, socket, socketErrorDeps),
-    // Whoever types an address, or puts one together from parts, does not know which of ours end with a slash.
+    // Users who type a URL, and clients that build one, cannot know which of our paths end with a slash.
     routerOptions: { ignoreTrailingSlash: true },
-    // While closing, requests on open connections are still answered, not refused.
+    // While closing, requests on open connections are still served.
     return503OnClosing: false,
     // A URL that cannot be decoded reaches no hook.
     frameworkErrors(_error, request, reply) {
@@ -156,7 +156,7 @@ export async function buildApp({
   app.addHook('onClose', async () => logThrottled.flush())
 
   registerForwardedHeaders(app, { config })
-  // For programs: no session, no cookies, no pages.
+  // Health, metrics and API routes are registered outside the session scope: no session, cookies or pages.
   registerRequestContext(app, { config, serverState, store, logThrottled })
   registerHistoryQueue(app)
   registerInterimResponses(app, { config, serverState })
@@ -236,9 +236,9 @@ export async function buildApp({
     }
   })
 
-  // For people.
+  // The HTML pages, with cookies and sessions.
   await app.register(async pageScope => {
-    // No compressed requests: no browser sends a form so, and a bomb could be one.
+    // Request decompression is off: browsers do not need it, and it would allow decompression bombs.
     await pageScope.register(compress, { threshold: 1024, encodings: ['br', 'gzip'], globalDecompression: false })
     // Sets our cookies and reads the session's. Our own code reads the others, because it needs every value of a repeated name.
     await pageScope.register(cookie)
@@ -247,7 +247,7 @@ export async function buildApp({
     registerDeviceCookie(pageScope, { config })
     await registerViews(pageScope, { config, serverState, assetNames })
     registerErrorPages(pageScope, { logThrottled })
-    // Comes before the session is read: on a schema that this release does not know, even that row may be misread.
+    // Runs before the session is loaded: on an incompatible schema even the session row may be misread.
     pageScope.addHook('onRequest', (request, _reply, done) => {
       if (!serverState.isSchemaCompatible) {
         request.outage = databaseUnavailableError(new Error('database schema is incompatible with this release'))

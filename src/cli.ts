@@ -5,7 +5,7 @@ import { Command } from 'commander'
 import { readConfig, readLocalServerUrl } from './config/config.ts'
 import { CliError, ConfigError } from './shared/errors.ts'
 
-// Each command loads what it needs: containers run `healthcheck` every few seconds.
+// Each command imports only what it needs, because containers run `healthcheck` every few seconds.
 const loadCommands = () => import('./commands/admin.ts')
 
 // A closed pipe (`| head`) or a full disk must not interrupt a command, least of all a migration. Without these listeners Node would
@@ -100,7 +100,7 @@ program
   .description('show database and cluster status; exit 1 if the database is unusable')
   .action(async () => (await loadCommands()).showStatus())
 
-/** Reads the first line of standard input, or asks twice on the terminal without echo. */
+/** Reads the first line of standard input, or prompts twice on the terminal without echo. */
 async function readPassword(fromStdin = false): Promise<string> {
   if (fromStdin) return (await text(process.stdin)).split(/\r?\n/, 1)[0] ?? ''
   if (!process.stdin.isTTY) throw new CliError('no terminal to prompt for the password: use --password-stdin', 2)
@@ -118,7 +118,7 @@ function promptHidden(prompt: string): Promise<string> {
       resolve(line)
     })
   })
-  // The question is printed by now, so this only stops the echo of the password.
+  // The prompt is already printed, so this only stops the echo of the password.
   Object.assign(readline, { _writeToOutput: () => {} })
   return input.finally(() => readline.close())
 }

@@ -24,8 +24,9 @@ import type { StoreEvents } from './store/events.ts'
 import { createSchemaStatusReader } from './store/migrations/compatibility.ts'
 
 /**
- * Loads the one driver that is needed. Opens nothing yet, except the embedded database.
- * @throws ConfigError when that cannot be opened
+ * Loads only the driver of the configured engine and creates its dialect. Opens no connection yet, except to the
+ * embedded database.
+ * @throws ConfigError if the embedded database cannot be opened
  */
 export async function openDialect(config: Config, events: StoreEvents): Promise<Dialect> {
   const { database, limits, causalReads } = config
@@ -50,7 +51,7 @@ export type Store = ReturnType<typeof createStore>
 export const openStore = async (config: Config, events: StoreEvents): Promise<Store> =>
   createStore(await openDialect(config, events), config, events)
 
-/** The queries of every table, and `begin`, which starts a session to run them in. */
+/** Creates the database layer: the queries of every table, and the factories for the sessions that they run in. */
 export function createStore(
   dialect: Dialect,
   { limits, historyLimitBytes }: Pick<Config, 'limits' | 'historyLimitBytes'>,
@@ -80,14 +81,14 @@ export function createStore(
     mails: mailQueries,
     readSchemaVersion: createSchemaStatusReader(dialect),
 
-    /** Whether there is room to write, asked by writing. @see tryStorage */
+    /** Checks whether the database accepts writes, by making one. */
     probeWrite: (db: DbSession): Promise<void> => probeDatabaseWrite(sessions, db),
 
-    /** A session that gives up after `limitMs`, by default a request's limit. @see DbSession */
+    /** Creates a database session that times out after `timeoutMs`, by default a request's deadline. @see DbSession */
     createSession: (timeoutMs: number = limits.requestMs, requestId?: string, writableWithinMs?: number): DbSession =>
       new DbSession(dialect, events, timeoutMs, requestId, undefined, writableWithinMs),
 
-    /** The same for a job that no request waits for; `job` names it in the log. */
+    /** Creates a database session for a background job. `job` names it in the log. */
     createJobSession: (job: string, timeoutMs: number = limits.requestMs): DbSession =>
       new DbSession(dialect, events, timeoutMs, undefined, job)
   }

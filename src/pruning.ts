@@ -12,18 +12,21 @@ const BATCH_SIZE = 200
 const MAX_BATCHES = 50
 const BATCH_PAUSE_MS = 100
 
-/** How long a change is remembered, and with it its key: longer than any browser's tab is likely to stay open on one form. */
+/**
+ * How long a change is stored, and with it its idempotency key: longer than a browser tab is likely to stay open on one
+ * form.
+ */
 const CHANGE_RETENTION_MS = 365 * 24 * 60 * 60_000
 
-/** For the rows of killed servers. One that stops in order deletes its own. */
+/** How long the rows of killed servers are kept. A server that shuts down gracefully deletes its own. */
 const SERVER_RETENTION_MS = 60 * 60_000
 
-/** How long an expired link is answered as expired rather than as unknown. */
+/** How long an expired link is reported as expired rather than as unknown. */
 const RESET_LINK_RETENTION_MS = 30 * 24 * 60 * 60_000
-/** A mail is overdue for this long only where the site has stopped sending mail. */
+/** A mail is overdue for this long only if the site has stopped sending mail. */
 const MAIL_RETENTION_MS = 2 * 24 * 60 * 60_000
 
-/** For each table the time before which its rows are deleted, in milliseconds since 1970. */
+/** Returns, for each table, the time before which its rows are deleted, in milliseconds since 1970. */
 export const getPruneCutoffs = (now: number): Record<PrunableTable, number> => ({
   sessions: now,
   changes: now - CHANGE_RETENTION_MS,
@@ -38,7 +41,10 @@ export const getPruneCutoffs = (now: number): Record<PrunableTable, number> => (
   mails: now - MAIL_RETENTION_MS
 })
 
-/** One round: small deletes with pauses, so that no other writer waits long. How many rows went. */
+/**
+ * Deletes expired rows in small batches with pauses, so that no other writer waits long. Returns the number of deleted
+ * rows.
+ */
 export async function pruneExpiredData(
   store: Store,
   now = Date.now(),
@@ -60,7 +66,10 @@ export async function pruneExpiredData(
   return pruned
 }
 
-/** Prunes now and then, at moments that differ between servers. Returns a function that stops it. */
+/**
+ * Deletes expired data periodically, at random intervals so that servers do not coincide. Returns a function that stops
+ * it.
+ */
 export function startPruning(
   store: Store,
   files: FileStore,

@@ -19,7 +19,7 @@ import { ConfigError } from './shared/errors.ts'
 import type { StoreEvents } from './store/events.ts'
 import { migrate } from './store/migrations/migrate.ts'
 
-/** Requests in flight get this long after the listener closed. Then the process ends whatever they do. */
+/** Requests in flight get this long after the listener has closed. Then the process exits regardless. */
 const SHUTDOWN_TIMEOUT_MS = 30_000
 const POOL_CLOSE_TIMEOUT_MS = 2000
 /** A second signal within this time is ignored: a terminal and systemd signal every process of a service, and npm forwards its own. */
@@ -30,13 +30,13 @@ const MAX_LOG_BUFFER_BYTES = 1 << 20
 interface WebServer {
   app: FastifyInstance
   serverState: ServerState
-  /** Closes the listener, finishes what is in flight, closes the pool. */
+  /** Closes the listener, finishes the requests in flight, and closes the pool. */
   close(): Promise<void>
 }
 
 /**
- * All of a web server but its process: it does not listen yet, and heeds no signal.
- * @throws ConfigError when it cannot start with this configuration
+ * Creates a web server with its store and background jobs. It does not listen yet, and handles no signals.
+ * @throws ConfigError if it cannot start with this configuration
  */
 export async function createWebServer(config: Config, logStream: DestinationStream): Promise<WebServer> {
   const isEmbedded = config.database.engine === 'sqlite'
@@ -132,9 +132,10 @@ export async function createWebServer(config: Config, logStream: DestinationStre
 }
 
 /**
- * Serves until SIGTERM, SIGINT or SIGHUP, then leaves in order: not ready, keeps answering for DRAIN_MS, closes the
- * listener, finishes what is in flight, closes the pool, exits 0. Another signal later than a second ends it at once.
- * @throws ConfigError when it cannot start with this configuration
+ * Serves until SIGTERM, SIGINT or SIGHUP, then shuts down gracefully: reports not ready, keeps serving for DRAIN_MS,
+ * closes the listener, finishes the requests in flight, closes the pool and exits 0. Another signal more than a second
+ * later exits at once.
+ * @throws ConfigError if it cannot start with this configuration
  */
 export async function runWebServer(config: Config): Promise<void> {
   // Synchronous, because asynchronous writes would compete with password hashes for the thread pool.
@@ -179,7 +180,7 @@ export async function runWebServer(config: Config): Promise<void> {
   process.stdout.write(`carrinho listens on ${formatListenUrl(app.server.address() as AddressInfo)}\n`)
 }
 
-/** Loads what sends mails only where there is a mail server. */
+/** Starts the mail worker. Its module is loaded only if a mail server is configured. */
 async function startMail(
   { mail }: Config,
   { store, serverState, log }: { store: Store; serverState: ServerState; log: FastifyBaseLogger }
@@ -196,7 +197,7 @@ interface SerializedError {
   stack: string
 }
 
-/** Keeps out of the log what drivers attach to their errors: statements, values and rows. */
+/** Serialises an error for the log, without what database drivers attach to it: statements, values and rows. */
 function serializeError(error: Error): SerializedError {
   const { name, message, stack = '', cause } = error
   const code = 'code' in error ? error.code : undefined
@@ -224,7 +225,7 @@ function toListenError(error: unknown, { host, port }: Config): unknown {
     case 'ENOTFOUND':
       return new ConfigError([`HOST: ${host} is not an address of this machine`])
     default:
-      // A machine without IPv6, an address without its zone, a name server that does not answer.
+      // For example a machine without IPv6, an address without its zone, or an unresponsive name server.
       return syscall === undefined ? error : new ConfigError([`HOST: cannot listen on ${host} (${syscall}: ${code})`])
   }
 }

@@ -1,5 +1,5 @@
-// What tests share, each in a file of its own below helper/; tests import it from here, but for test/helper/list-fixtures.ts and others that
-// few need and that take long to load.
+// Re-exports the shared test helpers in helper/. Those that few tests need and that are slow to load, such as
+// test/helper/list-fixtures.ts, are imported directly.
 
 export * from './helper/accounts.ts'
 export * from './helper/api.ts'

@@ -1,7 +1,7 @@
-/** What we use of it: the package has no types of its own. */
+/** Declares the part of idiomorph that we use; the package has no types of its own. */
 declare module 'idiomorph' {
   export const Idiomorph: {
-    /** Makes `oldNode` like `newNode`, and keeps what both have: elements, the focus, where it is scrolled to. */
+    /** Updates `oldNode` to match `newNode`, and preserves shared elements, the focus and scroll positions. */
     morph(
       oldNode: Element,
       newNode: Element,

@@ -30,7 +30,7 @@ const CACHE_FALLBACK_AFTER_MS = 3_000
 /** A full or failing cache must not break a request that the network can serve. */
 const ignoreFailure = <T>(operation: Promise<T>): Promise<T | undefined> => operation.catch(() => undefined)
 
-/** Fetches a page, and updates the cache with it. Undefined if there is no response. */
+/** Fetches a page, and updates the cache with it. Returns undefined if there is no response. */
 async function fetchPage(event: ExtendableEvent, request: Request): Promise<Response | undefined> {
   const requestedAt = Date.now()
   const response = await ignoreFailure(fetch(request))
@@ -38,7 +38,10 @@ async function fetchPage(event: ExtendableEvent, request: Request): Promise<Resp
   return response
 }
 
-/** Anything but an outage is passed on, so that a reload reaches a proxy's login. */
+/**
+ * Whether to show a response instead of the cached page. Anything but an outage is shown, so that a reload reaches a
+ * proxy's login.
+ */
 async function isUsable(response: Response | undefined): Promise<boolean> {
   if (!response) return false
   const error = response.status >= 400 && (await ignoreFailure(readResponse(response.clone())))
@@ -85,7 +88,9 @@ function getOutbox(account: string): Outbox {
   return outbox
 }
 
-/** Fails if something may still be waiting, so that the browser tries again. */
+/**
+ * Sends the outboxes of all accounts. Throws if an entry may still be waiting, so that the browser retries the sync.
+ */
 async function sendAll(): Promise<void> {
   await store.read()
   const senders = Array.from(new Set(store.entries.filter(isPendingEntry).map(({ account }) => account)), getOutbox)

@@ -3,16 +3,16 @@ import { groupBy } from './group.ts'
 import { computeItemMoments, type ItemMoment, type ItemState } from './linearisations.ts'
 import { collectWrites, type LogicalWrite } from './writes.ts'
 
-/** All that was written of an item, and what it may be at any time. */
+/** All writes to one item, and the states that the item may have at each point in time. */
 export interface ItemTimeline {
   writes: readonly LogicalWrite[]
   moments: readonly ItemMoment[]
 }
 
-/** The items of one list. */
+/** The timelines of one list's items, by item name. */
 export type ListTimelines = ReadonlyMap<string, ItemTimeline>
 
-/** Every list's items, by its name. */
+/** Builds the timeline of every item in a history, grouped by list name. */
 export function buildListTimelines(history: readonly RequestRecord[]): Map<string, ListTimelines> {
   const lists = new Map<string, ListTimelines>()
   for (const [list, writes] of groupBy(collectWrites(history), write => write.list)) {
@@ -31,22 +31,22 @@ export function buildListTimelines(history: readonly RequestRecord[]): Map<strin
 
 export type AnomalyKind = 'lost' | 'twice' | 'back' | 'altered'
 
-/** An item that is not as any order of its writes makes it. */
+/** An observed item state that no valid order of the item's writes can produce. */
 export interface Anomaly {
   kind: AnomalyKind
   item: string
-  /** What is wrong with it, in words. */
+  /** A readable description of the anomaly. */
   text: string
 }
 
 type PresentState = Exclude<ItemState, null>
-/** What a read showed of an item: null where it did not show that. */
+/** An item's state as a read showed it. A field is null if the read did not show it. */
 type ObservedState = { [Part in keyof PresentState]: PresentState[Part] | null }
 
 /**
- * Compares a list as it was read with its writes: what was acknowledged before it was asked for is in it, what was begun after
- * its answer is not, and what was under way may be or not.
- * @param expected all items that may have to be there
+ * Compares a read of a list with the list's writes. The read must include every write acknowledged before it started,
+ * and none that started after it ended. Concurrent writes may or may not be included.
+ * @param expected all items that might have to be on the list
  */
 export function findReadAnomalies(
   read: RequestRecord,
@@ -58,7 +58,7 @@ export function findReadAnomalies(
   for (const item of new Set([...observed.keys(), ...expected])) {
     const timeline = timelines.get(item)
     if (!timeline) {
-      // As wrong as one that came back.
+      // An item that was never written counts as one that came back.
       anomalies.push({ kind: 'back', item, text: `present but never written: ${item}` })
       continue
     }
@@ -66,7 +66,7 @@ export function findReadAnomalies(
     const rows = observed.get(item) ?? []
     const states = getStatesBetween(moments, read.at, read.at + read.ms)
     if (rows.length > 1) anomalies.push({ kind: 'twice', item, text: `${rows.length} times: ${item}` })
-    // What the answers contradict each other about is told of the writes.
+    // No possible state means that the write responses contradict each other, which the ledger reports.
     if (states.length === 0 || matchesAnyState(states, rows[0])) continue
     anomalies.push(classifyAnomaly(item, rows[0], states, writes))
   }
@@ -74,9 +74,9 @@ export function findReadAnomalies(
 }
 
 /**
- * How many milliseconds before it was asked for the list was as this read shows it, all of it at one time; undefined where it
- * never was.
- * @param wrong what `judgeRead` found
+ * Returns how many milliseconds before the read the whole list last had the state that the read shows, or undefined if
+ * it never had that state.
+ * @param anomalies the result of `findReadAnomalies` for this read
  */
 export function findStalenessMs(
   read: RequestRecord,
@@ -110,12 +110,12 @@ function readRows({ items = [], ticked, quantities }: RequestRecord): Map<string
   return rows
 }
 
-/** What an item may have been at any moment from one time to another. */
+/** Returns every state that an item may have had between two times. */
 function getStatesBetween(moments: readonly ItemMoment[], fromMs: number, toMs: number): readonly ItemState[] {
   let last = moments.length - 1
   while ((moments[last] as ItemMoment).fromMs > toMs) last -= 1
   let first = last
-  // A moment that ends as the read begins belongs to it, as clocks are coarse.
+  // Clocks are coarse, so include a moment that ends exactly when the read begins.
   while (first > 0 && (moments[first] as ItemMoment).fromMs >= fromMs) first -= 1
   return first === last
     ? (moments[last] as ItemMoment).states
@@ -144,7 +144,7 @@ function classifyAnomaly(
   return { kind: 'altered', item, text: `${describeAltered(row, presentStates, writes)}: ${item}` }
 }
 
-/** How an item is otherwise than in any of the states in which it may be. */
+/** Describes how an item differs from all of its possible states. */
 function describeAltered(row: ObservedState, states: readonly PresentState[], writes: readonly LogicalWrite[]): string {
   if (row.done !== null && states.every(({ done }) => done !== row.done)) {
     return row.done ? 'ticked but should be unticked' : 'unticked but should be ticked'

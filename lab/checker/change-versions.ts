@@ -2,41 +2,45 @@ import type { RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
 import { collectWrites, type LogicalWrite } from './writes.ts'
 
-/** Each write of these that is acknowledged is one change, whatever was sent again. */
+/**
+ * The kinds of write for which each acknowledgement corresponds to exactly one change, however often the write was
+ * retried.
+ */
 export const COUNTED_CHANGE_KINDS = ['add', 'tick', 'adjust', 'clear', 'undo'] as const
 
-/** One list and what the table of changes holds of it, as a database node has them. */
+/** A list's version and a summary of its rows in the `changes` table, as read from one database node. */
 export interface ListChangeSummary {
-  /** Its owner's e-mail. */
+  /** The owner's e-mail address. */
   owner: string
   version: number
-  /** Rows, and the different numbers among them. */
+  /** The number of change rows. `numbers` is the number of distinct versions among them. */
   changes: number
   numbers: number
-  /** The lowest and the highest number; 0 without changes. */
+  /** The lowest change version; `last` is the highest. Both are 0 if there are no changes. */
   first: number
   last: number
-  /** Changes that had an effect, by their kind. */
+  /** The number of changes that had an effect, by kind. */
   kinds: Record<(typeof COUNTED_CHANGE_KINDS)[number], number>
-  /** Items that changes of any kind brought, also back; and that they took away. */
+  /** The number of items that changes of any kind added or restored; `went` is the number that they removed. */
   came: number
   went: number
-  /** Items on the list now. */
+  /** The number of items now on the list. */
   items: number
 }
 
 export interface ChangeVersionReport {
   lists: number
   changes: number
-  /** Lists of this run's customers. */
+  /** The number of lists that belong to this run's customers. */
   listsInRun: number
-  /** What is wrong, in words. */
+  /** Readable descriptions of the violations. */
   problems: string[]
 }
 
 /**
- * Whether each list's changes are numbered up to its version, without gaps or repetitions; from 1 on, leading to the items
- * that are there, and one for each write that was acknowledged, where the whole life of the list lies in this run.
+ * Checks that each list's changes have consecutive, unique versions up to the list's version. For a list created in
+ * this run, also checks that they start at 1, add up to the current items, and match the acknowledged writes one to
+ * one.
  */
 export function checkChangeVersions(
   lists: readonly ListChangeSummary[],
@@ -76,7 +80,10 @@ export function checkChangeVersions(
   }
 }
 
-/** Another tab had cleared, or changed, all that this one saw, or taken the item off, or added it: then no change is made. */
+/**
+ * Returns whether an acknowledged write recorded no change, because another tab had already cleared or changed the
+ * ticked items, removed the item, or added it.
+ */
 const wasNoOp = ({ what, outcome, request }: LogicalWrite) =>
   outcome === 'ok' &&
   (request.cleared?.length === 0 || ((what === 'adjust' || what === 'add') && request.missing === true))

@@ -1,22 +1,23 @@
 import type { RequestRecord } from '../workload/history.ts'
 
-/** DB_REQUEST_MS, as the web servers have it. */
+/** The web servers' DB_REQUEST_MS. */
 const REQUEST_DEADLINE_MS = 8_000
 
 /**
- * Which of the customers' requests may fail:
+ * The customer requests that may fail during a fault:
  * - a number: at most that many;
- * - `in flight`: one action for each customer and repetition, on the dead host's connections or sent before the address moved;
- * - `a page that retries`: those that waited for the database as long as a request may, or came after one that did, if each
- *   got the site's own 503.
+ * - `in flight`: one action per customer and round, on the dead host's connections or sent before the virtual IP
+ * address moved;
+ * - `a page that retries`: requests that waited for the database until their deadline, or that followed such a request,
+ * provided that each got the application's own 503.
  */
 export type FailureAllowance = number | 'in flight' | 'a page that retries'
 
 type Failure = Pick<RequestRecord, 'at' | 'ms' | 'server' | 'status' | 'operation' | 'attempt'>
 
 /**
- * Counts the actions that failed. A second click or a retry that gets no response is part of the same interruption: how
- * long that lasts is a latency claim. Every error response counts.
+ * Counts the actions that failed. A second click or a retry that gets no response is part of the same interruption,
+ * whose duration is covered by a latency check. Every error response counts.
  */
 function countInterruptions(failures: readonly Failure[]): number {
   const responses = failures.filter(request => request.status !== undefined)
@@ -25,8 +26,9 @@ function countInterruptions(failures: readonly Failure[]): number {
 }
 
 /**
- * @param bad the customers' failed requests, of all repetitions
- * @param perRound those that touch each repetition
+ * Returns whether the failed requests are within the allowance.
+ * @param failures the customers' failed requests in all rounds
+ * @param perRound the failed requests that overlap each round
  */
 export function areFailuresAllowed(
   allowance: FailureAllowance | undefined,
@@ -40,7 +42,8 @@ export function areFailuresAllowed(
       countInterruptions(failures) <= customerCount * perRound.length
     )
   if (allowance !== 'a page that retries') return failures.length <= (allowance ?? 0)
-  // Each waited as long as it may, or came while its web server had been without a database for that long.
+  // Each request either waited until its deadline, or arrived when its web server had already been without a database
+  // for that long.
   const timedOut = failures.filter(request => request.ms >= 0.95 * REQUEST_DEADLINE_MS)
   const isExcused = (request: Failure) =>
     timedOut.some(

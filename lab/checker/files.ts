@@ -1,13 +1,16 @@
 import type { FileOperationRecord } from '../workload/storage.ts'
 import { findGaps, type ServiceGap } from './gaps.ts'
 
-/** One who writes or reads, through one host: what has a gap of its own. */
+/** The file operations of one writer or reader through one host. Gaps are measured per track. */
 export interface FileTrack {
   name: string
   operations: FileOperationRecord[]
 }
 
-/** Of each storage what was written and read through each host; assets and pictures are a track, whichever server answers. */
+/**
+ * Groups file operations by storage, host and kind. Asset requests form one track and picture uploads another,
+ * whichever server handled them.
+ */
 export function groupFileTracks(operations: readonly FileOperationRecord[]): FileTrack[] {
   const tracks = new Map<string, FileOperationRecord[]>()
   for (const operation of operations.filter(({ what }) => what !== 'final')) {
@@ -23,11 +26,14 @@ export function groupFileTracks(operations: readonly FileOperationRecord[]): Fil
 
 function getTrackName({ storage, host, what }: FileOperationRecord): string {
   if (what === 'asset') return 'assets'
-  // A picture is sent through the balancers, to either server.
+  // Uploads go through the balancers, so either server may handle them.
   return storage === 'pictures' && what === 'write' ? 'pictures sent' : `${storage} ${host} ${what}s`
 }
 
-/** The longest time without a good end of what these did, that touches the window. Undefined when nothing ended well around it. */
+/**
+ * Returns the longest interval without a successful operation that overlaps the window, or undefined if there is no
+ * such interval.
+ */
 export function findLongestFileGap(
   operations: readonly FileOperationRecord[],
   fromMs: number,
@@ -42,26 +48,26 @@ export function findLongestFileGap(
     .reduce<ServiceGap | undefined>((longest, gap) => (longest && longest.ms >= gap.ms ? longest : gap), undefined)
 }
 
-/** A folder as a host reads it at the end: of each file its name, and the hash of its content. */
+/** The content hash of each file in a folder, by file name, as one host reads it at the end of a run. */
 export type FileHashes = ReadonlyMap<string, string>
 
 export interface FileLedger {
-  /** Writes whose end was told, all of which must be there. */
+  /** The number of acknowledged writes. All of these files must exist. */
   acknowledged: number
-  /** Writes that ended with an error: they may be there, or not. */
+  /** The number of writes that ended with an error. These files may or may not exist. */
   unknown: number
-  /** Acknowledged, and not there for this host. */
+  /** Acknowledged files that a host cannot find. */
   lost: string[]
-  /** Acknowledged, and there with other bytes. */
+  /** Acknowledged files whose content differs from what was written. */
   corrupted: string[]
-  /** Nobody was told that it is there; it is, with other bytes than those that its name stands for. */
+  /** Unacknowledged files that exist, but whose content does not match the hash in their name. */
   partial: string[]
-  /** Read by somebody meanwhile who found it missing, or other than it was written. */
+  /** The number of reads during the run that found a file missing or with different content. */
   badReads: number
   reads: number
 }
 
-/** What each host found at the end, against what was acknowledged to whoever wrote. */
+/** Compares the files that each host found at the end with the acknowledged writes. */
 export function checkFileLedger(
   operations: readonly FileOperationRecord[],
   hashesByHost: ReadonlyMap<string, FileHashes>

@@ -1,16 +1,16 @@
 import type { RequestRecord } from '../workload/history.ts'
 
 export interface ServiceGap {
-  /** Unix time of the last good answer before it. */
+  /** Unix time of the last successful response before the gap. */
   fromMs: number
   toMs: number
   ms: number
 }
 
-/** A web server answered, and it had an answer of a database node too. */
+/** Returns whether the response names a database node, which shows that the web server reached the database. */
 export const hasDatabaseNode = (request: RequestRecord) => request.node !== undefined
 
-/** Unix time in milliseconds. */
+/** An interval in Unix time, in milliseconds. */
 export interface TimeSpan {
   fromMs: number
   toMs: number
@@ -18,20 +18,26 @@ export interface TimeSpan {
 
 export const doSpansOverlap = (a: TimeSpan, b: TimeSpan) => a.toMs >= b.fromMs && a.fromMs <= b.toMs
 
-/** Every time between two good answers to the probe, and that after the last one if more were sent. Times are those at which answers arrived. */
+/**
+ * Lists the intervals between the arrivals of successful probe responses, plus the interval after the last one if more
+ * probes were sent.
+ */
 function listGaps(history: readonly RequestRecord[], isAccepted: (request: RequestRecord) => boolean): ServiceGap[] {
   const probes = history.filter(request => request.what === 'probe')
   const responseTimes = probes
     .filter(request => request.outcome === 'ok' && isAccepted(request))
     .map(request => request.at + request.ms)
-  // An outage that lasts until the end of the history has no answer after it.
+  // An outage that lasts until the end of the history has no response after it.
   return findGaps(
     responseTimes,
     probes.reduce((latest, { at }) => Math.max(latest, at), 0)
   )
 }
 
-/** Every time between two of these, and that from the last one to when the last attempt began. */
+/**
+ * Returns the intervals between consecutive `times`, plus the interval from the last one to the start of the last
+ * attempt.
+ */
 export function findGaps(times: readonly number[], lastAttempt: number): ServiceGap[] {
   const sorted = [...times].sort((a, b) => a - b)
   const last = sorted.at(-1)
@@ -47,8 +53,9 @@ const findLongest = <T extends { ms: number }>(spans: readonly T[]): T | undefin
   spans.reduce<T | undefined>((longest, span) => (longest && longest.ms >= span.ms ? longest : span), undefined)
 
 /**
- * The longest time without a good answer to a probe that touches the window. Undefined when no probe was answered in or around it.
- * @param isGood what a good answer must have besides
+ * Returns the longest interval without a successful probe that overlaps the window, or undefined if no probe succeeded
+ * in or around it.
+ * @param isAccepted an additional condition that a successful probe must meet
  */
 export function findLongestGap(
   history: readonly RequestRecord[],
@@ -67,7 +74,9 @@ interface Pause extends TimeSpan {
   request: RequestRecord
 }
 
-/** For each of the customers' requests how long its action had taken by its end, repetitions included. */
+/**
+ * Returns, for each customer request, how long its action had taken when the request ended, including earlier attempts.
+ */
 function listPauses(history: readonly RequestRecord[]): Pause[] {
   const startedAt = new Map<string, number>()
   return history
@@ -82,7 +91,9 @@ function listPauses(history: readonly RequestRecord[]): Pause[] {
     })
 }
 
-/** The longest time any customer had to wait for one action, repetitions included, among those that touch the window. */
+/**
+ * Returns the longest wait of a customer for one action, including retries, among the actions that overlap the window.
+ */
 export function findLongestPause(history: readonly RequestRecord[], windowFromMs: number, windowToMs: number) {
   const window = { fromMs: windowFromMs, toMs: windowToMs }
   const longest = findLongest(listPauses(history).filter(pause => doSpansOverlap(pause, window)))
@@ -90,18 +101,22 @@ export function findLongestPause(history: readonly RequestRecord[], windowFromMs
 }
 
 export interface SteadyStateStats {
-  /** Longest gap of the probe, the same for answers that name a database node, and a customer's longest wait; null where nothing was measured. */
+  /**
+   * The longest gap between successful probes, the longest gap between probes that reached a database node, and a
+   * customer's longest wait. Each is null if nothing was measured.
+   */
   longestGapMs: number | null
   longestDatabaseGapMs: number | null
   longestPauseMs: number | null
-  /** When the longest of the three began. */
+  /** The start of the longest of the three. */
   atMs: number | null
   failed: RequestRecord[]
 }
 
 /**
- * What was noticed while nothing was broken: gaps and waits that touch no fault.
- * @param watched the times at which customers shopped; between them nobody asked, which is no gap
+ * Returns the longest gaps, the longest wait and the failed requests that overlap no fault.
+ * @param workloadSpans the periods in which the workload ran. No requests are sent between them, so that time is not a
+ * gap
  */
 export function findGapsOutsideFaults(
   history: readonly RequestRecord[],

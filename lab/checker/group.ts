@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node.js has from 21 on. */
+/** Replaces `Map.groupBy`, which requires Node.js 21. */
 export function groupBy<T, K>(items: Iterable<T>, getKey: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {

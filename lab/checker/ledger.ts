@@ -4,39 +4,42 @@ import { buildListTimelines, findReadAnomalies } from './anomalies.ts'
 import { collectWrites } from './writes.ts'
 
 export interface WriteLedger {
-  /** Items whose adding was acknowledged. */
+  /** The number of items whose addition was acknowledged. */
   acknowledged: number
-  /** Of those that must be there at the end, how many are. */
+  /** The number of items that must be on a final list and are. */
   present: number
-  /** Acknowledged, not taken away by anybody, and not there. */
+  /** The number of acknowledged items that are missing although they were never removed. */
   lost: number
-  /** There more than once. */
+  /** The number of items that appear more than once. */
   twice: number
-  /** Taken away with an acknowledgement, or never accepted, and there. */
+  /** The number of items that are present although their removal was acknowledged or their addition never accepted. */
   back: number
-  /** There, but ticked or counted otherwise than was acknowledged; or no order of the writes explains what was answered. */
+  /**
+   * The number of items whose tick or quantity differs from the acknowledged writes, or whose write responses no order
+   * can explain.
+   */
   altered: number
-  /** Writes of which no attempt was ever answered for certain: either end is right. */
+  /** The number of writes for which no attempt got a definite response. Either outcome is correct for these. */
   unknown: number
 }
 
 export interface LedgerVerdict {
   ledger: WriteLedger
   verdict: 'good' | 'bad' | 'nothing proved'
-  /** The items or the reasons behind the verdict, at most ten. */
+  /** The items or reasons behind the verdict, at most ten. */
   evidence: string[]
 }
 
 /**
- * Customers who remove nearly all they add leave little to be looked for: at least half of what was acknowledged is there at the
- * end, or half a full list for each.
+ * Returns whether enough items remain for "nothing was lost" to be meaningful: at least half of the acknowledged items,
+ * or half a full list per list. Customers who remove nearly everything leave little to check.
  */
 export const hasEnoughCoverage = ({ acknowledged, present }: WriteLedger, listCount: number): boolean =>
   present > 0 && present >= Math.min(acknowledged / 2, (listCount * MAX_WORKLOAD_LIST_ITEMS) / 2)
 
 /**
- * Compares what the customers were told with what their lists hold at the end, which is the last read of each. A customer without
- * a final list proves nothing about its items.
+ * Compares the acknowledged writes with the final read of each list. If a list has no final read, the verdict is at
+ * best "nothing proved".
  */
 export function checkLedger(history: readonly RequestRecord[]): LedgerVerdict {
   const finalReads = new Map<string, RequestRecord>()

@@ -1,9 +1,9 @@
 import type { LogicalWrite } from './writes.ts'
 
-/** An item on a list; null: it is not there. */
+/** The state of an item on a list. Null means that the item is not on the list. */
 export type ItemState = Readonly<{ quantity: number; done: boolean }> | null
 
-/** What a write did to an item. */
+/** An item's state before and after a write. */
 interface Effect {
   before: ItemState
   after: ItemState
@@ -12,7 +12,7 @@ interface Effect {
 const isSameState = (a: ItemState, b: ItemState): boolean =>
   a === b || (a !== null && b !== null && a.quantity === b.quantity && a.done === b.done)
 
-/** What an undo makes of an item that is as the write left it, in what that touched; undefined: it is not. */
+/** Returns the state after undoing a write, or undefined if the fields that the write touched have changed since. */
 function applyUndo(state: ItemState, { before, after }: Effect): ItemState | undefined {
   if (before === null || after === null) return isSameState(state, after) ? before : undefined
   if (state === null) return undefined
@@ -28,7 +28,10 @@ function applyUndo(state: ItemState, { before, after }: Effect): ItemState | und
   return reverted
 }
 
-/** What a write may make of an item that is in `state`; nothing when its answer says otherwise. */
+/**
+ * Returns the states that a write may produce from `state`. The result is empty if the write's response rules `state`
+ * out.
+ */
 function applyWrite(
   write: LogicalWrite,
   item: string,
@@ -39,7 +42,8 @@ function applyWrite(
   if (what === 'add') {
     const { quantity = 1_000 } = request
     const isUnticked = state !== null && !state.done
-    // What is still to buy stays as it is, and that is said; what was ticked is to buy again, as much as was asked for.
+    // Adding an unticked item changes nothing, and the response reports that. Adding a ticked item unticks it and sets
+    // the requested quantity.
     if (outcome === 'ok' && isUnticked !== (request.missing === true)) return []
     return [isUnticked ? state : { quantity, done: false }]
   }
@@ -52,7 +56,7 @@ function applyWrite(
     return reverted === undefined ? [] : [reverted]
   }
   if (what === 'clear') {
-    // Without an answer it is not known what was still as it was seen.
+    // Without a response, it is unknown which items still matched the precondition and were cleared.
     if (!request.cleared) return state?.done ? [null, state] : [state]
     if (!request.cleared.includes(item)) return [state]
     return state?.done ? [null] : []
@@ -61,39 +65,40 @@ function applyWrite(
   if (what === 'tick') return [{ ...state, done: request.done ?? true }]
   if (what === 'edit') {
     const { quantity = state.quantity, seen } = request
-    // Nothing is overwritten that whoever typed it had not seen.
+    // An edit never overwrites a quantity that its author had not seen.
     return seen === undefined || state.quantity === seen || state.quantity === quantity ? [{ ...state, quantity }] : []
   }
   const quantity = state.quantity + (request.delta ?? 0)
   return request.left === undefined || request.left === quantity ? [{ ...state, quantity }] : []
 }
 
-/** What an item may be from one time to the next. */
+/** The states that an item may have from `fromMs` until the next moment starts. */
 export interface ItemMoment {
   fromMs: number
-  /** Each is that of some order of the writes. None: no order explains what was answered until then. */
+  /** Each state results from some valid order of the writes. Empty if no order explains the responses so far. */
   states: readonly ItemState[]
 }
 
-/** One order of the writes so far, as far as it matters to what may come. */
+/** One possible order of the writes so far, reduced to what affects later writes. */
 interface Linearisation {
   state: ItemState
-  /** Of the writes under way, those that are done. */
+  /** The in-flight writes that have already taken effect in this order. */
   applied: ReadonlySet<LogicalWrite>
-  /** What those did that are taken back later. */
+  /** The effects of the writes that are undone later, by idempotency key. */
   effects: ReadonlyMap<string, Effect>
 }
 
 const EMPTY_LINEARISATION: Linearisation = { state: null, applied: new Set(), effects: new Map() }
 
 /**
- * What an item may be at any time. A write is done at one moment between its first sending and its first acknowledgement, and
- * agrees with its answer; one without an answer is done at any time since, or never.
+ * Computes the states that an item may have over time. A write takes effect at one instant between its first attempt
+ * and its first acknowledgement, and must agree with its response. A write without a response takes effect at any later
+ * time, or never.
  */
 export function computeItemMoments(item: string, writes: readonly LogicalWrite[]): ItemMoment[] {
   const possible = writes.filter(({ outcome }) => outcome !== 'fail')
   const undone = new Set(possible.map(({ request }) => request.undoes))
-  // What is sent and acknowledged in the same instant overlaps.
+  // Starts sort before ends, so that writes that start and end at the same instant overlap.
   const events = possible
     .flatMap(write => [
       { write, at: write.startMs, isEnd: false },
@@ -122,7 +127,7 @@ export function computeItemMoments(item: string, writes: readonly LogicalWrite[]
   return moments
 }
 
-/** These orders, and all that come of them when any of the writes under way are done, in any order. */
+/** Returns the given linearisations plus all that result from applying any of the in-flight writes in any order. */
 function extendLinearisations(
   linearisations: readonly Linearisation[],
   item: string,

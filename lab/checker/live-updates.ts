@@ -3,15 +3,18 @@ import type { TimeSpan } from './gaps.ts'
 import { groupBy } from './group.ts'
 
 export interface LiveUpdateDelays {
-  /** Changes, each once for everybody else who uses its list. */
+  /** The number of expected updates: one per change and other member of its list. */
   checked: number
-  /** From the acknowledgement until somebody else heard of it, the shortest first; infinite where they never did. */
+  /**
+   * The delays from a change's acknowledgement to its live update, in ascending order. Infinity means that the update
+   * never arrived.
+   */
   ms: number[]
 }
 
 /**
- * How soon each change was heard of by the others who use its list.
- * @param isCounted the time in which a change should have been heard of
+ * Measures how long each change took to reach the other members of its list as a live update.
+ * @param isCounted decides whether to count a change, given the interval in which its update is due
  */
 export function measureLiveUpdateDelays(
   history: readonly RequestRecord[],
@@ -28,7 +31,7 @@ export function measureLiveUpdateDelays(
     if (!isWriteAction(what) || outcome !== 'ok' || version === undefined) continue
     const list = getListName(request)
     const acknowledgedAt = at + request.ms
-    // What is sent again is answered with the same change.
+    // A retry returns the same change, which must count only once.
     if (countedChanges.has(`${list} ${version}`)) continue
     countedChanges.add(`${list} ${version}`)
     if (!isCounted({ fromMs: acknowledgedAt, toMs: acknowledgedAt + withinMs })) continue

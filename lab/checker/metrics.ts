@@ -1,4 +1,4 @@
-/** The values of a metric in Prometheus' text, added up by one of its labels. */
+/** Sums a metric's samples in Prometheus text format, grouped by the value of one label. */
 export function sumMetricByLabel(text: string, name: string, label: string): Map<string, number> {
   const sums = new Map<string, number>()
   for (const [, labels = '', value] of text.matchAll(new RegExp(`^${name}(?:\\{(.*)\\})? (\\S+)$`, 'gm'))) {

@@ -11,23 +11,23 @@ import { groupBy } from './group.ts'
 import type { ItemMoment } from './linearisations.ts'
 import { collectWrites } from './writes.ts'
 
-/** `stale`: all of it was so at one time, but not any more. */
+/** The kind of an incorrect read. `stale` means that the whole list had the observed state at an earlier time. */
 export type ReadAnomalyKind = AnomalyKind | 'stale'
 
 export interface ReadReport {
-  /** Those that followed a write on the same list. */
+  /** The number of reads that followed a write to the same list. */
   checked: number
-  /** Reads that showed what no order of the writes leads to, and how many of them each is. */
+  /** The number of reads that no order of the writes explains. `kinds` breaks it down by anomaly. */
   wrong: number
   kinds: Partial<Record<ReadAnomalyKind, number>>
-  /** Of the checked reads, those that another web server or another database node answered than the last write. */
+  /** The number of checked reads served by a different web server or database node than the last write. */
   elsewhere: number
-  /** Of the checked reads, those that another web server answered. */
+  /** The number of checked reads served by a different web server than the last write. */
   otherServer: number
   examples: string[]
 }
 
-/** Judges every list that was read, as JSON or as a page, whoever wrote on it meanwhile. */
+/** Checks every successful read of a list, as JSON or HTML, against the writes of all its members. */
 export function checkReads(history: readonly RequestRecord[]): ReadReport {
   const result: ReadReport = { checked: 0, wrong: 0, kinds: {}, elsewhere: 0, otherServer: 0, examples: [] }
   const reads = history.filter(request => request.items && request.outcome === 'ok').sort((a, b) => a.at - b.at)
@@ -69,8 +69,8 @@ export function checkReads(history: readonly RequestRecord[]): ReadReport {
 }
 
 /**
- * The items that may have to be on a list at a time; to be asked for later and later ones. A list that was shopped on for an hour had
- * thousands, of which few are left.
+ * Returns a function that lists the items that might have to be on a list at a given time. Call it with increasing
+ * times. This avoids checking every item: after an hour a list has had thousands, of which few remain.
  */
 function createExpectedItemsTracker(timelines: ListTimelines): (atMs: number) => Iterable<string> {
   const getFirstWriteTime = ({ moments }: ItemTimeline) => moments[1]?.fromMs ?? Number.POSITIVE_INFINITY
@@ -89,7 +89,7 @@ function createExpectedItemsTracker(timelines: ListTimelines): (atMs: number) =>
   }
 }
 
-/** `3 wrong of 120 reads (2 altered, 1 stale)`. */
+/** Formats a read report, for example `3 wrong of 120 reads (2 altered, 1 stale)`. */
 export function describeReads({ checked, wrong, kinds }: ReadReport): string {
   const counts = Object.entries(kinds).map(([kind, count]) => `${count} ${kind}`)
   return `${wrong} wrong of ${checked} reads${wrong > 0 ? ` (${counts.join(', ')})` : ''}`

@@ -1,12 +1,12 @@
 export interface RequestShareVerdict {
   holds: boolean
-  /** "web01 150 of 150.0 ± 34", one per server. */
+  /** The observed and expected count for each server, for example "web01 150 of 150 ± 34". */
   evidence: string
 }
 
 /**
- * Whether the counts are what the weights say, each within four standard deviations of a random choice: wide enough that an
- * honest balancer practically never fails, narrow enough that a wrong weight does.
+ * Checks that each server's request count matches its weight, within four standard deviations of a random choice. That
+ * is wide enough that a correct balancer practically never fails, and narrow enough to detect a wrong weight.
  */
 export function checkRequestShares(
   counts: Readonly<Record<string, number>>,

@@ -3,7 +3,10 @@ export interface Point {
   y: number
 }
 
-/** The slope of the line that fits the points best (least squares). @throws with fewer than two different x */
+/**
+ * Returns the slope of the least-squares line through the points.
+ * @throws Error if there are fewer than two distinct x values
+ */
 export function fitSlope(points: readonly Point[]): number {
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length
   const meanX = mean(points.map(point => point.x))

@@ -14,7 +14,7 @@ export function countRequests(history: readonly RequestRecord[]): RequestCounts 
   return { total: history.length, ok: count('ok'), failed: count('fail'), unknown: count('unknown') }
 }
 
-/** How many good answers each value of `field` gave, by name. */
+/** Counts the successful responses per web server, database node or balancer, sorted by name. */
 export function countSuccessesBy(
   history: readonly RequestRecord[],
   field: 'server' | 'node' | 'balancer'
@@ -28,11 +28,11 @@ export function countSuccessesBy(
 }
 
 export interface SessionCounts {
-  /** Sessions begun, by signing up or by logging in. */
+  /** The number of sessions started by signing up or logging in. */
   logins: number
-  /** Logins that a customer was asked for although signed in. */
+  /** The number of times that a signed-in customer was sent to the login page. */
   repeatedLogins: number
-  /** Customers whose session was served by more than one web server. */
+  /** The number of customers whose session was served by more than one web server. */
   movedBetweenServers: number
 }
 
@@ -46,7 +46,7 @@ export function countSessions(history: readonly RequestRecord[]): SessionCounts 
     const at = request.at + request.ms
     signedInAt.set(request.who, Math.min(signedInAt.get(request.who) ?? at, at))
   }
-  // Whoever was never told to be signed in is rightly asked to.
+  // A login prompt is correct for a customer whose sign-in was never acknowledged.
   const repeatedLogins = history.filter(
     request => request.loggedOut && (signedInAt.get(request.who) ?? Number.POSITIVE_INFINITY) <= request.at
   ).length
@@ -64,7 +64,7 @@ const getAcknowledgedWrites = (history: readonly RequestRecord[]) =>
 export const countAcknowledgedWrites = (history: readonly RequestRecord[]): number =>
   getAcknowledgedWrites(history).length
 
-/** `120 add, 60 tick, …`: writes that were acknowledged, by what they are. */
+/** Formats the acknowledged writes by kind, for example `120 add, 60 tick`. */
 export function describeWrites(history: readonly RequestRecord[]): string {
   const counts = [...groupBy(getAcknowledgedWrites(history), ({ what }) => what)].map(
     ([what, writes]) => `${writes.length} ${what}`
@@ -73,7 +73,7 @@ export function describeWrites(history: readonly RequestRecord[]): string {
   return `${counts.join(', ') || 'nothing'}${offlineCount > 0 ? ` (${offlineCount} of them offline)` : ''}`
 }
 
-/** Writes of which at least one attempt got no answer that tells whether it was done. */
+/** Counts the writes that had at least one attempt with an unknown outcome. */
 export function countUnconfirmedWrites(history: readonly RequestRecord[]): number {
   return new Set(
     history
@@ -83,8 +83,9 @@ export function countUnconfirmedWrites(history: readonly RequestRecord[]): numbe
 }
 
 /**
- * Lists on which writes were acknowledged to several customers, by several web servers and as many database nodes.
- * @param nodes those that take writes: one of PostgreSQL
+ * Counts all written lists, and those whose acknowledged writes came from several customers through several web servers
+ * and at least `minNodes` database nodes.
+ * @param minNodes the number of nodes that accept writes: 1 for PostgreSQL
  */
 export function countListsWithSpreadWrites(
   history: readonly RequestRecord[],
@@ -105,7 +106,7 @@ export function countListsWithSpreadWrites(
   return { lists: lists.size, spread: spread.length }
 }
 
-/** The middle of the values; of an even number, the mean of the two in the middle. */
+/** Returns the median, which for an even count is the mean of the two middle values. Throws if there are no values. */
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new Error('median of an empty array')
   const sorted = values.toSorted((a, b) => a - b)
@@ -114,7 +115,7 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 ? upper : (upper + (sorted[middle - 1] as number)) / 2
 }
 
-/** The smallest of the values that at least `share` of them do not exceed. @throws when there is none */
+/** Returns the smallest value that at least `fraction` of the values do not exceed. Throws if there are no values. */
 export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b)
   const found = sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)]

@@ -7,7 +7,7 @@ export interface VrrpAdvert {
   routerId: number
 }
 
-/** Reads tcpdump's lines (`-nn -tt -v`, one per packet); lines that are not adverts are passed over. */
+/** Parses VRRP advertisements from tcpdump output (`-nn -tt -v`, one line per packet), skipping other packets. */
 export function parseVrrpAdverts(lines: readonly string[]): VrrpAdvert[] {
   return lines.flatMap(line => {
     const at = /^(\d+\.\d+)/.exec(line)?.[1]

@@ -1,30 +1,34 @@
 import { getListName, isWriteAction, type RequestRecord, type WriteAction } from '../workload/history.ts'
 
-/** All attempts of one write. */
+/** One write, combined from all the attempts that share its idempotency key. */
 export interface LogicalWrite {
   list: string
   what: WriteAction
   operation: string
-  /** The item written; of a clearing all that were asked for, of an undo those of what it takes back. */
+  /**
+   * The affected items: the item written, all items that a clear requested, or the items of the write that an undo
+   * reverts.
+   */
   items: readonly string[]
-  /** When it was first sent. */
+  /** The time at which the first attempt was sent. */
   startMs: number
-  /** When it was first acknowledged; infinite: never. */
+  /** The time of the first acknowledgement, or Infinity if there was none. */
   endMs: number
   outcome: RequestRecord['outcome']
-  /** The line that acknowledged it, else its first. */
+  /** The attempt that was acknowledged, or the first attempt if none was. */
   request: RequestRecord
 }
 
 /**
- * The writes of a history, in the order in which they were begun. One that an attempt left unknown stays so whatever a later
- * attempt was refused for; one that is acknowledged as refused was not done.
+ * Combines a history's write attempts into writes, ordered by start time. A write with an unknown attempt stays unknown
+ * even if a later attempt is rejected. A write that the server explicitly rejected counts as failed.
  */
 export function collectWrites(history: readonly RequestRecord[]): LogicalWrite[] {
   const writes = new Map<string, LogicalWrite>()
   const sorted = history.toSorted((a, b) => a.at - b.at)
   for (const attempt of sorted) if (!attempt.noted) addAttempt(writes, attempt)
-  // What was noted on a phone counts as acknowledged: it is done before the lists are read for the last time, answered or not.
+  // A write queued offline counts as acknowledged: it must take effect before the final reads, whether or not it got a
+  // response.
   const endMs = (sorted.find(({ what }) => what === 'final')?.at ?? Number.POSITIVE_INFINITY) - 1
   for (const attempt of sorted) {
     if (attempt.noted && !isSettled(writes, writes.get(getWriteKey(attempt))))
@@ -55,13 +59,13 @@ function addAttempt(writes: Map<string, LogicalWrite>, attempt: RequestRecord): 
       request: attempt
     })
   } else if (outcome === 'ok' && (at + ms < existing.endMs || (existing.request.missing && !attempt.missing))) {
-    // Of a double click the later one may be answered first; what an old form is told that is sent again comes later. Where one
-    // changed nothing, the key was free for the other.
+    // Keep the earliest acknowledgement: the second click of a double click may complete first, and a resubmitted old
+    // form completes later. If one attempt changed nothing, the idempotency key was still free for the other.
     Object.assign(existing, { endMs: at + ms, outcome, request: attempt })
   } else if (outcome === 'unknown' && existing.outcome === 'fail') existing.outcome = outcome
 }
 
-/** Done, or refused as somebody had taken the item away. */
+/** Returns whether a write succeeded, or was rejected because its item had been removed. */
 function isSettled(writes: ReadonlyMap<string, LogicalWrite>, write: LogicalWrite | undefined): boolean {
   if (write?.outcome !== 'fail') return write?.outcome === 'ok'
   return [...writes.values()].some(

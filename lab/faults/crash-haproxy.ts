@@ -5,7 +5,10 @@ import { areHostsHealthy, type Fault } from './fault.ts'
 const readHaproxyPid = async (lab: Lab, host: Host) =>
   (await lab.exec(host, ['cat', '/run/haproxy.pid']).catch(() => '')).trim()
 
-/** kill -9 of the HAProxy processes alone. Nobody heals it but the hosts themselves, which start a crashed HAProxy again. */
+/**
+ * Kills only the HAProxy processes with SIGKILL. Healing does nothing, because the hosts restart a crashed HAProxy
+ * themselves.
+ */
 export const crashHaproxy = (...hosts: [Host, ...Host[]]): Fault => {
   const crashedPids = new Map<Host, string>()
   return {

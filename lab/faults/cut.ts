@@ -2,8 +2,9 @@ import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
 /**
- * The engine gives a host that comes back a new interface, eth1 and then eth2, whereas a cable goes back into the socket that it
- * came from, and Keepalived and pgpool look for their address there. Web servers may not do it, and need not.
+ * Renames a reconnected host's interface to eth0. Docker creates a new one each time (eth1, then eth2), but Keepalived
+ * and pgpool expect their address on eth0, as after plugging a cable back in. Web servers lack the permission to rename
+ * it, and do not need to.
  */
 const RENAME_TO_ETH0_SCRIPT = `
   command -v ip >/dev/null || exit 0
@@ -15,14 +16,17 @@ const RENAME_TO_ETH0_SCRIPT = `
   echo "$name $(cat /sys/class/net/eth0/ifindex)" >/run/engine-name
   [ -z "$route" ] || ip route replace $route`
 
-/** The engine knows the interface by the name that it gave, and would leave one of another name where it is: no cut at all. */
+/**
+ * Restores the interface name that Docker assigned. Docker would not remove a renamed interface, so the host would stay
+ * connected.
+ */
 const RESTORE_INTERFACE_NAME_SCRIPT = `
   read -r name index 2>/dev/null </run/engine-name || exit 0
   rm /run/engine-name
   [ "$index" = "$(cat /sys/class/net/eth0/ifindex)" ] || exit 0
   ip link set eth0 down && ip link set eth0 name "$name"`
 
-/** The network cable is pulled: no packet in or out, and nobody is told. */
+/** Disconnects the hosts from the network, like a pulled cable: no packets pass, and no peer is notified. */
 export const cutNetwork: FaultFactory = (...hosts) => ({
   name: `network cut of ${hosts.join(' and ')}`,
   inject: async lab => {

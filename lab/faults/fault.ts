@@ -1,14 +1,17 @@
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
 
-/** Something that breaks, with its heal. Healing what is well does nothing. */
+/** A failure that the lab can inject and heal. Healing a healthy host does nothing. */
 export interface Fault {
-  /** As a sentence's subject: "kill -9 of haproxy01". */
+  /** A noun phrase that can be the subject of a sentence, such as "kill -9 of haproxy01". */
   name: string
   inject(lab: Lab): Promise<void>
   heal(lab: Lab): Promise<void>
   isHealed(lab: Lab): Promise<boolean>
-  /** Where its effect is not plain to see: asked after the heal, what shows that it struck. Undefined: nothing does. */
+  /**
+   * Returns evidence that the fault took effect, or undefined if there is none. Called after healing, for faults whose
+   * effect is not obvious.
+   */
   describeEffect?(lab: Lab): Promise<string | undefined>
 }
 

@@ -1,7 +1,7 @@
 import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
-/** The hosts' processes stand still; their connections stay open and say nothing. */
+/** Pauses the hosts' processes. Their connections stay open but are unresponsive. */
 export const freezeHosts: FaultFactory = (...hosts) => ({
   name: `freeze of ${hosts.join(' and ')}`,
   inject: async lab => void (await runDocker(['pause', ...hosts.map(host => lab.container(host))])),

@@ -8,22 +8,25 @@ import { HEAL_TIMEOUT_MS, STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { pollUntil } from '../runner/waiting.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-/** One node's. */
+/** The connection slots of one database node. */
 interface ConnectionTable {
   fill(lab: Lab): Promise<void>
-  /** @returns how many connections were refused for want of a place */
+  /** Frees the slots and returns how many connections were refused because none was free. */
   empty(lab: Lab): Promise<number>
 }
 
-/** max_connections of lab/config/mariadb. */
+/** The value of max_connections in lab/config/mariadb. */
 const NORMAL_MAX_CONNECTIONS = 300
-/** max_connections while it lasts: connections that do nothing, and the session by which the table is filled and emptied. */
+/**
+ * The value of max_connections during the fault: the idle connections plus the session that fills and empties the
+ * table.
+ */
 const FAULT_MAX_CONNECTIONS = 10
 
 function createMariadbTable(host: Host): ConnectionTable {
   const countRefusedSql =
     "select variable_value from information_schema.global_status where variable_name = 'Aborted_connects';"
-  // Kept open: with no place free nobody gets in, not even to say that there are more.
+  // This session stays open, because with no free slot even an administrator could not connect to raise the limit.
   let session: ChildProcess | undefined
   let sessionOutput: Promise<string> | undefined
   return {
@@ -41,7 +44,8 @@ function createMariadbTable(host: Host): ConnectionTable {
       session.stdin?.write(
         `${countRefusedSql} set global max_connections = ${FAULT_MAX_CONNECTIONS}; kill user 'carrinho';\n`
       )
-      // The application makes a connection only when it has too few: with those to the other node it would not ask for one here.
+      // The application only connects when its pool is too small. With its connections to the other node intact, it
+      // would never try this one.
       for (const other of lab.hosts.filter(candidate => candidate !== host && candidate.startsWith('mariadb')))
         await lab.exec(other, ['mariadb', '--execute', "kill user 'carrinho'"])
     },
@@ -59,10 +63,10 @@ function createPostgresTable(host: Host): ConnectionTable {
   return {
     fill: async lab => {
       since = new Date()
-      // Two hundred processes have to be made, which takes a busy machine half a minute.
+      // This starts two hundred processes, which takes half a minute on a busy machine.
       lab.spawnOnHost(host, ['fill-connections']).on('error', () => undefined)
       await pollUntil(`a full connection table on ${host}`, HEAL_TIMEOUT_MS, async () => {
-        // Whoever watches the host has places too: ordinary users are refused while no more than the reserved ones are free.
+        // Monitoring connections use slots too. Ordinary users are refused once only the reserved slots are free.
         const freeSlots = await queryPostgres(
           lab,
           host,
@@ -71,7 +75,7 @@ function createPostgresTable(host: Host): ConnectionTable {
         ).catch(() => '1')
         return Number(freeSlots) <= 0
       })
-      // Their places go to whoever asks first, which is seldom the application.
+      // The freed slots go to the first client that connects, which is rarely the application.
       await pollUntil(`the end of the sessions on ${host}`, STATE_TIMEOUT_MS, () =>
         terminatePostgresSessions(lab, host).then(
           () => true,
@@ -88,10 +92,10 @@ function createPostgresTable(host: Host): ConnectionTable {
 }
 
 /**
- * The node's connection table is full, of connections that do nothing: the application's are ended, and every new one is
- * refused (MariaDB's error 1040, PostgreSQL's 53300). Whoever asks the node whether it is well still gets in: MariaDB's agent
- * keeps the connection that it has, so that balancers go on taking the node for healthy. PostgreSQL keeps a few places for
- * superusers; pgpools whose health checks find none of them free may vote the host out.
+ * Fills the nodes' connection slots with idle connections. The application's connections are terminated, and new ones
+ * are refused (MariaDB error 1040, PostgreSQL 53300). Health checks still get through: MariaDB's agent keeps its
+ * existing connection, so the balancers consider the node healthy. PostgreSQL reserves a few slots for superusers;
+ * pgpools whose health checks find none free may vote the host out.
  */
 export const exhaustConnections = (...hosts: [Host, ...Host[]]): Fault => {
   const tables = hosts.map(host => (isPostgresHost(host) ? createPostgresTable(host) : createMariadbTable(host)))

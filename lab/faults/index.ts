@@ -50,7 +50,7 @@ export {
 
 interface FaultDefinition {
   hosts: 'none' | 'one' | 'some'
-  /** What such a host's name begins with, where only some can break like this. */
+  /** Restricts the fault to hosts whose name matches. */
   hostPattern?: RegExp
   create(...hosts: [Host, ...Host[]]): Fault
 }
@@ -82,7 +82,10 @@ const FAULT_DEFINITIONS: Readonly<Record<string, FaultDefinition>> = {
 
 export const FAULT_NAMES = Object.keys(FAULT_DEFINITIONS)
 
-/** @throws an Error that says what is possible */
+/**
+ * Creates a fault from its command-line name and hosts.
+ * @throws Error that lists the valid choices
+ */
 export function parseFault(name: string, hosts: string[]): Fault {
   const definition = Object.hasOwn(FAULT_DEFINITIONS, name) ? FAULT_DEFINITIONS[name] : undefined
   if (!definition) throw new Error(`unknown fault "${name}"; expected one of ${FAULT_NAMES.join(', ')}`)

@@ -2,19 +2,22 @@ import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-/** As when a machine takes its clock, which is in UTC, for local time. */
+/** Simulates a machine that interprets its UTC hardware clock as local time. */
 const CLOCK_OFFSET_MS = 2 * 60 * 60_000
 
 const setClock = (lab: Lab, host: Host, aheadMs: number) =>
   lab.exec(host, ['node', '/lab/workload/set-clock.ts', String(aheadMs)])
 
-/** How far the web server's clock is ahead of this computer's, which is the lab's. Milliseconds. */
+/** Returns how far the web server's clock is ahead of this computer's, which is the lab's reference. */
 async function readClockOffsetMs(lab: Lab, host: Host): Promise<number> {
   const { body } = await lab.get('/whoami', { host: `${lab.address(host)}:5000` })
   return Date.parse((JSON.parse(body) as { time: string }).time) - Date.now()
 }
 
-/** The clocks of these web servers jump ahead while they serve, and back. The others' and the database's are right. */
+/**
+ * Sets the clocks of these running web servers ahead; healing resets them. The other servers and the database keep the
+ * correct time.
+ */
 export const jumpClock = (...hosts: [Host, ...Host[]]): Fault => {
   let aheadMs: number[] = []
   return {

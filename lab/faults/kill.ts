@@ -2,7 +2,7 @@ import { runDocker } from '../runner/docker.ts'
 import { HEAL_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
-/** kill -9 of every process of the hosts, at one moment. The engine does not start them again by itself. */
+/** Kills all processes of the hosts at once with SIGKILL. Docker does not restart them automatically. */
 export const killHosts: FaultFactory = (...hosts) => ({
   name: `kill -9 of ${hosts.join(' and ')}`,
   inject: async lab => void (await runDocker(['kill', ...hosts.map(host => lab.container(host))])),

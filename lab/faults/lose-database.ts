@@ -3,7 +3,7 @@ import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
-/** Who may hold the database's address. */
+/** The hosts that can hold the database's virtual IP address. */
 const DATABASE_BALANCERS: readonly Host[] = ['haproxy03', 'haproxy04', 'pgpool01', 'pgpool02', 'pgpool03']
 const getDatabaseBalancers = (lab: Lab) => DATABASE_BALANCERS.filter(host => lab.hosts.includes(host))
 
@@ -15,8 +15,8 @@ const setBlackholeRoutes = (lab: Lab, action: 'replace' | 'del', hosts: readonly
   )
 
 /**
- * No packet comes from the database's address to these web servers any more; all others, and the balancers that look after
- * the web servers, notice nothing.
+ * Drops all packets from the database's address to these web servers. The other web servers and the web balancers are
+ * unaffected.
  */
 export const cutOffFromDatabase: FaultFactory = (...hosts) => {
   let since = new Date()

@@ -3,12 +3,16 @@ import { areHostsHealthy, type FaultFactory } from './fault.ts'
 import { freezeHosts } from './freeze.ts'
 import { killHosts } from './kill.ts'
 
-/** Longer than evs.suspect_timeout plus evs.inactive_timeout of lab.options: the survivor counts it as gone. Milliseconds. */
+/**
+ * Longer than evs.suspect_timeout plus evs.inactive_timeout in lab.options, so that the surviving node evicts the
+ * arbitrator.
+ */
 const ARBITRATOR_FREEZE_MS = 3_500
 
 /**
- * Two of a cluster's three votes at once: the hosts crash while the arbitrator says nothing. It speaks again after seconds, but
- * then each side is a minority of the last Primary component, and Galera forms a new one only when all its members are back.
+ * Removes two of the cluster's three votes at once: the hosts crash while the arbitrator is frozen. The arbitrator
+ * resumes after a few seconds, but each side is then a minority of the last Primary component, and Galera forms a new
+ * one only when all its members are back.
  */
 export const loseQuorum: FaultFactory = (...hosts) => {
   const arbitratorFreeze = freezeHosts('arbitrator')

@@ -12,8 +12,8 @@ const execForEachPeer = (lab: Lab, host: Host, command: string) =>
   lab.exec(host, ['sh', '-c', `for ip; do ${command} || exit 1; done`, 'sh', ...getPeerAddresses(lab, host)])
 
 /**
- * A cut in one direction: what the host sends to the other database hosts goes to a network card that nobody has, as with an
- * outdated ARP entry. It still hears them, and balancers and web servers still hear it.
+ * Creates a one-way partition: the host's packets to the other database hosts go to an unused MAC address, as with a
+ * stale ARP entry. The host still receives their packets, and balancers and web servers still receive its own.
  */
 export const dropPacketsToPeers = (host: Host): Fault => {
   let unacknowledgedBytes = 0
@@ -24,7 +24,7 @@ export const dropPacketsToPeers = (host: Host): Fault => {
       await execForEachPeer(lab, host, `ip neigh replace $ip lladdr ${UNUSED_MAC_ADDRESS} nud permanent dev eth0`)
     },
     heal: async lab => {
-      // What it has sent and nobody has acknowledged, in bytes.
+      // Sum the send queues: bytes that were sent but not acknowledged.
       const sockets = await execForEachPeer(lab, host, 'ss -Htn dst $ip').catch(() => '')
       for (const line of sockets.split('\n')) unacknowledgedBytes += Number(line.trim().split(/\s+/)[2] ?? 0)
       await execForEachPeer(lab, host, 'ip neigh flush to $ip dev eth0 nud permanent')

@@ -7,7 +7,7 @@ import { areHostsHealthy, type Fault } from './fault.ts'
 
 const NEXT_RELEASE_IMAGE = 'carrinho-web-next'
 
-/** A command in the next release's image, on the lab's database. */
+/** Runs a command in the next release's image against the lab's database. */
 const runInNextRelease = (lab: Lab, ...command: string[]) =>
   lab.compose(['run', '--rm', '--no-deps', '--no-TTY', 'next', 'node', ...command])
 const migrate = (lab: Lab) => runInNextRelease(lab, 'dist/cli.js', 'migrate')
@@ -15,7 +15,7 @@ const migrate = (lab: Lab) => runInNextRelease(lab, 'dist/cli.js', 'migrate')
 const runsNextRelease = async (lab: Lab, host: Host) =>
   (await runDocker(['inspect', '--format', '{{.Config.Image}}', lab.container(host)])).trim() === NEXT_RELEASE_IMAGE
 
-/** The releases of the servers that `status` lists, each once, as in `0.2.0 and 99.0.0`. */
+/** Returns the distinct releases of the servers that `carrinho status` lists, for example `0.2.0 and 99.0.0`. */
 async function describeRunningReleases(lab: Lab): Promise<string> {
   const status = await runInNextRelease(lab, 'dist/cli.js', 'status')
   const versions = [...status.matchAll(/^server: .*, release ([^,]+),/gm)].map(([, release]) => release)
@@ -23,10 +23,10 @@ async function describeRunningReleases(lab: Lab): Promise<string> {
 }
 
 /**
- * A release with a migration, rolled out and taken back: `migrate`, which holds back what the servers that are there need;
- * each web server in turn; `migrate` again, which contracts. `serverFirst`: one of the new servers is there before the
- * migration, and waits for it.
- * @throws Error when `migrate` contracts while an old server is there, or does not when there is none
+ * Rolls out a release with a migration; healing rolls it back. The rollout runs `migrate`, which holds back the
+ * migration that would break the running servers, replaces each web server in turn, and runs `migrate` again to
+ * contract the schema. With `serverFirst`, one new server starts before the migration and waits for it.
+ * @throws Error if `migrate` contracts while an old server is running, or fails to contract when none is
  */
 function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[]): Fault {
   let evidence: string | undefined

@@ -4,12 +4,13 @@ import { cutNetwork } from './cut.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 import { killHosts } from './kill.ts'
 
-/** Cut off, while the other node and the arbitrator go on and acknowledge what it does not have. Milliseconds. */
+/** The time for which the node is cut off, while the other node and the arbitrator acknowledge writes without it. */
 const PARTITION_MS = 6_000
 
 /**
- * The Galera node that is left has an old copy: it was cut off, and as it comes back the one that went on without it crashes. What
- * was acknowledged meanwhile is on the dead one alone, so nobody may serve until that has returned.
+ * Leaves only a Galera node with stale data: the node is cut off, and the up-to-date node crashes just as it
+ * reconnects. The writes acknowledged in between exist only on the dead node, so no node may serve until that one
+ * returns.
  */
 export const leaveStaleSurvivor: FaultFactory = (staleNode = 'mariadb02') => {
   const currentNode: Host = staleNode === 'mariadb01' ? 'mariadb02' : 'mariadb01'

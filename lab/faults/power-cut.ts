@@ -3,11 +3,14 @@ import type { Host } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 import { killHosts } from './kill.ts'
 
-/** Every machine of the lab but the shoppers' own, and the door through which this computer looks in. */
+/**
+ * Returns all hosts except `client`, which runs the workload, and `door`, which forwards this computer's ports to the
+ * lab.
+ */
 const getServerHosts = (lab: Lab): [Host, ...Host[]] =>
   lab.hosts.filter(host => host !== 'client' && host !== 'door') as [Host, ...Host[]]
 
-/** kill -9 of everything at one moment, disks kept. */
+/** Kills all server hosts at once with SIGKILL. Their disks are preserved. */
 export const cutPower = (): Fault => ({
   name: 'power cut of everything',
   inject: lab => killHosts(...getServerHosts(lab)).inject(lab),

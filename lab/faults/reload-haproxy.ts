@@ -3,7 +3,7 @@ import { areHostsHealthy, type Fault } from './fault.ts'
 
 const RELOAD_COUNT = 10
 
-/** Reloads it, and counts the processes that took over from one another. */
+/** Reloads HAProxy repeatedly, and prints a line each time a new process has taken over. */
 const RELOAD_SCRIPT = `
   for time in $(seq ${RELOAD_COUNT}); do
     old=$(cat /run/haproxy.pid)
@@ -12,7 +12,7 @@ const RELOAD_SCRIPT = `
     sleep 0.3
   done`
 
-/** HAProxy takes its configuration anew ten times in a row, as when certificates or servers are changed one by one. */
+/** Reloads HAProxy's configuration ten times in a row, as when certificates or servers are changed one by one. */
 export const reloadHaproxy = (...hosts: [Host, ...Host[]]): Fault => {
   let counts: number[] = []
   return {

@@ -1,7 +1,10 @@
 import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
-/** A deployment, or an upgrade: each host is stopped in order, started, and awaited before the next one's turn. */
+/**
+ * Performs a rolling restart, as in a deployment or upgrade: each host is stopped gracefully, started, and healthy
+ * again before the next one stops.
+ */
 export const restartHostsInTurn: FaultFactory = (...hosts) => ({
   name: `rolling restart of ${hosts.join(' and ')}`,
   inject: async lab => {

@@ -2,8 +2,9 @@ import type { Host } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 /**
- * The kernel, short of memory, ends the process that has most of it: MariaDB's server, or one of PostgreSQL's, which then ends all
- * sessions and recovers. Nobody heals it but the hosts themselves.
+ * Simulates the kernel's OOM killer by killing the process that uses the most memory: the MariaDB server, or a
+ * PostgreSQL process, after which PostgreSQL ends all sessions and recovers. Healing does nothing, because the hosts
+ * recover by themselves.
  */
 export const runOutOfMemory = (...hosts: [Host, ...Host[]]): Fault => {
   let killedProcesses: string[] = []

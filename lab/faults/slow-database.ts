@@ -7,13 +7,13 @@ import { areHostsHealthy, type Fault } from './fault.ts'
 
 const DELAY_MS = 2_000
 const BALANCERS = ['haproxy03', 'haproxy04'] as const
-/** Of the relay, and of the server behind it. */
+/** The relay's port and the database server's port, for each engine. */
 const PORTS = { mariadb: [3307, 3306], postgres: [5433, 5432] } as const
 
 /**
- * Every statement of the application reaches the node two seconds late, while the node is well and says so: signs of life
- * and logins are as quick as ever. A relay on the node does it. MariaDB's connections are led through it by the balancers'
- * administration socket; PostgreSQL's, as pgpool cannot be told another port, by the host's own packet filter.
+ * Delays each of the application's statements by two seconds, through a relay on the node. The node still looks
+ * healthy: pings and logins are not delayed. MariaDB connections are redirected through the balancers' admin socket.
+ * PostgreSQL connections are redirected by the host's packet filter, because pgpool cannot be switched to another port.
  */
 export const delayDatabaseStatements = (...hosts: [Host, ...Host[]]): Fault => ({
   name: `statements on ${hosts.join(' and ')} delayed ${DELAY_MS / 1000} s`,
@@ -44,13 +44,13 @@ export const delayDatabaseStatements = (...hosts: [Host, ...Host[]]): Fault => (
   }
 })
 
-/** Statements that the relay has held back; undefined where there was none. */
+/** Returns how many statements the relay has delayed, or undefined if no relay has started. */
 async function countDelayed(lab: Lab, host: Host): Promise<number | undefined> {
   const text = await lab.exec(host, ['cat', '/run/lab/slow-relay']).catch(() => '')
   return text.trim() === '' ? undefined : Number(text)
 }
 
-/** New connections to the node go through the relay, or past it; those that are open are ended. */
+/** Routes new connections to the node through the relay or directly, and terminates the open ones. */
 async function routeConnections(lab: Lab, host: Host, throughRelay: boolean): Promise<void> {
   if (isPostgresHost(host)) {
     const [port, target] = PORTS.postgres

@@ -16,14 +16,16 @@ const setQuota = (lab: Lab, hosts: readonly Host[], quotaUs: number) =>
     ...hosts.map(host => lab.container(host))
   ])
 
-/** How often the host wanted to go on and had to wait, since it started. The file's place depends on the kernel's cgroups. */
+/**
+ * Returns how often the host has been throttled since it started. The file's location depends on the cgroup version.
+ */
 async function countThrottledPeriods(lab: Lab, host: Host): Promise<number> {
   const files = '/sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat'
   const text = await lab.exec(host, ['sh', '-c', `cat ${files} 2>/dev/null || true`])
   return Number(/^nr_throttled (\d+)$/m.exec(text)?.[1] ?? 0)
 }
 
-/** The hosts get a twentieth of a processor, as from a provider whose credits are used up: alive, and far too slow. */
+/** Limits the hosts to 5 % of a CPU, like a cloud instance that has used up its credits: alive, but far too slow. */
 export const throttleCpu = (...hosts: [Host, ...Host[]]): Fault => {
   let before: number[] = []
   return {

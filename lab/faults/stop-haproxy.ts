@@ -1,7 +1,7 @@
 import type { Host } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-/** The HAProxy service alone is stopped, as in the report's experiments 2 and 4; the host and its Keepalived go on. */
+/** Stops only the HAProxy service, as in the report's experiments 2 and 4. The host and its Keepalived keep running. */
 export const stopHaproxy = (host: Host): Fault => ({
   name: `service haproxy stop on ${host}`,
   inject: async lab => void (await lab.exec(host, ['service', 'haproxy', 'stop'])),

@@ -1,10 +1,10 @@
 import type { Host } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-/** Keepalived alone is stopped, in order; HAProxy goes on serving whoever is still connected. */
+/** Stops only Keepalived, gracefully. HAProxy keeps serving its existing connections. */
 export const stopKeepalived = (host: Host): Fault => ({
   name: `keepalived stopped on ${host}`,
-  // The host's supervisor starts nothing while this file is there.
+  // The host's supervisor does not restart Keepalived while this file exists.
   inject: async lab =>
     void (await lab.exec(host, ['sh', '-c', 'touch /run/no-keepalived && kill -TERM $(cat /run/keepalived.pid)'])),
   heal: async lab => void (await lab.exec(host, ['rm', '-f', '/run/no-keepalived'])),

@@ -1,7 +1,7 @@
 import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
-/** A stop in order: the hosts are told to end and given 20 s. */
+/** Stops the hosts gracefully, allowing them 20 s to exit. */
 export const stopHosts: FaultFactory = (...hosts) => ({
   name: `stop of ${hosts.join(' and ')}`,
   inject: async lab =>

@@ -7,8 +7,8 @@ const readCurrentRelease = async (lab: Lab, host: Host) =>
   (await lab.exec(host, ['sh', '-c', 'basename "$(readlink /srv/web/current)"'])).trim()
 
 /**
- * A release on shared storage: written there once, the link moved to it, each web server started again in turn. Healed by moving
- * the link back, and the same turns.
+ * Deploys a release on shared storage: writes it once, points the `current` symlink at it, and restarts each web server
+ * in turn. Healing restores the symlink and restarts them again.
  */
 export function switchRelease(release: string, ...hosts: [Host, ...Host[]]): Fault {
   const [first] = hosts

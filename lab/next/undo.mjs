@@ -1,5 +1,6 @@
-// node undo.mjs contract | all: takes the next release's migrations back, so that the one before can be rolled out again.
-// A lab can do so, as it knows that nothing was written there; a product goes forward.
+// Usage: node undo.mjs contract | all. Reverts the next release's migrations, so that the previous release can be
+// rolled out again. This is safe only in the lab, where nothing writes to the new column. Production migrations only go
+// forward.
 
 const steps = {
   contract: ['delete from schema_migrations where version = 9002'],

@@ -9,22 +9,22 @@ import type { Host } from '../runner/network.ts'
 import { CAPTURE_END_TIMEOUT_MS, CAPTURE_START_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { awaitWithTimeout } from '../runner/waiting.ts'
 
-/** Packets that are being written to a file, for Wireshark and for a scenario's claims. */
+/** A running packet capture, written to a file for Wireshark and for a scenario's checks. */
 export interface PacketCapture {
-  /** Ends it, and gives each packet as a line of tcpdump's text. */
+  /** Stops the capture and returns one line of tcpdump's text per packet. */
   read: () => Promise<string[]>
-  /** Ends it. What has ended stays so. */
+  /** Stops the capture. Idempotent. */
   end: () => Promise<void>
 }
 
 /**
- * Captures the packets that `host` sees and `filter` (pcap's language) lets pass, into `file`.
- * @throws Error when tcpdump does not listen in time
+ * Captures the packets on `host` that match `filter` (pcap syntax) into `file`.
+ * @throws Error if tcpdump does not start listening in time
  */
 export async function startPacketCapture(lab: Lab, host: Host, file: string, filter: string): Promise<PacketCapture> {
   const container = `${lab.project}-capture-${basename(file, '.pcap')}`
   const tcpdump = ['--entrypoint', 'tcpdump', 'carrinho-client']
-  // One that an earlier run left behind holds the name.
+  // A container left over from an earlier run would block the name.
   await runDocker(['rm', '--force', container]).catch(() => '')
   const child = spawn(
     'docker',
@@ -49,14 +49,14 @@ export async function startPacketCapture(lab: Lab, host: Host, file: string, fil
     throw new Error(`the capture on ${host} did not start`)
   }
   const read = async () => {
-    // What was just sent is still on its way through the kernel.
+    // Give the packets that were just sent time to pass through the kernel.
     await sleep(500)
     await end()
     const mount = ['--volume', `${dirname(file)}:/capture:ro`]
     const text = await runDocker([
       ...['run', '--rm', ...mount, ...tcpdump, '-nn', '-tt', '-r', `/capture/${basename(file)}`, '-v', '-A']
     ])
-    // A packet's details and content follow on lines of their own.
+    // tcpdump prints a packet's details and content on continuation lines.
     return text.split(/\n(?=\d+\.\d+ )/).map(packet => packet.replace(/\s+/g, ' '))
   }
   return { read, end }

@@ -5,17 +5,26 @@ import { findPostgresPrimaries, isPostgresHost, POSTGRES_HOSTS } from './postgre
 
 const COUNT_COLUMNS = ['version', 'changes', 'numbers', 'first', 'last', 'came', 'went', 'items'] as const
 
-/** How many items a change says it did this to, whichever database or program wrote it. */
+/**
+ * Builds SQL that counts the occurrences of `substring` in a list's change details. Spaces are removed first, so the
+ * JSON formatting does not matter.
+ */
 const countOccurrencesSql = (substring: string) => {
-  // What it did to a member is told alike.
+  // Skip membership changes, whose details have the same before/after shape.
   const detail = "case when c.kind = 'member' then '' else replace(coalesce(c.detail, ''), ' ', '') end"
   return `coalesce(sum((char_length(${detail}) - char_length(replace(${detail}, '${substring}', ''))) / ${substring.length}), 0)`
 }
 
-/** An addition of what is on the list already changes nothing. From a script it is still recorded, to use up its key. */
+/**
+ * Excludes additions of an item that is already on the list. They change nothing, but are recorded for script requests
+ * to consume the idempotency key.
+ */
 const HAS_EFFECT_SQL = `not (c.kind = 'add' and c.detail like '%"items":[]%')`
 
-/** One line a list, of these and its owner, for either engine; the owner comes last, as it alone may hold spaces. */
+/**
+ * Returns one line per list, on MariaDB or PostgreSQL: the counts, then the owner. The owner comes last because only
+ * that field may contain spaces.
+ */
 const LIST_SUMMARIES_SQL = `select concat_ws(' ', l.version, count(c.version), count(distinct c.version), coalesce(min(c.version), 0),
     coalesce(max(c.version), 0),
     round(${countOccurrencesSql('"before":null')}), round(${countOccurrencesSql('"after":null')}),
@@ -24,7 +33,7 @@ const LIST_SUMMARIES_SQL = `select concat_ws(' ', l.version, count(c.version), c
   from lists l join clientes a on a.id_cliente = l.owner_id left join changes c on c.list_id = l.id
   group by l.id, l.version, l.first_of, a.email`
 
-/** The nodes that must have every change: of Galera all that are there, of PostgreSQL the primary. */
+/** Returns the database nodes that must have every change: all healthy Galera nodes, or the PostgreSQL primary. */
 export async function findUpToDateNodes(context: ScenarioContext): Promise<Host[]> {
   const { hosts } = context.lab
   if (hosts.some(isPostgresHost)) return findPostgresPrimaries(context, POSTGRES_HOSTS)
@@ -33,7 +42,10 @@ export async function findUpToDateNodes(context: ScenarioContext): Promise<Host[
   return nodes
 }
 
-/** All lists and the numbers of their changes, as the node has them. @throws CommandError */
+/**
+ * Reads a summary of every list's changes from one database node.
+ * @throws CommandError
+ */
 export async function readListChangeSummaries({ lab }: ScenarioContext, host: Host): Promise<ListChangeSummary[]> {
   const output = isPostgresHost(host)
     ? await lab.exec(host, [
@@ -47,7 +59,7 @@ export async function readListChangeSummaries({ lab }: ScenarioContext, host: Ho
         '-AXtqc',
         LIST_SUMMARIES_SQL
       ])
-    : // What another node acknowledged is to be here first.
+    : // wsrep_sync_wait first applies the writes that other nodes have acknowledged.
       await lab.exec(host, [
         'mariadb',
         '-N',

@@ -2,15 +2,21 @@ import { sumMetricByLabel } from '../checker/metrics.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 
-/** Of two changes that two nodes make to the same row at once, Galera takes one back: what was counted of that, since the hosts' start. */
+/**
+ * Counts of Galera write conflicts since the hosts started. When two nodes change the same row concurrently, Galera
+ * rolls one transaction back.
+ */
 export interface GaleraConflicts {
-  /** Refused at their commit, as another node's change of the row came first. */
+  /** Transactions rejected at commit, because another node's change to the row came first. */
   certificationFailures: number
-  /** Taken back to let another node's change through; one that was being certified then is counted as refused, too. */
+  /**
+   * Transactions aborted to let another node's change through. One that was being certified also counts as a
+   * certification failure.
+   */
   aborted: number
-  /** Of these, those that the node itself carried out again. */
+  /** Aborted transactions that the node itself replayed. */
   replayed: number
-  /** What the web servers ran again, by the database's error code; 1213 is a conflict. */
+  /** The web servers' retries, by database error code. 1213 is a conflict. */
   retries: Record<string, number>
 }
 
@@ -20,7 +26,10 @@ const STATUS_VARIABLES = {
   replayed: 'wsrep_local_replays'
 }
 
-/** @throws CommandError, or when a web server does not tell */
+/**
+ * Sums the conflict counters of the nodes and the retry metrics of the web servers.
+ * @throws CommandError, or Error if a host does not report its counters
+ */
 export async function readGaleraConflicts(
   { lab }: ScenarioContext,
   nodes: readonly Host[],
@@ -44,7 +53,7 @@ export async function readGaleraConflicts(
   return sums
 }
 
-/** What came between the two. */
+/** Returns the conflicts that occurred between two readings. */
 export function subtractConflicts(before: GaleraConflicts, after: GaleraConflicts): GaleraConflicts {
   const retries = Object.entries(after.retries).map(([cause, count]) => [cause, count - (before.retries[cause] ?? 0)])
   return {

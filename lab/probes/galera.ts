@@ -2,7 +2,7 @@ import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 
-/** What a node's agent says of itself, by name. Empty where it does not answer. */
+/** Returns the status values that a Galera node's agent reports, by name. Empty if the agent does not respond. */
 export async function readGaleraState(context: ScenarioContext, host: Host): Promise<Record<string, string>> {
   const text = await context.lab.exec(host, ['ask', '127.0.0.1']).catch(() => '')
   return Object.fromEntries(
@@ -13,7 +13,7 @@ export async function readGaleraState(context: ScenarioContext, host: Host): Pro
   )
 }
 
-/** Waits until mariadb01 sees so many members, the arbitrator among them. @throws when it does not come to that in time */
+/** Waits until mariadb01 sees `size` cluster members, including the arbitrator. Throws on timeout. */
 export const waitForClusterSize = (context: ScenarioContext, size: number): Promise<number> =>
   context.waitFor(
     `a cluster of ${size}`,

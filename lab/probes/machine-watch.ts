@@ -3,8 +3,8 @@ import type { Lab } from '../runner/lab.ts'
 import type { MachineStall } from '../workload/machine.ts'
 
 /**
- * Watches the one machine under all the lab's hosts while they are broken: what a shopper waited is only as good as the disk
- * and the processor that everybody shared meanwhile.
+ * Records disk and CPU stalls of the machine that runs all the lab's hosts. A shopper's measured wait is only
+ * meaningful together with these stalls.
  */
 export class MachineStallMonitor {
   readonly #child: ReturnType<Lab['spawnOnHost']>
@@ -19,7 +19,10 @@ export class MachineStallMonitor {
     })
   }
 
-  /** The longest moments of disk and of processor that touch the time between, in milliseconds; 0 when none was worth telling. */
+  /**
+   * Returns the longest disk stall and CPU stall that overlap the interval, in milliseconds. 0 means that none reached
+   * the reporting threshold.
+   */
   getLongestStalls(fromMs: number, untilMs: number): Record<MachineStall['what'], number> {
     const longest = { disk: 0, processor: 0 }
     for (const { at, ms, what } of this.#stalls) {
@@ -33,7 +36,7 @@ export class MachineStallMonitor {
   }
 }
 
-/** Undefined for what was cut off in the middle, because the run was. */
+/** Returns undefined for a line that was truncated because the run was interrupted. */
 function parseStall(text: string): MachineStall | undefined {
   try {
     return JSON.parse(text) as MachineStall

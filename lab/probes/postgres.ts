@@ -9,15 +9,21 @@ export const PGPOOL_HOSTS: readonly Host[] = ['pgpool01', 'pgpool02', 'pgpool03'
 
 export const isPostgresHost = (host: Host): boolean => POSTGRES_HOSTS.includes(host)
 
-/** As a superuser, for whom PostgreSQL keeps places: gets in although the table is full. @throws CommandError */
+/**
+ * Runs a query as a superuser, who has reserved slots and can connect even when the connection table is full.
+ * @throws CommandError
+ */
 export const queryPostgres = async (lab: Lab, host: Host, sql: string): Promise<string> =>
   (await lab.exec(host, ['psql', '-U', 'postgres', '-h', '127.0.0.1', '-AXtqc', sql])).trim()
 
-/** The answer of one host to one query; empty when it does not answer. */
+/** Runs a query on one host. Returns an empty string if it fails. */
 export const tryQueryPostgres = ({ lab }: ScenarioContext, host: Host, sql: string): Promise<string> =>
   queryPostgres(lab, host, sql).catch(() => '')
 
-/** Ends the application's sessions on the host, as an administrator would. @throws CommandError */
+/**
+ * Terminates the application's sessions on the host, as an administrator would.
+ * @throws CommandError
+ */
 export const terminatePostgresSessions = async (lab: Lab, host: Host): Promise<void> => {
   await queryPostgres(lab, host, "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'carrinho'")
 }
@@ -29,7 +35,7 @@ export async function findPostgresPrimaries(context: ScenarioContext, hosts = PO
   return primaries
 }
 
-/** Waits until there is one primary. @throws when there is none in time */
+/** Waits until exactly one PostgreSQL host is primary, and returns it with the standbys. Throws on timeout. */
 export async function waitForPostgresRoles(context: ScenarioContext): Promise<{ primary: Host; standbys: Host[] }> {
   let primaries: Host[] = []
   await context.waitFor(
@@ -45,7 +51,7 @@ export async function waitForPostgresRoles(context: ScenarioContext): Promise<{ 
   return { primary, standbys: POSTGRES_HOSTS.filter(host => host !== primary) }
 }
 
-/** Waits until pgpool sends queries to all three hosts again; how long that took, in milliseconds. */
+/** Waits until pgpool sends queries to all three PostgreSQL hosts again. Returns the wait in milliseconds. */
 export const waitForAllPgpoolBackends = (context: ScenarioContext): Promise<number> =>
   context.waitFor(
     'pgpool sends queries to all three again',
@@ -54,13 +60,16 @@ export const waitForAllPgpoolBackends = (context: ScenarioContext): Promise<numb
       const [holder] = await context.lab.findAddressHolders(context.lab.databaseVirtualAddress, PGPOOL_HOSTS)
       if (!holder) return false
       const nodes = await tryQueryPostgres(context, holder, 'show pool_nodes')
-      // The fourth field is pgpool's own view; the next one only says that the host answers.
+      // The fourth field is pgpool's own view of the host. The fifth only shows that the host responds.
       return nodes.split('\n').filter(line => line.split('|')[3] === 'up').length === POSTGRES_HOSTS.length
     },
     3 * HOST_POLL_INTERVAL_MS
   )
 
-/** Waits for the pgpools to hear each other's heartbeats, before which none misses a silent one; those that do, as their logs say. */
+/**
+ * Waits until the pgpools receive each other's heartbeats; before that, none would detect an unresponsive peer. Returns
+ * the pgpools whose log confirms it, even on timeout.
+ */
 export async function waitForPgpoolHeartbeats(context: ScenarioContext): Promise<Host[]> {
   let readyHosts: Host[] = []
   await orUndefined(

@@ -13,36 +13,42 @@ import type { FileOperationRecord, StorageWorkloadOptions } from '../workload/st
 
 export const STORAGE_HOSTS = ['gluster01', 'gluster02', 'gluster03'] as const
 export const WEB_HOSTS = ['web01', 'web02'] as const
-/** Volumes by what they are called here, and where web servers have them. */
+/**
+ * Maps the lab's name for each GlusterFS volume to its real name, which is also its folder under /srv on the web
+ * servers.
+ */
 const VOLUMES = { replica: 'web', arbiter: 'arbiter' } as const
 export type GlusterVolume = keyof typeof VOLUMES
 
-/** Rhythm of each writer and each reader. */
+/** The interval between the operations of each writer and reader. */
 const FILE_INTERVAL_MS = 50
 const WORKER_RESTART_DELAY_MS = 300
-/** So that a reader that began anew has something to read. */
+/** The number of messages replayed to a restarted worker, so that its reader has files to read. */
 const REPLAYED_MESSAGES = 200
 
-/** Files being written and read through both web servers, and how they are looked at in the end. */
+/** A running workload that writes and reads files through both web servers. */
 export interface FileWorkload {
   operations: FileOperationRecord[]
-  /** Nothing is written and read until it returns. */
+  /** Pauses all writers and readers while `action` runs. */
   whilePaused<T>(action: () => Promise<T>): Promise<T>
-  /** Returns when all of them have done what they were at. */
+  /** Stops the workers, and resolves when they have finished their current operation. */
   end(): Promise<void>
-  /** Reads every file that is there through each web server, and compares with what was written. Call it after `end`. */
+  /** Reads every file through each web server and compares it with the recorded writes. Call it after `end`. */
   check(): Promise<FileLedger>
 }
 
 /**
- * On each web server a writer and a reader, 50 ms apart: each reads what the other server's writer was told is there, at once
- * and again later.
+ * Starts a writer and a reader on each web server, each running every 50 ms. A reader reads the files acknowledged to
+ * the other server's writer, immediately and again later.
  */
 export function startGlusterWorkload(context: ScenarioContext, storage: GlusterVolume): FileWorkload {
   return startFileWorkload(context, storage, `/srv/${VOLUMES[storage]}/measured`)
 }
 
-/** The same on the NFS server: through the web servers' mounts where the kernel has NFS, and otherwise through libnfs. */
+/**
+ * Starts the file workload on the NFS server: through the web servers' mounts if the kernel supports NFS, otherwise
+ * through libnfs.
+ */
 export function startNfsWorkload(context: ScenarioContext, isMounted: boolean): FileWorkload {
   return startFileWorkload(context, 'nfs', isMounted ? '/srv/nfs' : `nfs://${context.lab.address('nfs01')}/export`)
 }
@@ -86,10 +92,10 @@ function startFileWorkload(context: ScenarioContext, storage: GlusterVolume | 'n
   }
 }
 
-/** Between two pictures of the customer who sends them. */
+/** The interval between picture uploads. */
 const PICTURE_INTERVAL_MS = 400
 
-/** A customer sends pictures through the site, and looks at each through either web server. */
+/** Starts a customer who uploads pictures through the site and downloads each from both web servers. */
 export function startPictureWorkload(context: ScenarioContext): Omit<FileWorkload, 'whilePaused'> {
   const operations: FileOperationRecord[] = []
   const servers = Object.fromEntries(WEB_HOSTS.map(host => [host, `http://${context.lab.address(host)}:5000`]))
@@ -120,7 +126,7 @@ export function startPictureWorkload(context: ScenarioContext): Omit<FileWorkloa
   }
 }
 
-/** A page's style sheet, read through the site as browsers do. */
+/** Starts a reader that keeps fetching a page's style sheet through the site, as browsers do. */
 export function startAssetWorkload(context: ScenarioContext): Pick<FileWorkload, 'operations' | 'end'> {
   const operations: FileOperationRecord[] = []
   const options = { storage: 'site', host: 'client', where: context.lab.site, everyMs: FILE_INTERVAL_MS }
@@ -129,7 +135,7 @@ export function startAssetWorkload(context: ScenarioContext): Pick<FileWorkload,
   return { operations, end }
 }
 
-/** Begins anew when its host is started again, as in a deployment. */
+/** Starts a workload script on a host, and restarts it when the host restarts, as in a deployment. */
 function startWorker(
   context: ScenarioContext,
   host: Host,
@@ -181,7 +187,7 @@ function startWorker(
   }
 }
 
-/** Undefined for what was cut off in the middle, because its host went away. */
+/** Returns undefined for a line that was truncated because its host died. */
 function parseFileOperation(text: string): FileOperationRecord | undefined {
   try {
     return JSON.parse(text) as FileOperationRecord
@@ -190,12 +196,12 @@ function parseFileOperation(text: string): FileOperationRecord | undefined {
   }
 }
 
-/** As the application: an NFS server takes root for nobody in particular. */
+/** A command prefix that runs as `nobody`, like the application. An NFS server maps root to an anonymous user. */
 export const RUN_AS_NOBODY_ARGS = ['setpriv', '--reuid=nobody', '--regid=nogroup', '--clear-groups']
 
 /**
- * Each command until it ends well, or the listing fails: a server that has just started may refuse to open a file, and the hash of
- * what did not come is not that of other bytes.
+ * Builds a script that prints each file's hash and name. Each command is retried, and the script fails if it keeps
+ * failing: a server that has just started may refuse to open a file, which must not be mistaken for corrupted content.
  */
 const buildNfsListingScript = (where: string) => `set -e
   whole=$(mktemp)
@@ -208,7 +214,7 @@ const buildNfsListingScript = (where: string) => `set -e
   done
   rm "$whole"`
 
-/** Each file's name and the hash of its content, as the host has them. Those that were still being written begin with a dot. */
+/** Returns each file's content hash as the host sees it. Skips incomplete files, whose names start with a dot. */
 async function readFileHashes(context: ScenarioContext, host: Host, where: string): Promise<FileHashes> {
   const command = where.startsWith('nfs:')
     ? buildNfsListingScript(where)
@@ -225,7 +231,7 @@ async function readFileHashes(context: ScenarioContext, host: Host, where: strin
   )
 }
 
-/** What was written in earlier runs goes: the folders hold this run's files alone. */
+/** Deletes the files of earlier runs, so that the folders contain only this run's files. */
 export async function deleteWorkloadFiles(context: ScenarioContext): Promise<void> {
   const volumes = Object.values(VOLUMES).map(volume => `/srv/${volume}/measured`)
   const empty = (host: Host, folders: string[]) =>
@@ -233,7 +239,9 @@ export async function deleteWorkloadFiles(context: ScenarioContext): Promise<voi
   await Promise.all([empty('web01', volumes), empty('nfs01', ['/export'])])
 }
 
-/** Entries that a brick has and another still lacks, of all the bricks; undefined when not all of them say so. */
+/**
+ * Counts the entries that still have to be healed on all bricks. Returns undefined unless every brick reports a count.
+ */
 export async function countUnhealedEntries(
   context: ScenarioContext,
   storage: GlusterVolume
@@ -247,7 +255,7 @@ export async function countUnhealedEntries(
     const counts = [...output.matchAll(/Number of entries: (\d+)$/gm)].map(([, count]) => Number(count))
     return counts.length === STORAGE_HOSTS.length ? counts.reduce((sum, count) => sum + count, 0) : undefined
   }
-  // `info` locks each entry that it looks at, and would be in the way of the heal: only when the bricks' own counts are 0.
+  // `info` locks each entry that it inspects and would slow the heal, so run it only once the bricks' own counts are 0.
   const counted = await countEntries('statistics', 'heal-count')
   return counted === 0 ? countEntries('info') : counted
 }
@@ -257,7 +265,7 @@ async function findHealthyStorageHost(context: ScenarioContext): Promise<Host | 
   return undefined
 }
 
-/** How many of the bricks each web server's mount is connected to, as the mount itself says. */
+/** Returns the number of bricks that a web server's mount reports as connected. */
 export async function countConnectedBricks(
   context: ScenarioContext,
   host: Host,
@@ -268,7 +276,10 @@ export async function countConnectedBricks(
   return Number((await context.lab.exec(host, ['sh', '-c', command]).catch(() => '0')).trim())
 }
 
-/** Healed: every server and web server sees all three bricks, and no brick lacks anything. @returns how long it took; undefined: it is not */
+/**
+ * Waits until both web servers see all three bricks and no entry needs healing.
+ * @returns the wait in milliseconds, or undefined on timeout
+ */
 export async function waitForVolumeHeal(context: ScenarioContext, storage: GlusterVolume): Promise<number | undefined> {
   return orUndefined(
     context.waitFor(

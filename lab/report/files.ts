@@ -7,13 +7,13 @@ import { renderMarkdownReport, renderOverviewPage, renderRunReport } from './htm
 import { type RunData, type RunResult, summarizeRun } from './result.ts'
 import { renderTimelineSvg } from './timeline.ts'
 
-/** Of a run that failed: what its hosts said. */
+/** The file that receives the hosts' logs after a failed run. */
 export const HOSTS_LOG_FILE = 'hosts.log'
-/** Of a scenario with shared storage: each file written or read. */
+/** The file that lists every file operation of a scenario with shared storage. */
 const FILE_OPERATIONS_FILE = 'files.jsonl'
 const REPORTS_DIR = join(LAB_DIR, 'reports')
 
-/** A lab with a name of its own (LAB_NET, LAB_NAME) keeps its reports apart. */
+/** Returns the reports folder. A lab with its own name (LAB_NET, LAB_NAME) gets a subfolder. */
 function getReportsDir(): string {
   const { project } = new Lab('04')
   return join(REPORTS_DIR, project === 'carrinho' ? '' : project)
@@ -25,7 +25,10 @@ function ensureReportDir(scenario: string): string {
   return dir
 }
 
-/** The folder for a run's report, without that of the run before: half a run must not be taken for a whole one. */
+/**
+ * Deletes a scenario's previous report, so that an aborted run cannot be mistaken for a complete one. Returns the
+ * report's folder.
+ */
 export function resetReportDir(scenario: string): string {
   const dir = ensureReportDir(scenario)
   for (const name of [
@@ -53,7 +56,10 @@ export function writeReport(run: RunData): RunResult {
   return result
 }
 
-/** Draws an earlier run's report again from its history. @throws when there is none */
+/**
+ * Regenerates the report of a scenario's last run from its saved history, and returns the HTML file's path. Throws if
+ * the scenario has not been run.
+ */
 export function regenerateReport(scenario: string): string {
   const dir = ensureReportDir(scenario)
   const result = readResult(scenario)
@@ -89,7 +95,7 @@ interface SavedRun {
   timeline: string
 }
 
-/** The last run of each scenario. @throws when there is none */
+/** Reads the last run of each scenario. Throws if no scenario has been run. */
 function readRuns(): SavedRun[] {
   const names = existsSync(getReportsDir()) ? readdirSync(getReportsDir()).sort() : []
   const runs = names
@@ -102,14 +108,17 @@ function readRuns(): SavedRun[] {
   return runs
 }
 
-/** Every run's table and plot on one page; returns its file. */
+/** Writes one HTML page with the table and plot of every run, and returns its path. */
 export function writeOverviewPage(): string {
   const file = join(getReportsDir(), 'index.html')
   writeFileSync(file, renderOverviewPage(readRuns()))
   return file
 }
 
-/** The plots and the table, without the raw histories, for the documentation; returns the page's file. */
+/**
+ * Writes the plots and a Markdown summary of all runs to `dir` for the documentation, without the raw histories.
+ * Returns the Markdown file's path.
+ */
 export function publishMarkdownReport(dir: string): string {
   const runs = readRuns()
   mkdirSync(dir, { recursive: true })

@@ -53,7 +53,7 @@ function describeVerdict({ passed, claims }: RunResult): string {
 const summariseValues = (values: number[]) =>
   values.length > 0 ? [median(values), Math.min(...values), Math.max(...values), values.length] : [null, null, null, 0]
 
-/** One run, opened from the file system: everything is inside. */
+/** Renders the report of one run as a self-contained HTML page. */
 export function renderRunReport(result: RunResult, timeline: string): string {
   const { requests, ledger, sessions } = result
   return renderPage(
@@ -140,7 +140,7 @@ ${renderTable(
   )
 }
 
-/** All runs on one page. */
+/** Renders all runs on one HTML page. */
 export function renderOverviewPage(runs: readonly { result: RunResult; timeline: string }[]): string {
   return renderPage(
     'The lab: all scenarios',
@@ -168,7 +168,7 @@ export const OVERVIEW_COLUMNS = [
   'logins repeated'
 ]
 
-/** Each kind of fault once, with the medians where it was repeated. */
+/** Describes the gaps of each distinct fault, using the medians if it was repeated. */
 function describeFaults(result: RunResult): string {
   const names = [...new Set(result.faults.map(fault => fault.name))]
   return names
@@ -199,7 +199,10 @@ export const buildOverviewRow = (result: RunResult): (string | number)[] => [
 const renderOverviewTable = (results: readonly RunResult[]) =>
   renderTable(OVERVIEW_COLUMNS, results.map(buildOverviewRow))
 
-/** docs/lab/README.md: one row a run, how long each fault was noticed, the runs' own tables, and only the claims that failed. */
+/**
+ * Renders docs/lab/README.md: one row per run, the gaps of each fault, the scenarios' own tables, and the failed
+ * checks.
+ */
 export function renderMarkdownReport(results: readonly RunResult[]): string {
   const machines = [...new Set(results.map(result => result.machine).filter(Boolean))].join('; ')
   const runs = results.map(({ scenario, title, asked, claims, ledger, reads, sessions }) => {
@@ -251,7 +254,9 @@ const renderMarkdownRow = (cells: readonly (string | number)[]) =>
 const renderMarkdownTable = (head: readonly string[], rows: readonly (string | number)[][]) =>
   [head, head.map(() => '---'), ...rows].map(renderMarkdownRow).join('\n')
 
-/** What is the same in each row is said once, below. */
+/**
+ * Renders a Markdown table. In a table of more than five rows, columns with a constant value move to a note below it.
+ */
 function renderCompactTable(head: readonly string[], rows: readonly (string | number)[][]): string {
   const isConstant = head.map((_, index) => rows.length > 5 && rows.every(row => row[index] === rows[0]?.[index]))
   const dropConstantColumns = <T>(row: readonly T[]) => row.filter((_, index) => !isConstant[index])

@@ -20,7 +20,7 @@ export interface CheckResult {
   claim: string
   holds: boolean
   evidence: string
-  /** Missing in results that release 1.0 stored. */
+  /** The kind of check. Results stored by release 1.0 lack it. */
   kind?: CheckKind
   /** Equals `kind === 'guarantee'`. Retained for backward compatibility of result.json. */
   isPromise: boolean
@@ -30,25 +30,31 @@ export interface CheckResult {
 export const shouldFailRun = ({ holds, kind }: CheckResult, enforceLatency = false): boolean =>
   !holds && (kind !== 'latency' || enforceLatency)
 
-/** Times are milliseconds since the start of the run; null where nothing was measured. */
+/**
+ * The timing and impact of one injected fault. Points in time are milliseconds since the start of the run. Null means
+ * that nothing was measured.
+ */
 export interface FaultRecord {
   name: string
   atMs: number
-  /** It is complete from here on: on a busy machine the command that breaks something may take seconds. */
+  /** The time at which injection completed. On a busy machine, the command that injects a fault may take seconds. */
   struckMs: number
   healingMs: number
   healedMs: number
-  /** Until when it was watched: the heal, and what a scenario gives the cluster to settle. */
+  /** The end of the observation window: after healing and the settling time that the scenario allows. */
   untilMs: number
-  /** From the start of what had been broken to the first answer that a database node had part in. */
+  /** The time from restarting the broken hosts to the first response that involved a database node. */
   servedAgainMs: number | null
-  /** Longest time without a good answer to a probe, from the fault to the end of the heal. */
+  /** The longest time without a successful probe, from the fault to the end of the observation window. */
   longestGapMs: number | null
   gapAtMs: number | null
-  /** The same for answers that name a database node: a web server may answer while its database does not. */
+  /**
+   * The longest time without a probe that reached a database node. A web server may respond while its database does
+   * not.
+   */
   longestDatabaseGapMs: number | null
   databaseGapAtMs: number | null
-  /** Longest time that one action of a customer took, repetitions included. */
+  /** The longest time that one customer action took, including retries. */
   longestPauseMs: number | null
   pauseAtMs: number | null
   failedProbes: number
@@ -62,10 +68,10 @@ export interface Measurement {
   values: number[]
 }
 
-/** What a scenario shows in a table of its own. */
+/** A scenario-specific table in the report. */
 export interface ReportTable {
   title: string
-  /** The sentence below it. */
+  /** The note shown below the table. */
   note: string
   head: string[]
   rows: (string | number)[][]
@@ -88,7 +94,7 @@ export interface RunResult {
   figures: Measurement[]
   tables: ReportTable[]
   claims: CheckResult[]
-  /** The options that made it a part of the experiment; empty for the whole. */
+  /** The command-line options that limited the run to a part of the scenario. Empty for a full run. */
   asked: string
   machine: string
   enforceLatency: boolean
@@ -102,7 +108,7 @@ export interface RunData {
   startedAtMs: number
   endedAtMs: number
   history: readonly RequestRecord[]
-  /** What was written to shared storage and read from it, where a scenario has one. */
+  /** The operations on shared storage, if the scenario has any. */
   files: readonly FileOperationRecord[]
   faults: FaultRecord[]
   figures: Measurement[]
@@ -113,7 +119,7 @@ export interface RunData {
   enforceLatency: boolean
 }
 
-/** A run passes when it has at least one claim and none fails it. */
+/** Builds the contents of result.json. A run passes if it has at least one check and no check fails it. */
 export function summarizeRun(run: RunData): RunResult {
   const { ledger, verdict, evidence } = checkLedger(run.history)
   return {

@@ -8,7 +8,7 @@ const WIDTH = 1200
 const LEFT_MARGIN = 130
 const ROW_HEIGHT = 12
 const MARK_HEIGHT = 8
-/** A shorter gap is the probe's own rhythm, or a busy machine. */
+/** Shorter gaps are caused by the probe interval or by a busy machine. */
 const MIN_SHADED_GAP_MS = 100
 
 interface PlotWindow {
@@ -18,10 +18,10 @@ interface PlotWindow {
 }
 
 /**
- * The probes of a run: one mark each, in the row and colour of the web server that answered, the database node beneath,
- * failures in a row of their own. The whole run first, then a closer look at each fault, or at its worst repetition. Faults
- * are vertical lines; the longest gap of each is shaded and labelled. Where files were written and read, each who did so has a row,
- * with what failed above it and its own gap shaded.
+ * Renders a run's probes as an SVG timeline. Each probe is a mark in the row of the web server that responded and in
+ * the row of its database node; failures have their own row. The first panel shows the whole run, and the others zoom
+ * in on each fault or on its worst round. Faults are vertical lines, and the longest gap of each is shaded and
+ * labelled. Each file writer and reader also gets a row, with its failures and its own gap.
  */
 export function renderTimelineSvg(
   history: readonly RequestRecord[],
@@ -76,7 +76,7 @@ export function renderTimelineSvg(
         [fault.databaseGapAtMs, fault.longestDatabaseGapMs, nodesTop, ' without a database']
       ] as const) {
         if (atMs === null || lengthMs === null || lengthMs < MIN_SHADED_GAP_MS) continue
-        // One and the same pause is shaded once.
+        // Skip a database gap that is about the same as the gap already shaded.
         if (label && fault.longestGapMs !== null && lengthMs < fault.longestGapMs * 1.2) continue
         const start = Math.max(atMs, window.fromMs)
         const end = Math.min(atMs + lengthMs, window.toMs)
@@ -116,7 +116,7 @@ export function renderTimelineSvg(
     const failed = probes.filter(request => request.outcome !== 'ok' && isInWindow(request.at - startedAtMs))
     parts.push(
       `<text x="4" y="${failedY + MARK_HEIGHT}">failed</text>`,
-      // Where they were sent: a probe that was given up ends seconds later.
+      // Plot failures at the time they were sent, because a probe that times out ends seconds later.
       `<path d="${failed.map(request => `M${x(request.at - startedAtMs)} ${failedY}l4 ${MARK_HEIGHT}m0 -${MARK_HEIGHT}l-4 ${MARK_HEIGHT}`).join('')}" stroke="${FAILURE_COLOUR}" fill="none"/>`
     )
     tracks.forEach(({ name, operations }, trackIndex) => {
@@ -129,7 +129,7 @@ export function renderTimelineSvg(
           .filter(({ outcome }) => (outcome === 'ok') === isOk)
           .map(({ doneMs }) => `M${x(doneMs)} ${y}v${MARK_HEIGHT}`)
           .join('')
-      // Another storage's writers have nothing to say here.
+      // Tracks of another storage have no marks in this window.
       if (marks.length === 0) return
       const colour = PLOT_COLOURS[(rows.length + trackIndex) % PLOT_COLOURS.length]
       parts.push(
@@ -164,7 +164,10 @@ ${panels.join('\n')}
 `
 }
 
-/** Of faults that were repeated often, those with the longest gap, in the order of the run. */
+/**
+ * Returns the faults that get a panel, in run order: all of them if there are at most 14, otherwise the round with the
+ * longest gap of each.
+ */
 function selectWorstFaults(faults: readonly FaultRecord[]): FaultRecord[] {
   const getLongestGapMs = (fault: FaultRecord) => Math.max(fault.longestGapMs ?? 0, fault.longestDatabaseGapMs ?? 0)
   const worst = new Map<string, FaultRecord>()
@@ -175,7 +178,10 @@ function selectWorstFaults(faults: readonly FaultRecord[]): FaultRecord[] {
   return faults.length <= 14 ? [...faults] : [...worst.values()].sort((a, b) => a.atMs - b.atMs)
 }
 
-/** A gap that begins in what was watched of the fault: not the time before its first file, or after its last. */
+/**
+ * Returns whether a gap starts within the fault's observation window. This excludes the time before a track's first
+ * operation and after its last.
+ */
 const startsDuringFault = (gap: { fromMs: number }, fault: FaultRecord, startedAtMs: number) =>
   gap.fromMs - startedAtMs >= fault.atMs - 1_000 && gap.fromMs - startedAtMs <= fault.untilMs
 

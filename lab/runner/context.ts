@@ -29,13 +29,16 @@ import type { Host } from './network.ts'
 import { HEAL_TIMEOUT_MS, STATE_TIMEOUT_MS } from './timeouts.ts'
 import { pollUntil } from './waiting.ts'
 
-/** A fault that met fewer requests than this proves nothing. */
+/** A fault that overlaps fewer requests than this proves nothing. */
 export const MIN_REQUESTS_PER_FAULT = 100
 
-/** The run was ended from outside, by Ctrl-C. */
+/** Thrown when a run is interrupted by Ctrl-C. */
 export class InterruptedError extends Error {}
 
-/** Undefined where it failed: what was waited for and did not come is for a claim to tell. @throws Interrupted */
+/**
+ * Resolves to undefined if the promise rejects, so that a check can report a wait that timed out.
+ * @throws InterruptedError, which is never swallowed
+ */
 export const orUndefined = <T>(promise: Promise<T>): Promise<T | undefined> =>
   promise.catch(error => {
     if (error instanceof InterruptedError) throw error
@@ -43,51 +46,57 @@ export const orUndefined = <T>(promise: Promise<T>): Promise<T | undefined> =>
   })
 
 export interface FaultOptions {
-  /** How long the fault lasts, from the moment it has been injected. */
+  /** The fault's duration, counted from the end of its injection. */
   holdMs?: number
   /** Extends the fault until the cluster has failed over and serves customers, so that a slow machine gives the same result. */
   holdUntilServed?: boolean
-  /** Between the heal and the end of what is measured: balancers and pools return to normal. */
+  /** The time after healing that is still measured, while balancers and pools return to normal. */
   settleMs?: number
-  /** Awaited after the heal, and still measured: what the heal sets off, such as an address that goes back. */
+  /**
+   * Runs after healing, within the measured window. Use it to wait for an effect of healing, such as an address failing
+   * back.
+   */
   afterHeal?: (() => Promise<void>) | undefined
-  /** Distinguishes it from the same fault under other circumstances. */
+  /** A suffix for the fault's name that distinguishes it from the same fault under other conditions. */
   variant?: string
-  /** What it is called in the report, where the same fault strikes one host and then another. */
+  /** Replaces the fault's name in the report, to group rounds that hit different hosts. */
   displayName?: string
-  /** Asked for while the fault lasts: the moment at which the cluster has to be looked at. */
+  /** Runs while the fault is active, to inspect the cluster. */
   duringFault?: () => Promise<void>
-  /** With few requests it may meet nobody: whether it struck is then said, not claimed. */
+  /** Only prints the fault's effect instead of checking it. Under a light load, a fault may affect no request. */
   mayHaveNoEffect?: boolean
-  /** Why it went as it did, for the class: said after what was observed. */
+  /** An explanation of the result for students, printed after the observations. */
   explanation?: string
 }
 
-/** What the command line says of a run. */
+/** The command-line options of a run. */
 export interface RunSettings {
-  /** How often each fault is repeated, where a scenario repeats; undefined: as often as its figures ask for. */
+  /** The number of rounds per fault, in scenarios that repeat faults. Defaults to the scenario's own number. */
   times?: number | undefined
-  /** How long a soak lasts. */
+  /** The duration of the soak scenario. */
   minutes?: number | undefined
-  /** Once each, and only the faults that have a figure: for CI. */
+  /** Runs only the faults that have a latency target, once each. Intended for CI. */
   short?: boolean
   /** Missed latency targets fail the run. Only meaningful on a machine that does nothing else. */
   enforceLatency?: boolean
-  /** Only the faults whose row holds this text, or one of several with a | between. */
+  /** Runs only the faults whose name contains this text. Separate alternatives with `|`. */
   only?: string | undefined
 }
 
-/** What a scenario acts on: says what happens, breaks, measures, claims. Everything it starts ends with it. */
+/**
+ * The API that a scenario uses to print its progress, run workloads and faults, and record checks. `cleanUp` stops
+ * everything that it started.
+ */
 export class ScenarioContext {
   readonly lab: Lab
   readonly dir: string
   readonly startedAt = Date.now()
-  /** Distinguishes this run's customers and items from earlier ones'. */
+  /** Distinguishes this run's customers and items from those of earlier runs. */
   readonly runId = this.startedAt.toString(36)
   readonly history: RequestRecord[] = []
-  /** What open pages were told of changes, where several use a list. */
+  /** The live updates that the members of shared lists received. */
   readonly liveUpdates: LiveUpdateRecord[] = []
-  /** Of scenarios with shared storage: what was written and read there. */
+  /** The file operations of a scenario with shared storage. */
   readonly files: FileOperationRecord[] = []
   readonly faults: FaultRecord[] = []
   readonly claims: CheckResult[] = []
@@ -97,14 +106,14 @@ export class ScenarioContext {
   readonly settings: RunSettings
   #workloadCount = 0
   readonly #activeFaults = new Set<Fault>()
-  /** When what was broken had been started again. Unix time, milliseconds. */
+  /** The Unix time in milliseconds at which each fault's hosts had been restarted. */
   readonly #restoredAt = new Map<FaultRecord, number>()
   readonly #reconfiguredHosts = new Set<Host>()
   readonly #cleanups: { description: string; undo: () => Promise<void> | void }[] = []
   #endWorkload: (() => Promise<void>) | undefined
-  /** When customers shopped. */
+  /** The periods in which a workload ran. */
   readonly #workloadSpans: TimeSpan[] = []
-  /** What is said when the last request has ended. */
+  /** The checks to run after the last request has ended. */
   readonly #deferredChecks: (() => void)[] = []
 
   constructor(lab: Lab, dir: string, signal: AbortSignal, settings: RunSettings) {
@@ -157,7 +166,7 @@ export class ScenarioContext {
     this.#print(holds ? 'HOLDS' : failureLabel, `${text}. Seen: ${evidence}`)
   }
 
-  /** A measured number for the report's table. */
+  /** Adds a measurement to the report. */
   addMeasurement(measurement: Measurement): void {
     this.figures.push(measurement)
   }
@@ -170,7 +179,10 @@ export class ScenarioContext {
     }
   }
 
-  /** @param everyMs longer where the answer costs several commands, which take much of the one machine's time */
+  /**
+   * Polls until `condition` holds, and returns the wait in milliseconds. Throws on timeout or interruption.
+   * @param intervalMs use a longer interval if the condition runs several commands, which load the shared machine
+   */
   async waitFor(
     description: string,
     timeoutMs: number,
@@ -184,7 +196,7 @@ export class ScenarioContext {
     return pollUntil(description, timeoutMs, poll, intervalMs)
   }
 
-  /** Whoever holds the address: waits until one does, and only one. @throws when it does not come to that in time */
+  /** Waits until exactly one of `hosts` holds the IP address, and returns that host. Throws on timeout. */
   async waitForAddressHolder(address: string, hosts: readonly Host[]): Promise<Host> {
     let holders: Host[] = []
     await this.waitFor(`one of ${hosts.join(', ')} holds ${address}`, STATE_TIMEOUT_MS, async () => {
@@ -194,28 +206,32 @@ export class ScenarioContext {
     return holders[0] as Host
   }
 
-  /** Creates hosts anew with other settings, one after the other; at the end, if the lab stays up, they are as configured again. */
+  /**
+   * Recreates hosts with other settings, one at a time. If the lab stays up after the run, their original settings are
+   * restored.
+   */
   async reconfigure(overrides: Record<string, string>, hosts: Host[]): Promise<void> {
     for (const host of hosts) this.#reconfiguredHosts.add(host)
     await this.lab.reconfigure(overrides, hosts)
   }
 
-  /** Undone at the end, whatever happens until then, the latest first: what is changed without `break`. */
+  /** Registers a cleanup for a change made outside `runFault`. Cleanups always run at the end, in reverse order. */
   addCleanup(description: string, undo: () => Promise<void> | void): void {
     this.#cleanups.unshift({ description, undo })
   }
 
-  /** A table of the scenario's own for the report. */
+  /** Adds a scenario-specific table to the report. */
   addTable(table: ReportTable): void {
     this.tables.push(table)
   }
 
   /**
-   * Starts customers and probe inside the lab's network; returns when every customer has signed in.
-   * @returns the prefix of these customers' names, which no other workload of the run has
+   * Starts the customers and the probe inside the lab's network, and resolves when every customer has signed in.
+   * @returns the prefix of these customers' names, which is unique within the run
    */
   async startWorkload(options: Partial<WorkloadOptions> = {}): Promise<string> {
-    // c01, c02, … of the first workload, 2c01 of the second: names and items are the run's own.
+    // The first workload's customers are c01, c02, …, the second's 2c01, …, so that names and items are unique within
+    // the run.
     this.#workloadCount += 1
     const prefix = this.#workloadCount === 1 ? 'c' : `${this.#workloadCount}c`
     const workloadOptions: WorkloadOptions = {
@@ -258,14 +274,17 @@ export class ScenarioContext {
     )
   }
 
-  /** Customers finish what they are doing and read their lists for the last time. */
+  /**
+   * Stops the workload and runs the deferred checks. Customers first finish their current action and read their final
+   * lists.
+   */
   async stopWorkload(): Promise<void> {
     this.progress('workload ends: customers finish, final lists are read')
     const span = this.#workloadSpans.at(-1)
     if (span) span.toMs = Date.now()
     await this.#endWorkload?.()
-    // Requests that were still under way when their fault's time was up have ended now, and may have taken longest; and what did
-    // not serve again by then may have done so since.
+    // Measure again: requests that outlasted their fault's window have ended now, and may have been the slowest.
+    // Service may also have resumed only after the window.
     for (const record of this.faults) {
       Object.assign(record, this.#measureCustomers(this.startedAt + record.atMs, this.startedAt + record.untilMs))
       record.servedAgainMs ??= this.#measureRecoveryMs(this.#restoredAt.get(record) as number)
@@ -273,17 +292,20 @@ export class ScenarioContext {
     for (const runChecks of this.#deferredChecks.splice(0)) runChecks()
   }
 
-  /** Waits with a verdict until the workload has ended: a request that a fault delayed may still be under way when it is healed. */
+  /**
+   * Defers checks until the workload has ended, because a request delayed by a fault may still be in flight after
+   * healing.
+   */
   deferChecks(runChecks: () => void): void {
     this.#deferredChecks.push(runChecks)
   }
 
-  /** What the customers and the probe noticed while nothing was broken, settings that were changed meanwhile included. */
+  /** Returns the gaps, waits and failures outside of faults, including during reconfiguration. */
   measureSteadyState(): SteadyStateStats {
     return findGapsOutsideFaults(this.history, this.#workloadSpans, this.#getFaultSpans())
   }
 
-  /** How soon others heard of a change while customers shopped, outside of a fault and as long after it. */
+  /** Measures live update delays while the workload ran, excluding each fault and the `withinMs` after it. */
   measureLiveUpdates(withinMs: number): LiveUpdateDelays {
     const faults = this.#getFaultSpans().map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + withinMs }))
     const isCounted = (span: TimeSpan) =>
@@ -296,7 +318,7 @@ export class ScenarioContext {
     return this.faults.map(({ atMs, untilMs }) => ({ fromMs: this.startedAt + atMs, toMs: this.startedAt + untilMs }))
   }
 
-  /** The customers' failed requests that touch a fault. */
+  /** Returns the customers' failed requests that overlap a fault. */
   getFailedRequests({ atMs, untilMs }: FaultRecord): RequestRecord[] {
     const [from, to] = [this.startedAt + atMs, this.startedAt + untilMs]
     return this.history.filter(
@@ -305,7 +327,10 @@ export class ScenarioContext {
     )
   }
 
-  /** Breaks, waits, heals, waits until all is well, and measures what the probe and the customers noticed. */
+  /**
+   * Injects a fault, holds it, heals it, waits until the hosts are healthy, and records its effect on the probe and the
+   * customers.
+   */
   async runFault(fault: Fault, options: FaultOptions = {}): Promise<FaultRecord> {
     const { holdMs = 5_000, settleMs = 2_000 } = options
     this.#print('BREAK', fault.name)
@@ -354,7 +379,7 @@ export class ScenarioContext {
     return record
   }
 
-  /** Returns without an error on timeout: `claimServedDuring` reports the failure. */
+  /** Waits until a customer has been served. A timeout does not throw, because `checkServedDuringFault` reports it. */
   async #waitUntilServed(sinceMs: number): Promise<void> {
     const isServed = async () => {
       const requests = this.history.filter(request => request.at > sinceMs)
@@ -366,7 +391,7 @@ export class ScenarioContext {
     await orUndefined(this.waitFor('a customer is served', STATE_TIMEOUT_MS, isServed))
   }
 
-  /** What was noticed by those whose requests touch the time between. Known for good only when the last of them has ended. */
+  /** Measures the requests that overlap the interval. The result is final only after the last of them has ended. */
   #measureCustomers(fromMs: number, untilMs: number) {
     const requests = this.history.filter(request => request.at + request.ms >= fromMs && request.at <= untilMs)
     const failed = requests.filter(request => request.outcome !== 'ok')
@@ -380,7 +405,10 @@ export class ScenarioContext {
     }
   }
 
-  /** @returns when what was broken had been started again, and went on by itself */
+  /**
+   * Heals a fault and waits until its hosts are healthy.
+   * @returns the Unix time at which the hosts had been restarted and began to recover on their own
+   */
   async heal(fault: Fault): Promise<number> {
     await fault.heal(this.lab)
     const restoredAt = Date.now()
@@ -390,7 +418,10 @@ export class ScenarioContext {
     return restoredAt
   }
 
-  /** Milliseconds from `fromMs` to the first answer to a probe that a database node had part in; null when none came. */
+  /**
+   * Returns the milliseconds from `fromMs` to the first successful probe that reached a database node, or null if there
+   * was none.
+   */
   #measureRecoveryMs(fromMs: number): number | null {
     const responseTimes = this.history
       .filter(request => request.what === 'probe' && request.outcome === 'ok' && request.node)
@@ -399,7 +430,7 @@ export class ScenarioContext {
     return responseTimes.length > 0 ? Math.round(Math.min(...responseTimes) - fromMs) : null
   }
 
-  /** Captures packets as `host` sees them until the returned function is called, which gives them as text. */
+  /** Starts a packet capture on `host`. The returned function stops it and returns the packets as text. */
   async capture(host: Host, name: string, filter: string): Promise<() => Promise<string[]>> {
     const capture = await startPacketCapture(this.lab, host, join(this.dir, `${name}.pcap`), filter)
     this.addCleanup(`capture ${name}`, capture.end)
@@ -407,8 +438,8 @@ export class ScenarioContext {
   }
 
   /**
-   * Ends the workload and heals everything, whatever happened before. Errors are told, not thrown.
-   * @param staysUp the lab goes on after the run, so that its settings matter
+   * Heals all faults, stops the workload and runs the cleanups. Errors are logged, not thrown.
+   * @param staysUp whether the lab keeps running after the run, in which case its settings are restored
    */
   async cleanUp(staysUp: boolean): Promise<void> {
     const tryStep = async (description: string, action: () => Promise<void> | void) => {

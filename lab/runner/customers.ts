@@ -6,10 +6,10 @@ import { CUSTOMERS_READY_TIMEOUT_MS, WORKLOAD_END_TIMEOUT_MS } from './timeouts.
 import { awaitWithTimeout } from './waiting.ts'
 
 /**
- * Starts the workload on the client's machine, and returns when every customer has signed in.
- * @param file to which each line that it writes is added
- * @returns ends it: customers finish what they are doing and read their lists for the last time
- * @throws Error with what the workload said, when they could not sign in
+ * Starts the workload on the client host, and resolves when every customer has signed in.
+ * @param file the file to which each record is appended
+ * @returns a function that stops the workload: customers finish their current action and read their final lists
+ * @throws Error with the workload's stderr if the customers could not sign in
  */
 export async function startWorkloadProcess(
   lab: Lab,
@@ -49,7 +49,10 @@ export async function startWorkloadProcess(
   throw new Error(`the customers could not sign in: ${stderr.trim().slice(-500) || 'timed out'}`)
 }
 
-/** Undefined for what was cut off in the middle, because the client's machine went away: the workload's end says so. */
+/**
+ * Returns undefined for a line that was truncated because the client host died. Stopping the workload reports that
+ * failure.
+ */
 function parseWorkloadLine(text: string): RequestRecord | LiveUpdateRecord | { ready: true } | undefined {
   try {
     return JSON.parse(text) as RequestRecord | LiveUpdateRecord | { ready: true }

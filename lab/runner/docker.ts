@@ -4,9 +4,9 @@ import { COMMAND_TIMEOUT_MS } from './timeouts.ts'
 export interface CommandOptions {
   timeoutMs?: number
   env?: Record<string, string>
-  /** Shown line by line as it comes, instead of kept. */
+  /** Called with each line of standard error as it arrives. */
   onLine?: (line: string) => void
-  /** What it says on standard error is part of the answer, as the logs of a host are. */
+  /** Appends standard error to the result, which is needed for a host's logs. */
   withStderr?: boolean
   /** Interrupts the command, as Ctrl-C would. */
   signal?: AbortSignal | undefined
@@ -21,10 +21,14 @@ export class CommandError extends Error {
   }
 }
 
-/** Runs `docker …` and gives its standard output. @throws CommandError when it fails or takes too long */
+/**
+ * Runs `runDocker` with `args` and returns its standard output.
+ * @throws CommandError if the command fails or times out
+ */
 export function runDocker(args: string[], options: CommandOptions = {}): Promise<string> {
   return new Promise((resolve, reject) => {
-    // A group of its own: Ctrl-C must reach the runner, which heals, and not the commands it heals with.
+    // Use a separate process group: Ctrl-C must reach the runner, which heals faults, but not the commands that it
+    // heals them with.
     const child = spawn('docker', args, {
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -1,14 +1,20 @@
-/** Within this, a second signal is the first one again: npm hands on what the terminal has already sent to everyone. */
+/**
+ * A second signal within this time is a duplicate: npm forwards the signal that the terminal has already sent to the
+ * whole process group.
+ */
 const DUPLICATE_SIGNAL_WINDOW_MS = 1_500
 
 export interface InterruptListener {
-  /** Aborted by the first Ctrl-C, or TERM. */
+  /** Aborts on the first SIGINT or SIGTERM. */
   readonly signal: AbortSignal
-  /** No longer listens. */
+  /** Removes the signal handlers. */
   off(): void
 }
 
-/** The first Ctrl-C or TERM aborts, so that what is broken is healed; the next one ends the process at once. */
+/**
+ * Handles SIGINT and SIGTERM. The first one aborts the returned signal, so that faults can be healed; the second exits
+ * immediately.
+ */
 export function listenForInterrupt(messages: { first: string; second: string }): InterruptListener {
   const controller = new AbortController()
   let firstSignalAt = Number.POSITIVE_INFINITY

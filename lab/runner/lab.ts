@@ -12,11 +12,11 @@ import { pollUntil } from './waiting.ts'
 
 export const LAB_DIR = dirname(dirname(fileURLToPath(import.meta.url)))
 export const ROOT_DIR = dirname(LAB_DIR)
-/** What runs once at the start of a scenario, and is no host. */
+/** Compose services that run once when a scenario starts, and are not hosts. */
 const ONE_OFF_SERVICES: ReadonlySet<string> = new Set(['migrate', 'deploy'])
 const DEFAULT_NET = '172.30.1'
 
-/** What one answer of the site looks like from the client's machine. */
+/** A response from the site, as received on the client host. */
 export interface SiteResponse {
   status: number
   headers: Record<string, string>
@@ -24,23 +24,23 @@ export interface SiteResponse {
   ms: number
 }
 
-/** The containers of one scenario, and what can be done to them. */
+/** Starts, stops and runs commands in the containers of one scenario. */
 export class Lab {
   readonly scenario: string
   readonly net: string
   readonly project: string
   readonly hosts: Host[]
   readonly siteOctet: number
-  /** The documents' own balancers speak plain HTTP alone. */
+  /** False for the balancer configurations taken from the source documents, which serve only plain HTTP. */
   readonly hasHttps: boolean
   readonly #envFile: string
   readonly #env: Record<string, string>
 
-  /** @param overrides variables of the scenario's file that this lab sets otherwise */
+  /** @param overrides variables that replace those in the scenario's env file */
   constructor(scenario: string, overrides: Record<string, string> = {}) {
     this.scenario = scenario
     this.net = process.env.LAB_NET ?? DEFAULT_NET
-    // Two labs on one machine differ in their network, so they differ in their names too.
+    // Two labs on one machine use different networks, so derive the project name from the network.
     this.project =
       process.env.LAB_NAME ?? (this.net === DEFAULT_NET ? 'carrinho' : `carrinho-${this.net.replaceAll('.', '-')}`)
     this.#envFile = join(LAB_DIR, 'scenarios', `${scenario}.env`)
@@ -83,7 +83,10 @@ export class Lab {
     return runDocker(['exec', this.container(host), ...command], options)
   }
 
-  /** The lab whose containers are running, broken ones aside: of the smallest scenario that has them all. */
+  /**
+   * Returns the lab of the smallest scenario that includes all running containers, or undefined if there is none.
+   * Broken hosts need not be running.
+   */
   static async findRunning(scenarios: readonly string[]): Promise<Lab | undefined> {
     const labs = scenarios.map(scenario => new Lab(scenario)).sort((a, b) => a.hosts.length - b.hosts.length)
     const [smallest] = labs
@@ -93,7 +96,7 @@ export class Lab {
     return labs.find(lab => running.every(host => lab.hosts.includes(host as Host)))
   }
 
-  /** True when the containers of this scenario, and of no other, are running. */
+  /** Returns whether exactly this scenario's containers are running. */
   async isUp(): Promise<boolean> {
     const running = await this.#listRunningServices()
     for (const host of ONE_OFF_SERVICES) running.delete(host)
@@ -112,7 +115,9 @@ export class Lab {
     return new Set(names.map(name => name.slice(this.project.length + 1, -2)))
   }
 
-  /** Starts the scenario and waits until the site is ready. Another scenario of this lab is taken down first, data kept. */
+  /**
+   * Starts the scenario and waits until the site is ready. Another running scenario is stopped first, keeping its data.
+   */
   async up(report: (text: string) => void, signal?: AbortSignal): Promise<void> {
     const running = await this.#listRunningServices()
     if ([...running].some(host => !ONE_OFF_SERVICES.has(host) && !this.hosts.includes(host as Host))) {
@@ -132,7 +137,7 @@ export class Lab {
     const deadline = Date.now() + SITE_READY_TIMEOUT_MS
     const startedAt = Date.now()
     let last = ''
-    // Once healthy, a host is not asked again until all are: looking costs more than being.
+    // Do not check a healthy host again: the check costs more CPU time than the idle host does.
     const healthy = new Set<Host>()
     while (Date.now() < deadline && !signal?.aborted) {
       const waitingFor: string[] = []
@@ -160,26 +165,31 @@ export class Lab {
     )
   }
 
-  /** The end of a host's log, as its containers may be gone before anybody reads it. */
+  /**
+   * Returns the end of a host's log for an error report, because the container may be removed before the log is read.
+   */
   async #readLogTail(host: Host): Promise<string> {
     const log = await this.compose(['logs', '--no-color', '--no-log-prefix', '--tail', '5', host]).catch(String)
     return log.replaceAll('\u001b[2K', '').trim() || 'nothing'
   }
 
-  /** What every host of the lab has said, with the times. */
+  /** Returns the logs of all hosts, with timestamps. */
   async logs(): Promise<string> {
     const text = await this.compose(['--profile', '*', 'logs', '--no-color', '--timestamps'])
-    // Compose 2.26 clears a terminal's line before each, whatever it is told about colours.
+    // Compose 2.26 prefixes each line with an "erase line" escape sequence, even with --no-color.
     return text.replaceAll('\u001b[2K', '')
   }
 
-  /** @param withData removes the data of all this lab's scenarios too */
+  /**
+   * Stops and removes the lab's containers.
+   * @param withData also removes the volumes of all this lab's scenarios
+   */
   async down(withData = false): Promise<void> {
     const label = `label=com.docker.compose.project=${this.project}`
-    // Every profile, whichever scenario it was started with.
+    // Use every profile, because the lab may have been started with any scenario.
     await this.compose(['--profile', '*', 'down', '--timeout', '15']).catch(async error => {
-      // After hosts were cut off and killed the engine may keep an endpoint that nothing belongs to any more. The network
-      // then stays, empty, for the next time; everything else is gone, which is what was asked for.
+      // After hosts were disconnected and killed, Docker may keep an orphaned endpoint and refuse to remove the
+      // network. That is harmless if all containers are gone: the next run reuses the empty network.
       if (!(error instanceof CommandError) || !error.output.includes('has active endpoints')) throw error
       if ((await runDocker(['ps', '--all', '--quiet', '--filter', label])).trim()) throw error
     })
@@ -188,7 +198,7 @@ export class Lab {
     if (volumes.length > 0) await runDocker(['volume', 'rm', ...volumes])
   }
 
-  /** In service, not merely running. False also when the host does not exist. */
+  /** Returns whether the host is in service, not merely running. False if the host does not exist. */
   async isHealthy(host: Host): Promise<boolean> {
     const command = getHealthCommand(host)
     if (!command) return true
@@ -202,10 +212,7 @@ export class Lab {
     await pollUntil(`${host} in service`, HEAL_TIMEOUT_MS, () => this.isHealthy(host), HOST_POLL_INTERVAL_MS)
   }
 
-  /**
-   * The same lab with other settings for some hosts, which are created anew with them: one after the other, so that of hosts that
-   * stand in for each other one is always there.
-   */
+  /** Recreates hosts with other settings, one at a time, so that one host of a redundant pair is always in service. */
   async reconfigure(overrides: Record<string, string>, hosts: Host[]): Promise<void> {
     for (const host of hosts) {
       await this.recreate(overrides, host)
@@ -213,12 +220,12 @@ export class Lab {
     }
   }
 
-  /** A host created anew with other settings, not waited for. */
+  /** Recreates a host with other settings, without waiting until it is healthy. */
   async recreate(overrides: Record<string, string>, host: Host): Promise<void> {
     await new Lab(this.scenario, overrides).compose(['up', '--detach', '--no-deps', '--force-recreate', host])
   }
 
-  /** One request from the client's machine, on a connection of its own. */
+  /** Sends a GET request from the client host on a new connection. */
   async get(
     path: string,
     options: { accept?: string; host?: string; headers?: Record<string, string> } = {}
@@ -229,7 +236,7 @@ export class Lab {
     return JSON.parse(output) as SiteResponse
   }
 
-  /** The hosts, of those given, whose interface carries the address now. */
+  /** Returns those of `hosts` that currently have the IP address on their interface. */
   async findAddressHolders(address: string, hosts: readonly Host[]): Promise<Host[]> {
     const holders: Host[] = []
     for (const host of hosts) {
@@ -239,7 +246,7 @@ export class Lab {
     return holders
   }
 
-  /** A long-running command inside a host; its input and output are open. */
+  /** Spawns a long-running command inside a host, with piped standard input and output. */
   spawnOnHost(host: Host, command: string[], user?: string): ChildProcess {
     const userArgs = user === undefined ? [] : ['--user', user]
     return spawn('docker', ['exec', '--interactive', ...userArgs, this.container(host), ...command], { detached: true })
@@ -258,12 +265,12 @@ export class Lab {
   }
 }
 
-/** For what costs a `docker exec` each time, while shoppers share the processors with it. */
+/** The interval for polls that need a `docker exec`, which competes with the workload for CPU time. */
 export const HOST_POLL_INTERVAL_MS = 1_000
 
 function getHealthCommand(host: Host): string[] | undefined {
   if (/^web\d/.test(host)) {
-    // As `carrinho healthcheck --ready`, without starting a Node process for each look.
+    // Equivalent to `carrinho healthcheck --ready`, without starting a Node process for each check.
     return [
       'perl',
       '-MIO::Socket::INET',
@@ -291,7 +298,7 @@ function getHealthCommand(host: Host): string[] | undefined {
   return ['true']
 }
 
-/** Why nobody can listen there; undefined: somebody can. */
+/** Returns the error code if the port cannot be bound, or undefined if it is available. */
 function findListenError(port: number, address: string): Promise<string | undefined> {
   return new Promise(resolve => {
     const server = createServer()
@@ -300,7 +307,7 @@ function findListenError(port: number, address: string): Promise<string | undefi
   })
 }
 
-/** NAME=value lines; what compose would interpolate is left as it stands. */
+/** Parses the NAME=value lines of an env file, without Compose's variable interpolation. */
 export function readEnvFile(file: string): Record<string, string> {
   const variables: Record<string, string> = {}
   for (const line of readFileSync(file, 'utf8').split('\n')) {

@@ -1,4 +1,4 @@
-/** Last octets, as in the report. */
+/** The last octet of each host's IP address, matching the report that the lab reproduces. */
 export const HOST_OCTETS = {
   web01: 180,
   web02: 181,

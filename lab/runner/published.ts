@@ -1,6 +1,6 @@
 import { networkInterfaces } from 'node:os'
 
-/** Where this computer publishes the lab, as docker-compose.yml does. */
+/** Returns the URLs and ports at which docker-compose.yml publishes the lab on this computer. */
 export function getPublishedEndpoints(env: NodeJS.ProcessEnv = process.env) {
   const { LAB_ADDRESS, LAB_PORT = '8080', LAB_HTTPS_PORT = '8443', LAB_STATS_PORT = '9999' } = env
   const hostname = LAB_ADDRESS ?? 'localhost'
@@ -8,7 +8,7 @@ export function getPublishedEndpoints(env: NodeJS.ProcessEnv = process.env) {
     site: `http://${hostname}:${LAB_PORT}`,
     https: `https://${hostname}:${LAB_HTTPS_PORT}`,
     statistics: `http://localhost:${LAB_STATS_PORT}/stats`,
-    /** What has to be free on this computer before the lab starts. */
+    /** The ports that must be free on this computer before the lab starts. */
     ports: [
       { variable: 'LAB_PORT', port: Number(LAB_PORT), address: LAB_ADDRESS ?? '127.0.0.1' },
       { variable: 'LAB_HTTPS_PORT', port: Number(LAB_HTTPS_PORT), address: LAB_ADDRESS ?? '127.0.0.1' },
@@ -17,7 +17,7 @@ export function getPublishedEndpoints(env: NodeJS.ProcessEnv = process.env) {
   }
 }
 
-/** This computer's addresses in the networks around it; those of containers are called otherwise. */
+/** Returns this computer's external IPv4 addresses, excluding Docker's interfaces. */
 export const getLanAddresses = (): string[] =>
   Object.entries(networkInterfaces())
     .filter(([name]) => !/^(docker|br-|veth)/.test(name))
@@ -25,7 +25,7 @@ export const getLanAddresses = (): string[] =>
     .filter(({ family, internal }) => family === 'IPv4' && !internal)
     .map(({ address }) => address)
 
-/** What a phone or a computer has to be told before it trusts the lab's HTTPS, a line each. */
+/** Returns the lines that explain how to make a phone or computer trust the lab's HTTPS certificate. */
 export function getHttpsInstructions(scenario: string, env: NodeJS.ProcessEnv = process.env): string[] {
   const { site, https } = getPublishedEndpoints(env)
   return [

@@ -11,9 +11,10 @@ import type { Scenario } from './scenario.ts'
 export type RunOutcome = 'passed' | 'failed' | 'promise broken'
 
 /**
- * Runs one experiment from start to report. Whatever happens, Ctrl-C included, faults are healed and the workload ends;
- * a lab that was not up before is taken down again, unless `keep`.
- * @returns `passed` when no claim fails the run; `promise broken` when a shopper would have lost something
+ * Runs a scenario and writes its report. Faults are always healed and the workload is stopped, even after Ctrl-C. A lab
+ * that was not running before is stopped again, unless `keep` is set.
+ * @returns `passed` if no check fails the run, `promise broken` if a guarantee to shoppers was violated, and `failed`
+ * otherwise
  */
 export async function runScenario(scenario: Scenario, keep: boolean, settings: RunSettings = {}): Promise<RunOutcome> {
   const lab = new Lab(scenario.number)
@@ -61,7 +62,8 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
     enforceLatency: settings.enforceLatency ?? false
   })
   if (!result.passed) {
-    // The lab goes, and what its hosts said with it: of a failure that comes once in fifty runs this is all there will be.
+    // Save the logs before the containers are removed. For a failure that occurs once in fifty runs, they are the only
+    // evidence.
     const log = await lab.logs().catch(error => `no logs: ${error instanceof Error ? error.message : error}`)
     writeFileSync(join(context.dir, HOSTS_LOG_FILE), log)
     context.progress(`host logs: lab/reports/${scenario.number}/${HOSTS_LOG_FILE}`)
@@ -82,7 +84,7 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
   return result.claims.some(check => check.isPromise && !check.holds) ? 'promise broken' : 'failed'
 }
 
-/** What part of an experiment was asked for; empty for the whole. */
+/** Formats the options that limited the run to a part of the scenario. Empty for a full run. */
 const describeSettings = ({ short, times, minutes, only }: RunSettings): string =>
   [
     short && '--short',

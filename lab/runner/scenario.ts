@@ -1,10 +1,10 @@
 import type { ScenarioContext } from './context.ts'
 
-/** One experiment. Its env file beside it says which hosts take part. */
+/** One experiment of the lab. The env file named after its number in lab/scenarios lists the hosts that take part. */
 export interface Scenario {
   number: string
   title: string
-  /** The document and the experiment that it reproduces. */
+  /** The source document and experiment that the scenario reproduces. */
   source: string
   run(context: ScenarioContext): Promise<void>
 }

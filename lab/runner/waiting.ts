@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Asks until the answer is yes. @throws when it is not within the budget */
+/** Polls until `condition` holds, and returns the wait in milliseconds. Throws on timeout. */
 export async function pollUntil(
   description: string,
   timeoutMs: number,
@@ -16,7 +16,7 @@ export async function pollUntil(
   return Date.now() - startedAt
 }
 
-/** The promise's value, or undefined when it takes longer. */
+/** Returns the promise's value, or undefined if it does not settle within `ms`. */
 export async function awaitWithTimeout<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   const timer = new AbortController()
   try {

@@ -19,7 +19,7 @@ export const scenario: Scenario = {
     let responses: { status: number; server: string }[] = []
     let names: string[] = []
     let isAlternating = false
-    // Anybody else's request, such as the client's own health check, takes a turn too.
+    // Retry, because any other request, such as the client host's health check, also takes a turn.
     for (let tries = 0; tries < 3 && !isAlternating; tries += 1) {
       const command = ['node', '/lab/workload/repeat.ts', `${lab.site}/whoami`, String(REQUESTS)]
       responses = JSON.parse(await lab.exec('client', command))
@@ -37,7 +37,7 @@ export const scenario: Scenario = {
     )
 
     const [client, balancer] = [lab.address('client'), lab.address('haproxy01')]
-    // Each looked for after the one before: a health check may come first, and looks the same from behind.
+    // Search for the packets in sequence: an earlier health check looks the same on the backend side.
     let from = 0
     const findNextPacket = (pattern: RegExp) => {
       const index = packets.findIndex((packet, position) => position >= from && pattern.test(packet))

@@ -10,9 +10,9 @@ import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
 
 const REPETITIONS = 5
-/** The one that stands by first: settings are changed in this order. */
+/** The standby comes first, because the hosts are reconfigured in this order. */
 const BALANCERS: Host[] = ['haproxy02', 'haproxy01']
-/** With the lab's settings. With the report's it is an outage, which is measured. */
+/** The latency target with the lab's settings. The report's settings cause an outage, which is only measured. */
 const SURVIVED_WITHIN_MS = 3_000
 
 async function waitForHolder(context: ScenarioContext, isExpected: (holders: Host[]) => boolean): Promise<Host> {
@@ -25,14 +25,17 @@ async function waitForHolder(context: ScenarioContext, isExpected: (holders: Hos
 }
 
 interface FailoverMeasurements {
-  /** Between stop and start, in milliseconds. */
+  /** The longest gap in each round while HAProxy was stopped, in milliseconds. */
   outages: number[]
-  /** From the start until the address was back where it had been, in milliseconds. */
+  /** The time from restarting HAProxy until the address was back on its original host, in milliseconds. */
   failbacks: number[]
   faults: FaultRecord[]
 }
 
-/** Stops HAProxy on the address's holder, again and again; with `comesBack` only while the address returns to it. */
+/**
+ * Repeatedly stops HAProxy on the host that holds the virtual IP address. With `expectsFailback`, it ends early if the
+ * address does not return to that host.
+ */
 async function measureFailovers(
   context: ScenarioContext,
   settings: string,
@@ -136,7 +139,7 @@ function checkAdverts(context: ScenarioContext, adverts: VrrpAdvert[], first: st
   const masterAdverts = adverts.filter(advert => advert.from === first && advert.priority === 101)
   const intervals = masterAdverts.slice(1).map((advert, index) => advert.at - (masterAdverts[index] as VrrpAdvert).at)
   const regular = intervals.filter(ms => Math.abs(ms - 1_000) < 100).length
-  // Between two takeovers the master is silent for seconds; those steps are not part of its rhythm.
+  // Ignore the long intervals: during a takeover the master sends no such adverts for seconds.
   const uninterrupted = intervals.filter(ms => ms < 1_500).length
   context.check(
     'the master sends VRRP version 2 adverts of priority 101 for router 11',

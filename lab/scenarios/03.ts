@@ -5,7 +5,10 @@ import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkNothingLost, checkTotalOutage } from '../trials/common-checks.ts'
 import { runConcurrentWritersTrial } from '../trials/writers.ts'
 
-/** Of one customer's answers, the least share that each database node must have: HAProxy takes turns by connection, not by query. */
+/**
+ * The minimum share of one customer's responses that each database node must serve. HAProxy balances connections, not
+ * queries.
+ */
 const MIN_NODE_SHARE = 0.1
 const MIN_RESPONSES = 40
 

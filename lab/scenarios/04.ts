@@ -8,10 +8,13 @@ import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'
 import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
 
-/** The latency target for each failover. The measured figures are far below. */
+/** The latency target for each failover. The measured values are far lower. */
 const SURVIVED_WITHIN_MS = 5_000
 
-/** Of the fault alone, without its heal: from the blow until the address has long been elsewhere, in milliseconds. */
+/**
+ * Returns the longest gap in milliseconds caused by the fault itself, excluding its healing: from injection until well
+ * after the address has moved.
+ */
 function measureFailoverGap(context: ScenarioContext, { atMs, struckMs }: FaultRecord): number {
   const gap = findLongestGap(context.history, context.startedAt + atMs, context.startedAt + struckMs + 2_000)
   return gap?.ms ?? Number.NaN

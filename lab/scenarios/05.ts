@@ -8,7 +8,7 @@ import { checkFaultSurvived, checkNothingLost, checkTotalOutage } from '../trial
 
 const SURVIVED_WITHIN_MS = 6_000
 
-/** What a TCP check asks. */
+/** Returns whether `to` accepts TCP connections on the MariaDB port, which is all that a TCP health check tests. */
 const acceptsConnections = (context: ScenarioContext, from: Host, to: Host): Promise<boolean> => {
   const connect = `exit(IO::Socket::INET->new(PeerAddr => "${context.lab.address(to)}:3306", Timeout => 1) ? 0 : 1)`
   return context.lab.exec(from, ['perl', '-MIO::Socket::INET', '-e', connect]).then(
@@ -17,7 +17,7 @@ const acceptsConnections = (context: ScenarioContext, from: Host, to: Host): Pro
   )
 }
 
-/** A server's status in a balancer's statistics: the 18th field of its line. */
+/** Returns a server's status from a balancer's statistics: the 18th field of its CSV line. */
 async function readServerStatus(context: ScenarioContext, balancer: Host, server: Host): Promise<string> {
   const lines = (await context.lab.exec(balancer, ['haproxy-admin', 'show stat'])).split('\n')
   return lines.map(line => line.split(',')).find(fields => fields[1] === server)?.[17] ?? ''
@@ -87,7 +87,7 @@ export const scenario: Scenario = {
       accepts && status.startsWith('DOWN'),
       `mariadb01 ${accepts ? 'accepts' : 'does not accept'} connections from haproxy03, whose statistics call it ${status}`
     )
-    // Until the suspicion has become certainty, a good answer may still come: the outage is claimed from there on.
+    // Requests may still succeed until the survivor has detected the crash, so check the outage only from then on.
     checkTotalOutage(context, { ...crash, struckMs: noticedMs })
     let states: Record<string, string>[] = []
     await orUndefined(

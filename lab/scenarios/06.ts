@@ -7,7 +7,7 @@ import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkNothingLost } from '../trials/common-checks.ts'
 
 const REQUESTS = 240
-/** The least number of requests that must pass a drained server by. */
+/** The minimum number of requests that must bypass a drained server. */
 const DRAINED_REQUESTS = 50
 const SERVERS = ['web01', 'web02', 'web03'] as const satisfies Host[]
 
@@ -34,7 +34,10 @@ const countServers = (responses: RepeatResponse[]) => {
 
 type Shares = [number, number, number]
 
-/** Requests one after the other. @param shares what is expected of them, where it is not as the weights say */
+/**
+ * Configures the balancer, sends sequential requests, and checks their distribution.
+ * @param shares the expected distribution, if it differs from the weights
+ */
 async function checkAlgorithmShares(
   context: ScenarioContext,
   algorithm: string,
@@ -49,7 +52,7 @@ async function checkAlgorithmShares(
   context.check(`${algorithm} with weights ${weights.join(' : ')} shares ${expected}`, verdict.holds, verdict.evidence)
 }
 
-/** Gives the client's machine the addresses, or takes them away. @throws when one of them could not be */
+/** Adds IP addresses to the client host, or deletes them. Throws if any command fails. */
 async function setAddresses(
   context: ScenarioContext,
   action: 'replace' | 'delete',
@@ -72,7 +75,7 @@ export const scenario: Scenario = {
       SERVERS.map(server => lab.get('/servidor', { accept: 'text/html', host: `${lab.address(server)}:5000` }))
     )
     const [year, , day] = new Date().toISOString().slice(0, 10).split('-')
-    // Written as the reader's language has it, so only the parts that all languages share.
+    // The date format depends on the language, so match only the parts that all languages share.
     const date = new RegExp(`>[^<]*\\b0?${Number(day)}\\b[^<]*\\b${year}\\b[^<]*<`)
     const identifiedServers = SERVERS.filter((server, index) => {
       const body = pages[index]?.body ?? ''
@@ -141,7 +144,7 @@ export const scenario: Scenario = {
         `${server} finishes what it has and gets nothing new; its customers stay signed in, because sessions are in the database`
       )
       await setState(server, 'drain')
-      // What was sent to it before is answered within this.
+      // Let the requests that the server has already received complete.
       await context.pause(500)
       const from = Date.now()
       const getRequestsSince = (ms: number) => context.history.filter(request => request.at > ms)

@@ -6,19 +6,19 @@ import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultSurvived, checkForgedHeadersDropped, checkNothingLost } from '../trials/common-checks.ts'
 import type { RequestRecord } from '../workload/history.ts'
 
-/** The one that stands by first: settings are changed in this order. */
+/** The standby comes first, because the hosts are reconfigured in this order. */
 const APACHES: Host[] = ['apache02', 'apache01']
-/** Three adverts of a second each, the skew, and a lost packet's second. */
+/** Allows for three missed one-second adverts, the VRRP skew, and the one-second retransmission of a lost packet. */
 const SURVIVED_WITHIN_MS = 7_000
 
 const findHolder = (context: ScenarioContext) => context.waitForAddressHolder(context.lab.webVirtualAddress, APACHES)
 
-/** The web servers that answered each customer. */
+/** Returns the web servers that served each customer. */
 function groupServersByCustomer(requests: readonly RequestRecord[]): Map<string, Set<string>> {
   const servers = new Map<string, Set<string>>()
   for (const request of requests) {
     if (request.who === 'probe' || request.outcome !== 'ok' || !request.server) continue
-    // The session begins with the answer to the sign-up: before it there is nothing to stick to.
+    // The session starts with the sign-up response, so the sign-up itself is not sticky.
     if (request.what === 'signup') continue
     servers.set(request.who, (servers.get(request.who) ?? new Set()).add(request.server))
   }
@@ -49,7 +49,7 @@ export const scenario: Scenario = {
 
     const getCustomers = (server: string) =>
       [...sticky].filter(([, servers]) => servers.has(server)).map(([customer]) => customer)
-    // The one with more customers: how they fall is Apache's choice.
+    // Kill the server with more customers, because Apache decides how they are distributed.
     const [victim, other]: [Host, Host] =
       getCustomers('web01').length >= getCustomers('web02').length ? ['web01', 'web02'] : ['web02', 'web01']
     const victimCustomers = getCustomers(victim)
@@ -62,7 +62,7 @@ export const scenario: Scenario = {
       holdUntilServed: true,
       explanation: `Each customer of ${victim} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${victim} alone for 5 s (retry) before it tries it again`
     })
-    // Apache sends a request again only when it could not connect: what was under way on the dead server gets its 502.
+    // Apache retries a request only if it could not connect, so requests in flight on the dead server get a 502.
     checkFaultSurvived(context, webServerKill, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
     const laterRequests = context.history.slice(before)
     const moved = victimCustomers.filter(customer =>
@@ -116,7 +116,7 @@ export const scenario: Scenario = {
     const nonStickyFrom = Date.now()
     let nonSticky = new Map<string, Set<string>>()
     let servedByBoth = 0
-    // Sticky customers would not meet both, however long one waits.
+    // Sticky customers would never reach both servers, however long this waits.
     await orUndefined(
       context.waitFor('the customers have met both', STATE_TIMEOUT_MS, async () => {
         nonSticky = groupServersByCustomer(context.history.filter(request => request.at > nonStickyFrom))

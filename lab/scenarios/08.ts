@@ -18,7 +18,7 @@ import { checkFaultSurvived, checkForgedHeadersDropped, checkNothingLost } from 
 import { checkPostgresRestarts } from '../trials/postgres-starts.ts'
 import { isWriteAction } from '../workload/history.ts'
 
-/** The primary's death, and that of a pgpool. */
+/** The latency targets for the death of the primary and of a pgpool. */
 const PRIMARY_FAILOVER_TARGET_MS = 8_000
 const PGPOOL_FAILOVER_TARGET_MS = 3_000
 
@@ -141,8 +141,8 @@ export const scenario: Scenario = {
 }
 
 /**
- * Run on a web server with the application's own connection: pgpool begins a transaction on a standby, too, where nothing follows
- * until its end.
+ * Runs a 3 s transaction on a web server, through the application's own connection. pgpool also begins the transaction
+ * on a standby, where it stays idle until the end.
  */
 const SLOW_TRANSACTION_SCRIPT = `
   import { readConfig } from '/app/dist/config.js'
@@ -156,9 +156,10 @@ const SLOW_TRANSACTION_SCRIPT = `
   console.log(Date.now() - since + ' ms')
   process.exit()`
 
-/** Of a transaction that stands still the database lets go after 2 s, and of no other. */
+/** Checks that the database's 2 s timeout for idle transactions does not abort a long transaction that is busy. */
 async function checkSlowTransaction(context: ScenarioContext): Promise<void> {
-  // A connection may lead to the primary for its reads, too: each of these has a chance of two in three to have a standby.
+  // A connection may use the primary for its reads too. Each of these five has a two in three chance of involving a
+  // standby.
   const results = await Promise.all(
     Array.from({ length: 5 }, () =>
       context.lab.exec('web01', ['node', '--input-type=module', '--eval', SLOW_TRANSACTION_SCRIPT]).then(
@@ -174,12 +175,15 @@ async function checkSlowTransaction(context: ScenarioContext): Promise<void> {
   )
 }
 
-/** A commit waits for a standby: writing goes on only when the other one has found the new primary. */
+/**
+ * Checks that writes resume before the old primary returns. A commit waits for a standby, so the remaining standby must
+ * first follow the new primary.
+ */
 function checkWritesResumed(context: ScenarioContext, fault: FaultRecord, oldPrimary: Host): void {
   const from = context.startedAt + fault.atMs
   const firstWriteMs = context.history
     .filter(request => isWriteAction(request.what) && request.outcome === 'ok')
-    // The command that kills takes its time, during which the old primary still answers.
+    // The kill command takes a while, during which the old primary still responds.
     .filter(request => request.node !== undefined && request.node !== oldPrimary)
     .map(request => request.at + request.ms - from)
     .filter(ms => ms > 0)

@@ -24,16 +24,19 @@ import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 
-/** No shopper waits longer for the list, whatever the storage does: the list is not on it. */
+/** The latency target for the list during any storage fault. The list is not on the shared storage. */
 const LIST_LATENCY_TARGET_MS = 2_500
-/** No file operation waits longer when one of three bricks is lost: the silent ones are given up after network.ping-timeout. */
+/**
+ * The latency target for file operations when one of three bricks is lost. An unresponsive brick is dropped after
+ * network.ping-timeout.
+ */
 const FILE_LATENCY_TARGET_MS = 6_000
-/** Of each fault of one brick; --times says otherwise. */
+/** The number of rounds of each single-brick fault, unless --times is given. */
 const DEFAULT_ROUNDS = 2
 
 const NEXT_RELEASE = '99.0.0'
 
-/** What one row of the table says: a fault, and each repetition's longest gaps. */
+/** One row of the report's table: a fault and the longest gaps in each of its rounds. */
 interface FaultRow {
   name: string
   times: number
@@ -86,7 +89,7 @@ export const scenario: Scenario = {
       recordRound(context, rows, record, workload, siteOperations, healedMs)
       return record
     }
-    /** A fault of one brick of three: nobody may notice for long. */
+    /** Runs a fault of one brick of three, which may only cause a short delay. */
     const breakOneBrick = async (fault: Fault, options: FaultOptions) => {
       const records: FaultRecord[] = []
       for (let round = 0; round < times; round += 1)
@@ -221,7 +224,7 @@ export const scenario: Scenario = {
   }
 }
 
-/** Which release each web server runs, by the folder that its process is in. */
+/** Returns the release that each web server runs, taken from its process's working directory. */
 async function readRunningReleases(context: ScenarioContext): Promise<string[]> {
   const command = 'basename "$(readlink "/proc/$(pgrep -x -f "node .*dist/cli.js serve")/cwd")"'
   return Promise.all(
@@ -242,7 +245,7 @@ function getLongestGapMs(
   )
 }
 
-/** Keeps what a repetition showed: of writers and readers through either server the one that stood still longest. */
+/** Adds one round's gaps to the fault's row. For writers and readers, the longer gap of the two servers counts. */
 function recordRound(
   context: ScenarioContext,
   rows: FaultRow[],
@@ -281,7 +284,10 @@ function recordRound(
   }
 }
 
-/** Each has done something before and after, so that its rest is no gap of a fault's. */
+/**
+ * Pauses the file workload while the volume heals. Every writer and reader succeeds once before and after, so that the
+ * pause is not counted as a fault's gap.
+ */
 async function waitForHealWhilePaused(
   context: ScenarioContext,
   workload: FileWorkload,
@@ -307,7 +313,8 @@ async function checkStartWithoutBrick(
       connectedBricks = await countConnectedBricks(context, 'web01', 'replica')
     }
   }
-  // What files do meanwhile is known already, and all that is written has to be healed.
+  // Pause the file workload: this fault's effect on files is already measured, and every new file would have to be
+  // healed.
   const record = await workload.whilePaused(() => context.runFault(killHosts(deadHost), options))
   await waitForHealWhilePaused(context, workload, 'replica')
   checkFaultSurvived(context, record, { withinMs: LIST_LATENCY_TARGET_MS })
@@ -346,13 +353,16 @@ function checkFileOperationsResumed(
   )
 }
 
-/** Told, not waited for: no operation ends well, and none is acknowledged that is not there. */
+/**
+ * Checks that file operations end with an error during the fault instead of hanging or succeeding, and that they
+ * succeed again afterwards.
+ */
 function checkFileOperationsStopped(
   context: ScenarioContext,
   record: FaultRecord,
   operations: readonly FileOperationRecord[]
 ): void {
-  // From a moment after the blow: what was under way may still have ended well.
+  // Skip the first second, in which operations in flight may still succeed.
   const [from, to] = [context.startedAt + record.struckMs + 1_000, context.startedAt + record.healingMs]
   const during = operations.filter(
     operation => operation.at + operation.ms >= from && operation.at + operation.ms <= to
@@ -366,7 +376,10 @@ function checkFileOperationsStopped(
   )
 }
 
-/** With the site's own apology, which is 503, and not with a wait or another error. */
+/**
+ * Checks that picture requests that fail during the fault get the application's own 503, not a timeout or another
+ * error.
+ */
 function checkPicturesUnavailable(
   context: ScenarioContext,
   record: FaultRecord,
@@ -383,7 +396,7 @@ function checkPicturesUnavailable(
   )
 }
 
-/** Until every writer and reader has ended something well again. */
+/** Waits until every writer and reader has completed another operation successfully. */
 async function waitForFiles(context: ScenarioContext, operations: readonly FileOperationRecord[]): Promise<void> {
   const since = Date.now()
   await orUndefined(
@@ -395,7 +408,11 @@ async function waitForFiles(context: ScenarioContext, operations: readonly FileO
   )
 }
 
-/** @param renames whether files were written beside and renamed: without it a write that was cut short leaves half a file */
+/**
+ * Checks that every acknowledged file is intact and was read correctly.
+ * @param usesRename whether files were written under a temporary name and then renamed. Without that, an interrupted
+ * write leaves a partial file
+ */
 function checkNoFileLost(context: ScenarioContext, label: string, ledger: FileLedger, usesRename = true): void {
   const { acknowledged, unknown, lost, corrupted, partial, badReads, reads } = ledger
   const violations = [...lost, ...corrupted, ...(usesRename ? partial : [])]

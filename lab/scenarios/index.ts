@@ -31,7 +31,10 @@ export const scenarios: readonly Scenario[] = [
   soak
 ]
 
-/** @throws an Error that names those there are */
+/**
+ * Returns the scenario with this number or name.
+ * @throws Error that lists the valid scenarios
+ */
 export function getScenario(number: string | undefined): Scenario {
   const found = scenarios.find(scenario => scenario.number === number)
   if (!found)

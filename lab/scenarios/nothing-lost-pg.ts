@@ -22,15 +22,15 @@ const findPrimary = async (context: ScenarioContext): Promise<Host> => (await wa
 const findStandby = async (context: ScenarioContext): Promise<Host> =>
   (await waitForPostgresRoles(context)).standbys[0] ?? 'pg02'
 const findActivePgpool = createAddressHolderSelector('databaseVirtualAddress', PGPOOL_HOSTS)
-/** One of those through which no statement goes: it votes, and perhaps leads. */
+/** Returns a pgpool that handles no statements. It still votes, and may be the leader. */
 const findSparePgpool = async (context: ScenarioContext, round: number): Promise<Host> => {
   const holder = await findActivePgpool(context)
   return PGPOOL_HOSTS.filter(host => host !== holder)[round % 2] as Host
 }
 
 /**
- * Where the database itself fails a request may wait as long as its deadline, 8 s, and be sent once more; nobody need notice that
- * a pgpool dies.
+ * When the database itself fails, a request may wait until its 8 s deadline and be retried once. The death of a pgpool
+ * must not fail any request.
  */
 const trials: FaultTrial[] = [
   {
@@ -142,7 +142,8 @@ const trials: FaultTrial[] = [
     pauseMs: 2_500,
     holdMs: 12_000
   },
-  // Every write goes to the primary, and no other host takes its place while it is only slow: the database is away meanwhile.
+  // All writes go to the primary, and a slow primary triggers no failover, so the database is unavailable during this
+  // fault.
   {
     name: 'PostgreSQL primary: statements delayed 2 s',
     selectHost: findPrimary,
@@ -173,8 +174,8 @@ const trials: FaultTrial[] = [
     fault: dropPacketsToPeers,
     allowedFailures: 'a page that retries'
   },
-  // Once each, and without their figures for the pause, which are judged on Galera: the web tier is the same, but here twelve hosts
-  // with a hundred and fifty processes share the machine.
+  // Run these once each, without their latency targets, which are checked on Galera. The web tier is the same, but here
+  // twelve hosts with 150 processes share the machine.
   ...WEB_TIER_TRIALS.map(({ pauseMs: _, ...trial }) => trial),
   {
     name: 'PostgreSQL hosts: rolling restart',
@@ -182,7 +183,7 @@ const trials: FaultTrial[] = [
     allowedFailures: 'a page that retries',
     holdMs: 0
   },
-  // pgpool lives on, and has to take back a primary that it knows as dead.
+  // pgpool keeps running, and has to reattach a primary that it has marked as down.
   {
     name: 'all PostgreSQL hosts at once: kill -9',
     fault: () => killHosts(...POSTGRES_HOSTS),
@@ -199,7 +200,7 @@ export const scenario: Scenario = {
   run: context =>
     runFaultTrials(context, trials, async () => {
       await waitForAllPgpoolBackends(context)
-      // One that was cut off must not stay primary beside the one that took its place.
+      // A primary that was cut off must not remain primary alongside its replacement.
       await waitForPostgresRoles(context)
     })
 }

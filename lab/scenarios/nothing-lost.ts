@@ -26,14 +26,17 @@ import { createAddressHolderSelector, WEB_TIER_TRIALS } from '../trials/web-tria
 import { runConcurrentWritersTrial } from '../trials/writers.ts'
 
 const findDatabaseBalancer = createAddressHolderSelector('databaseVirtualAddress', ['haproxy03', 'haproxy04'])
-/** The node that answered most of late: the other one may have come back so recently that hardly anyone would miss it. */
+/**
+ * Returns the node that served the most requests in the last 3 s. The other one may have rejoined so recently that its
+ * loss would hardly be noticed.
+ */
 const findBusiestNode = async (context: ScenarioContext): Promise<Host> => {
   const recent = context.history.filter(request => request.at > Date.now() - 3_000)
   const { mariadb01 = 0, mariadb02 = 0 } = countSuccessesBy(recent, 'node')
   return mariadb01 > mariadb02 ? 'mariadb01' : 'mariadb02'
 }
 
-/** The figures are those of the table that this project set itself. */
+/** The targets are the project's own. */
 const trials: FaultTrial[] = [
   ...WEB_TIER_TRIALS,
   {
@@ -130,7 +133,8 @@ const trials: FaultTrial[] = [
     fault: dropPacketsToPeers,
     allowedFailures: 0
   },
-  // Two votes of three: no majority, whatever is done. What counts is that service returns with the node, and nobody types anything.
+  // Losing two of three votes always loses quorum. The requirement is that service resumes when the node returns,
+  // without manual steps.
   {
     name: 'database node: kill -9 while the arbitrator is silent',
     selectHost: findBusiestNode,
@@ -138,7 +142,7 @@ const trials: FaultTrial[] = [
     holdMs: 10_000,
     servingWithinMs: 60_000
   },
-  // The survivor is there, and must not serve: what was acknowledged last is on the dead one.
+  // The survivor must not serve, because the last acknowledged writes exist only on the dead node.
   {
     name: 'database node: kill -9 as the other returns with an old copy',
     selectHost: findBusiestNode,
@@ -154,7 +158,7 @@ export const scenario: Scenario = {
   source: 'What none of the documents measured',
   run: async context => {
     if (!context.settings.only) await runConcurrentWritersTrial(context)
-    // Each fault strikes a whole cluster: a node is served by long before the arbitrator has come back.
+    // Start each fault with a complete cluster: a node serves requests long before the arbitrator has rejoined.
     await runFaultTrials(context, trials, () => waitForClusterSize(context, 3))
   }
 }

@@ -17,19 +17,22 @@ import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
 
 const DEFAULT_MINUTES = 60
-/** The deadline of a request: nobody sees the page that apologises. */
+/** The request deadline. A longer wait would show the error page. */
 const SURVIVED_WITHIN_MS = 8_000
 const WEB_SERVERS = ['web01', 'web02'] as const
 const NODES = ['mariadb01', 'mariadb02'] as const
-/** Older than this is an orphan: a request has ended by then, with all it had open. */
+/** A transaction older than this is orphaned: by then its request has ended and closed everything. */
 const ORPHANED_AFTER_MS = 15_000
 const SAMPLE_INTERVAL_MS = 15_000
-/** A process has its caches and its code compiled by then; what it grows afterwards counts. */
+/** The time a process needs to fill its caches and compile its code. Only later memory growth counts. */
 const WARM_UP_MS = 5 * 60_000
-/** Over an hour the allocator's own ups and downs are about a third of this. */
+/** Over an hour, the allocator's own fluctuation is about a third of this. */
 const MAX_GROWTH_MB_PER_HOUR = 24
 
-/** web01 is never ended, only frozen or cut: its process lives through the soak, so that its memory can be judged. */
+/**
+ * The faults to choose from. web01 is only frozen or disconnected, never restarted, so that its memory can be tracked
+ * over the whole run.
+ */
 const FAULTS: (() => Fault)[] = [
   () => freezeHosts('web01'),
   () => cutNetwork('web01'),
@@ -55,17 +58,17 @@ const FAULTS: (() => Fault)[] = [
 interface MetricsSample {
   at: number
   host: Host
-  /** Which process it was: the time of its start. */
+  /** The process's start time, which identifies it. */
   processStartSeconds: number
   residentMb: number
   open: number
   idle: number
   waiting: number
-  /** Links beside the pool's on which only signs of life are asked for: one to each node. */
+  /** The heartbeat connections outside the pool: one per node. */
   watching: number
 }
 
-/** What a web server's /metrics says; undefined while it does not answer. */
+/** Reads a web server's /metrics. Returns undefined if the request fails. */
 async function readMetricsSample(context: ScenarioContext, host: Host): Promise<MetricsSample | undefined> {
   const response = await context.lab
     .get('/metrics', { host: `${context.lab.address(host)}:5000`, accept: 'text/plain' })
@@ -88,7 +91,7 @@ async function readMetricsSample(context: ScenarioContext, host: Host): Promise<
 const queryNumber = async (context: ScenarioContext, host: Host, statement: string) =>
   Number(await context.lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', statement]))
 
-/** Transactions that have been open for longer than any request may take. */
+/** Counts the transactions that have been open for longer than any request may take. */
 const countOldTransactions = (context: ScenarioContext, host: Host) =>
   queryNumber(
     context,
@@ -96,17 +99,20 @@ const countOldTransactions = (context: ScenarioContext, host: Host) =>
     'select count(*) from information_schema.innodb_trx where trx_started < now() - interval 10 second and trx_mysql_thread_id <> 0'
   )
 
-/** The application's connections as a node sees them. */
+/** Counts the application's connections as a node sees them. */
 const countConnections = (context: ScenarioContext, host: Host) =>
   queryNumber(context, host, `select count(*) from information_schema.processlist where user = 'carrinho'`)
 
 interface PoolSnapshot {
   webServers: MetricsSample[]
-  /** Connections that each node has of the application. */
+  /** The number of application connections on each node. */
   nodeConnections: number[]
 }
 
-/** What the pools look like when nobody asks for anything; undefined while somebody waits, or a web server is silent. */
+/**
+ * Reads the state of the connection pools. Returns undefined if a request is waiting for a connection or a web server
+ * does not respond.
+ */
 async function readPools(context: ScenarioContext): Promise<PoolSnapshot | undefined> {
   const samples = await Promise.all(WEB_SERVERS.map(host => readMetricsSample(context, host)))
   const webServers = samples.filter(sample => sample !== undefined)
@@ -114,7 +120,10 @@ async function readPools(context: ScenarioContext): Promise<PoolSnapshot | undef
   return { webServers, nodeConnections: await Promise.all(NODES.map(host => countConnections(context, host))) }
 }
 
-/** Nothing is in use, each node is watched, and no node has a connection that no pool knows of. */
+/**
+ * Returns whether no connection is in use, every node has a heartbeat connection, and no node has a connection that no
+ * pool owns.
+ */
 function arePoolsIdle({ webServers, nodeConnections }: PoolSnapshot): boolean {
   const owned = webServers.reduce((sum, { open, watching }) => sum + open + watching, 0)
   const held = nodeConnections.reduce((sum, count) => sum + count, 0)
@@ -128,7 +137,7 @@ const describePools = ({ webServers, nodeConnections }: PoolSnapshot) =>
   `${webServers.map(({ host, open, idle, watching }) => `${host}: ${open} open, ${idle} idle, ${watching} watching`).join('; ')}; ` +
   `the nodes see ${nodeConnections.join(' and ')}`
 
-/** As with dice, but the same again for the same seed. */
+/** Returns a deterministic generator of integers from 0 to `max` - 1. */
 function createSeededRandom(seed: number): (max: number) => number {
   let state = seed >>> 0
   return max => {
@@ -231,7 +240,7 @@ function checkMemoryGrowth(context: ScenarioContext, samples: readonly MetricsSa
         values: [Math.round(slope * 10) / 10]
       })
       const hours = ((warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0)) / 3_600_000
-      // A slope over minutes is mostly noise: judged where it spans half of an hour or more.
+      // A slope over a few minutes is mostly noise, so only check one that spans at least half an hour.
       if (hours >= 0.5) {
         checkedCount += 1
         if (slope > MAX_GROWTH_MB_PER_HOUR) isFlat = false

@@ -3,12 +3,12 @@ import type { ScenarioContext } from '../runner/context.ts'
 import type { Scenario } from '../runner/scenario.ts'
 import { compareCausalReads, type ReplicationCondition } from '../trials/stale-trials.ts'
 
-/** A standby on a network, with work of its own. */
+/** Simulates the replication lag of a busy standby on a real network. */
 const STANDBY_LAG_MS = 50
 
 async function delayStandbys(context: ScenarioContext, delayMs: number): Promise<void> {
   for (const host of (await waitForPostgresRoles(context)).standbys) {
-    // One at a time: ALTER SYSTEM refuses to run within a transaction, which two statements in one call would be.
+    // Use separate calls: two statements in one call form a transaction, in which ALTER SYSTEM cannot run.
     await tryQueryPostgres(context, host, `alter system set recovery_min_apply_delay = ${delayMs}`)
     await tryQueryPostgres(context, host, 'select pg_reload_conf()')
     await context.waitFor(`${host} applies ${delayMs} ms late`, 5_000, async () => {

@@ -7,8 +7,8 @@ const LAGGING_NODE: Host = 'mariadb02'
 const LOCK_MS = 100
 
 /**
- * Again and again the node holds its tables for a moment, as it does while a backup begins: it goes on reading, and applies
- * afterwards what the other one committed meanwhile.
+ * Makes the node lock its tables briefly over and over, as at the start of a backup. It keeps serving reads, and
+ * applies the other node's commits after each lock.
  */
 function startLockingTables(context: ScenarioContext): void {
   const seconds = LOCK_MS / 1000

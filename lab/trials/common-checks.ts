@@ -8,7 +8,9 @@ import type { FaultRecord } from '../report/result.ts'
 import { MIN_REQUESTS_PER_FAULT, type ScenarioContext } from '../runner/context.ts'
 import { getListName, type RequestRecord } from '../workload/history.ts'
 
-/** Of a run that did not come to its end: what a shopper was promised and did not get, if anything, is told all the same. */
+/**
+ * Reports any lost write or incorrect read in the history of a run that ended early. Records nothing if there is none.
+ */
 export function checkGuaranteesAfterAbort(context: ScenarioContext): void {
   const { verdict, evidence } = checkLedger(context.history)
   const { wrong, examples } = checkReads(context.history)
@@ -20,7 +22,10 @@ export function checkGuaranteesAfterAbort(context: ScenarioContext): void {
   )
 }
 
-/** What every scenario owes its customers, whatever was broken. Call it when the workload has ended. */
+/**
+ * Checks the guarantees common to all scenarios: no lost writes, correct reads, no repeated logins and consistent
+ * change logs. Also checks the steady state. Call it after the workload has ended.
+ */
 export async function checkNothingLost(context: ScenarioContext): Promise<void> {
   const { ledger, verdict, evidence } = checkLedger(context.history)
   context.checkInvariant(
@@ -47,7 +52,10 @@ export async function checkNothingLost(context: ScenarioContext): Promise<void> 
   await checkChangeLogs(context)
 }
 
-/** Of every list in every database that has all of them, whatever was broken. Call it when the workload has ended. */
+/**
+ * Checks every list's change versions on each database node that must have all changes. Call it after the workload has
+ * ended.
+ */
 export async function checkChangeLogs(context: ScenarioContext): Promise<void> {
   const nodes = await findUpToDateNodes(context)
   if (nodes.length === 0)
@@ -66,7 +74,10 @@ export async function checkChangeLogs(context: ScenarioContext): Promise<void> {
   }
 }
 
-/** The application believes its balancers: which request this is, and that it came by HTTPS. A client must not say so in their place. */
+/**
+ * Checks that the balancers drop the request id and HTTPS headers that a client forges. The application trusts these
+ * headers.
+ */
 export async function checkForgedHeadersDropped(context: ScenarioContext): Promise<void> {
   const forged = { 'X-Forwarded-Proto': 'https', 'X-Request-Id': 'forged', Forwarded: 'proto=https' }
   const { status, headers } = await context.lab.get('/login', { accept: 'text/html', headers: forged })
@@ -81,7 +92,7 @@ export async function checkForgedHeadersDropped(context: ScenarioContext): Promi
   )
 }
 
-/** That nothing was lost says as much as what was looked for. */
+/** Checks that enough items remain in the final lists for "nothing was lost" to be meaningful. */
 export function checkLedgerCoverage(
   context: ScenarioContext,
   history: readonly RequestRecord[],
@@ -96,7 +107,9 @@ export function checkLedgerCoverage(
   )
 }
 
-/** Of the customers' requests under way while a fault lasted: those sent and answered well in that time, and all the others. */
+/**
+ * Counts the customer requests that overlap a fault: those that started and succeeded within it (`ok`), and all others.
+ */
 export function countRequestsDuring(
   context: ScenarioContext,
   fault: FaultRecord
@@ -112,7 +125,7 @@ export function countRequestsDuring(
   return { ok, unsuccessful: overlapping.length - ok }
 }
 
-/** A database server's start, its recovery and its return to the group. */
+/** The time allowed for a database server to start, recover and rejoin its cluster. */
 const RECOVERY_TARGET_MS = 20_000
 
 export function checkTotalOutage(context: ScenarioContext, fault: FaultRecord): void {
@@ -133,7 +146,10 @@ export function checkTotalOutage(context: ScenarioContext, fault: FaultRecord): 
   })
 }
 
-/** Checks that the cluster failed over: customers were served before the fault was healed. Break with `holdUntilServed`. */
+/**
+ * Checks that the cluster failed over: customers were served before the fault was healed. Run the fault with
+ * `holdUntilServed`.
+ */
 export function checkServedDuringFault(context: ScenarioContext, label: string, faults: readonly FaultRecord[]): void {
   const served = faults.map(fault => countRequestsDuring(context, fault).ok)
   context.check(
@@ -146,13 +162,16 @@ export function checkServedDuringFault(context: ScenarioContext, label: string, 
 export interface SurvivalCriteria {
   /** The latency target for gaps and for a shopper's wait. */
   withinMs: number
-  /** None where it is left out. */
+  /** The requests that may fail. Defaults to none. */
   mayFail?: FailureAllowance
-  /** What is survived, where it is not the one fault. */
+  /** The name used in the checks' texts. Defaults to the name of the first fault. */
   label?: string
 }
 
-/** Of one fault, or of one that was repeated: what a shopper noticed. Judged when the workload has ended. */
+/**
+ * Checks failed requests and latency during a fault, or during all rounds of a repeated fault. The checks are recorded
+ * when the workload ends.
+ */
 export function checkFaultSurvived(
   context: ScenarioContext,
   fault: FaultRecord | readonly FaultRecord[],
@@ -196,12 +215,12 @@ const describeAllowance = (allowance: FailureAllowance): string =>
         ? 'requests fail only with a 503 page that retries'
         : `at most ${allowance} requests fail`
 
-/** The site asks its database once a second. */
+/** The latency target for live updates. The application polls its database once a second. */
 const LIVE_UPDATE_TARGET_MS = 2_000
 /** A change that is closer than this to a fault or to the end of the workload may never be delivered, and is not counted. */
 const DELIVERY_TIMEOUT_MS = 3 * LIVE_UPDATE_TARGET_MS
 
-/** Whoever has a list open sees what others do there. */
+/** Checks that, outside of faults, every change reaches the list's other members as a live update. */
 export function checkLiveUpdates(context: ScenarioContext): void {
   const { checked, ms } = context.measureLiveUpdates(DELIVERY_TIMEOUT_MS)
   const missed = ms.filter(delay => !Number.isFinite(delay)).length
@@ -219,10 +238,13 @@ export function checkLiveUpdates(context: ScenarioContext): void {
   )
 }
 
-/** Nobody has to wait for it, nothing being broken: longer than a lost packet's second and a moment of a busy machine. */
+/**
+ * The latency target outside of faults: more than the one-second retransmission of a lost packet plus a short stall of
+ * a busy machine.
+ */
 const STEADY_STATE_TARGET_MS = 2_500
 
-/** Outside of faults, changes of settings among it, shopping goes on. */
+/** Checks that no request fails or is slow outside of faults, including while hosts are reconfigured. */
 export function checkSteadyState(context: ScenarioContext): void {
   const { longestGapMs, longestDatabaseGapMs, longestPauseMs, atMs, failed } = context.measureSteadyState()
   const isShort = (ms: number | null) => ms !== null && ms < STEADY_STATE_TARGET_MS

@@ -5,13 +5,16 @@ import { HOST_POLL_INTERVAL_MS, Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
 import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
 
-/** The hosts get volumes of their own, so that the scenario's data stays. */
+/** A separate scenario name gives the hosts their own volumes, which preserves the real scenario's data. */
 const SCENARIO = 'first-start'
 
-/** Stops the PostgreSQL hosts at bad moments, and claims that they form a cluster again. Call it last: it takes the site's database away. */
+/**
+ * Stops the PostgreSQL hosts at awkward moments and checks that they form a cluster again. Call it last, because it
+ * removes the site's database hosts.
+ */
 export async function checkPostgresRestarts(context: ScenarioContext): Promise<void> {
   const lab = new Lab(context.lab.scenario, { SCENARIO })
-  // The pgpools go too, as they would promote hosts of their own choice.
+  // Remove the pgpools too, because they would promote hosts on their own.
   const remove = () => lab.compose(['rm', '--stop', '--force', ...PGPOOL_HOSTS, ...POSTGRES_HOSTS])
   await remove()
   try {
@@ -34,7 +37,10 @@ async function interruptFirstStart(context: ScenarioContext, lab: Lab): Promise<
   return checkClusterForms(context, lab, 'pg01', 'an interrupted first start resumes on the next start')
 }
 
-/** Only pg03 receives the primary's last record, and pg02 is promoted. That can happen while the whole lab is stopped. */
+/**
+ * Promotes pg02 although only pg03 received the primary's last WAL record. That can happen while the whole lab is being
+ * stopped.
+ */
 async function promoteLaggingStandby(context: ScenarioContext, lab: Lab): Promise<boolean> {
   await lab.compose(['stop', 'pg02'])
   await lab.compose(['stop', 'pg01'])
@@ -47,7 +53,7 @@ async function promoteLaggingStandby(context: ScenarioContext, lab: Lab): Promis
   return checkClusterForms(context, lab, 'pg02', 'the hosts start again when a standby is ahead of the promoted one')
 }
 
-/** Every host is primary when it stops, so that none of them starts as a standby, which the others could ask. */
+/** Makes each host the primary before it stops, so that none restarts as a standby that the others could query. */
 async function promoteEachInTurn(context: ScenarioContext, lab: Lab): Promise<boolean> {
   await lab.compose(['stop', 'pg02'])
   await promote(context, lab, 'pg01')
@@ -70,7 +76,7 @@ async function promote(context: ScenarioContext, lab: Lab, host: Host): Promise<
   await queryPostgres(lab, host, 'select pg_promote()')
 }
 
-/** Starts all hosts, and claims that they become `primary` and two standbys. Returns whether they did. */
+/** Starts all hosts, and checks that they form a cluster of `primary` and two standbys. Returns whether they did. */
 async function checkClusterForms(
   context: ScenarioContext,
   lab: Lab,

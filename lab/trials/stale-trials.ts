@@ -8,14 +8,17 @@ import { WRITES_SPREAD_TIMEOUT_MS } from '../runner/timeouts.ts'
 import type { RequestRecord } from '../workload/history.ts'
 import { checkChangeLogs, checkLedgerCoverage } from './common-checks.ts'
 
-/** Off and on alternate, and neither is always first: a machine gets faster and slower as it goes. */
+/** Both settings run twice in mirrored order, so that drift in the machine's speed affects them equally. */
 const ORDER = ['off', 'on', 'on', 'off'] as const
-/** A web server has just been started for each turn: for this long its times are not counted, its reads are. */
+/** The web servers restart for each turn. Reads during this time are checked, but their latency is ignored. */
 const WARM_UP_MS = 5_000
 const MEASURE_MS = 10_000
-/** On a slow machine, shopping goes on until this many reads went through another web server than the last write. */
+/**
+ * On a slow machine, the workload continues until this many reads went through a different web server than the last
+ * write.
+ */
 const MIN_CROSS_SERVER_READS = 100
-/** A customer who reads the list the moment a write was acknowledged is the one who meets a stale read. */
+/** A short think time, because stale reads happen immediately after a write is acknowledged. */
 const THINK_MS = 30
 const PAGE_COUNT_DURATION_MS = 8_000
 const WEB_SERVERS: readonly Host[] = ['web01', 'web02']
@@ -23,7 +26,7 @@ const CUSTOMERS = 6
 
 type CausalReadsSetting = (typeof ORDER)[number]
 
-/** What else is the case while both ways are compared. */
+/** A condition, such as replication lag, under which reads are compared with causal reads on and off. */
 export interface ReplicationCondition {
   name: string
   begin?(context: ScenarioContext): Promise<void>
@@ -34,11 +37,13 @@ interface SettingResult {
   condition: string
   setting: CausalReadsSetting
   history: RequestRecord[]
-  /** Of its list reads, once warm, in milliseconds. */
+  /** The durations of the list reads after warm-up, in milliseconds. */
   readLatencies: number[]
 }
 
-/** The same shopping with the current reads that the application uses, and without them. */
+/**
+ * Runs the same workload with CAUSAL_READS on and off under each condition, and reports stale reads and read latency.
+ */
 export async function compareCausalReads(
   context: ScenarioContext,
   mechanism: string,
@@ -123,10 +128,10 @@ export async function compareCausalReads(
   })
 }
 
-/** Of pages alone, as a write has reads of its own: only the probe asks. */
+/** Checks that a page makes exactly one causal read. Only the probe runs, because writes make reads of their own. */
 async function checkCausalReadsPerPage(context: ScenarioContext): Promise<void> {
   context.predict('A page reads the session, then the list, and waits for earlier writes only once, on the first read')
-  /** Both of one look, so that no request is in one and not in the other, but for those under way. */
+  /** Reads both counters from one scrape, so that only requests in flight can be in one and not in the other. */
   const readCounts = async () => {
     const counts = { reads: 0, pages: 0 }
     for (const host of WEB_SERVERS) {

@@ -25,46 +25,54 @@ import {
   checkSteadyState
 } from './common-checks.ts'
 
-/** One row of the table: a fault, repeated while customers shop, and the figures that it is held to. */
+/** A fault that is repeated while customers shop, with its targets. Each trial is one row of the report's table. */
 export interface FaultTrial {
   name: string
-  /** Whom it strikes, asked before each repetition; `fault` knows it by itself otherwise. */
+  /** Chooses the host to break before each round. Omit it if `fault` names its own hosts. */
   selectHost?: (context: ScenarioContext, round: number) => Promise<Host>
   fault: (host: Host) => Fault
-  /** Absent: shown, not judged. */
+  /** The requests that may fail. If omitted, failures are reported but not checked. */
   allowedFailures?: FailureAllowance
-  /** The longest that any action of a customer may take, repetitions included. Absent: shown, not judged. */
+  /**
+   * The latency target for any customer action, including retries. If omitted, the wait is reported but not checked.
+   */
   pauseMs?: number
-  /** From the last machine's start to the first answer that a database had part in. */
+  /** The target for the time from the last host's restart to the first response that involves a database. */
   servingWithinMs?: number
   holdMs?: number
-  /** At most so often, although it has a figure: where each repetition takes minutes and the same is judged in another row. */
+  /**
+   * Limits the number of rounds, for a trial whose rounds take minutes and whose behaviour another trial also checks.
+   */
   times?: number
 }
 
-/** What one repetition showed; and meanwhile the longest wait of the machine's disk and processor, in milliseconds. */
+/** One round's fault record, plus the machine's longest disk and CPU stalls during it, in milliseconds. */
 type Round = FaultRecord & ReturnType<MachineStallMonitor['getLongestStalls']> & { standstillMs: number }
 
 interface TrialResult {
   trial: FaultTrial
   rounds: Round[]
-  /** The lines of this trial's customers. */
+  /** The requests of this trial's customers. */
   history: RequestRecord[]
 }
 
-/** Repetitions that the figures ask for; a fault without a figure is shown, not judged, and needs fewer. */
+/** The number of rounds for a fault with a latency target. A fault without one is only reported, and needs fewer. */
 const DEFAULT_ROUNDS = 5
 const ROUNDS_WITHOUT_TARGET = 1
 const CUSTOMERS = 20
-/** People who shop for one household. */
+/** Customers who share a list, like a household. */
 const CUSTOMERS_PER_LIST = 2
 const LISTS = CUSTOMERS / CUSTOMERS_PER_LIST
-/** As in a supermarket with thick walls. */
+/** Simulates the poor reception in a supermarket with thick walls. */
 const OFFLINE_PERIODS = { everyMs: 60_000, maxMs: 30_000 }
-/** With the three requests of an action this makes about 50 requests/s of 20 customers; twice as many keep two processors busy. */
+/** With three requests per action, 20 customers send about 50 requests/s. Twice that would saturate two CPUs. */
 const THINK_MS = 1_000
 
-/** @param betweenRounds awaited after each heal: what must be whole again before the next fault, besides the broken host */
+/**
+ * Runs and checks the trials selected by the run's settings, and adds their table to the report.
+ * @param betweenRounds runs after each heal, to wait for anything besides the broken host that must recover before the
+ * next fault
+ */
 export async function runFaultTrials(
   context: ScenarioContext,
   trials: readonly FaultTrial[],
@@ -93,7 +101,7 @@ export async function runFaultTrials(
     await checkChangeLogs(context)
   } finally {
     stallMonitor.end()
-    // What was measured before an interruption is worth showing.
+    // Report the completed trials even if the run was interrupted.
     context.addTable(toTable(results))
   }
 }
@@ -116,7 +124,8 @@ async function runTrial(
     lostSignal: OFFLINE_PERIODS
   })
   await context.pause(2_000)
-  // A fault strikes lists that really are in use everywhere, however slow the machine.
+  // Wait until every list is written through all servers and nodes, so that the fault affects them even on a slow
+  // machine.
   const since = Date.now()
   const deadline = since + WRITES_SPREAD_TIMEOUT_MS
   while (countSpread(context, getCustomerRequests(context, prefix)) < LISTS && Date.now() < deadline)
@@ -134,7 +143,7 @@ async function runTrial(
     })
     const stalls = stallMonitor.getLongestStalls(context.startedAt + record.atMs, Date.now())
     context.observe(`the machine itself: a write waited ${stalls.disk} ms for the disk, a timer ${stalls.processor} ms`)
-    // The same object: what its customers noticed is known for good when the workload has ended.
+    // Extend the record instead of copying it, because its customer measurements are updated when the workload ends.
     rounds.push(Object.assign(record, stalls, { standstillMs: 0 }))
     await betweenRounds?.(context)
   }
@@ -150,7 +159,7 @@ async function runTrial(
 const getCustomerRequests = (context: ScenarioContext, prefix: string) =>
   context.history.filter(request => request.who.startsWith(prefix))
 
-/** Of PostgreSQL one node takes all writes. */
+/** Returns 1 for PostgreSQL, where the primary takes all writes, and 2 for Galera. */
 const countWritableNodes = ({ lab }: ScenarioContext) => (lab.hosts.some(isPostgresHost) ? 1 : 2)
 const countSpread = (context: ScenarioContext, history: readonly RequestRecord[]) =>
   countListsWithSpreadWrites(history, countWritableNodes(context)).spread
@@ -181,7 +190,7 @@ function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialR
   checkLedgerCoverage(context, history, `${trial.name}: `)
   if (trial.allowedFailures !== undefined) {
     const failures = rounds.map(round => context.getFailedRequests(round))
-    // Of the whole trial, so that what failed after a repetition's time was up counts too.
+    // Use the whole trial, so that failures after a round's window also count.
     const failed = history.filter(request => request.outcome !== 'ok')
     context.check(
       `${trial.name}: failed requests`,
@@ -189,7 +198,8 @@ function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialR
       `${failures.map(({ length }) => length).join(', ')} (${describeFailures(failed)})`
     )
   }
-  // On connections of their own, through whichever web server has its turn: a customer's kept one may spare a sick server.
+  // Check the probes too. Each opens a new connection and reaches any web server, whereas a customer's keep-alive
+  // connection may avoid the broken one.
   if (trial.allowedFailures === 0) {
     const probes = rounds.map(round => round.failedProbes)
     context.check(

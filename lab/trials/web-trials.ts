@@ -16,17 +16,20 @@ import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { FaultTrial } from './trials.ts'
 
-/** Whoever holds the address when it is asked. */
+/** Returns a host selector for a trial, which finds the host that currently holds the virtual IP address. */
 export const createAddressHolderSelector =
   (address: 'webVirtualAddress' | 'databaseVirtualAddress', hosts: readonly Host[]) => (context: ScenarioContext) =>
     context.waitForAddressHolder(context.lab[address], hosts)
 
 const findWebBalancer = createAddressHolderSelector('webVirtualAddress', ['haproxy01', 'haproxy02'])
-/** Either web server in turn. */
+/** Selects web01 in even rounds and web02 in odd ones. */
 const alternateWebServers = async (_context: ScenarioContext, round: number): Promise<Host> =>
   round % 2 === 0 ? 'web01' : 'web02'
 
-/** The faults of web servers and their balancers, the same whatever the database. The figures are those that this project set itself. */
+/**
+ * The trials of the web servers and their balancers, which are the same for every database. The targets are the
+ * project's own.
+ */
 export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
   {
     name: 'web server: graceful stop',
@@ -85,7 +88,7 @@ export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
     fault: cutOffFromDatabase,
     allowedFailures: 0,
     pauseMs: 2_500,
-    // Longer than READY_GRACE_MS, and than a request may wait.
+    // Longer than READY_GRACE_MS and than the request deadline.
     holdMs: 12_000
   },
   { name: 'web server: its clock 2 h ahead', selectHost: alternateWebServers, fault: jumpClock, allowedFailures: 0 },
@@ -114,7 +117,7 @@ export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
     name: 'web balancers: HAProxy crashes on both',
     fault: () => crashHaproxy('haproxy01', 'haproxy02'),
     allowedFailures: 'in flight',
-    // Nobody takes over: the address is back with HAProxy and then Keepalived on either.
+    // No host can take over. The address returns when HAProxy and then Keepalived have restarted on either host.
     pauseMs: 3_000
   },
   {

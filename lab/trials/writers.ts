@@ -9,15 +9,16 @@ import { isWriteAction } from '../workload/history.ts'
 
 const WEB_SERVERS: readonly Host[] = ['web01', 'web02']
 const NODES: readonly Host[] = ['mariadb01', 'mariadb02']
-/** So many write on each list, and hardly pause. */
+/** The number of customers who write to each list, with almost no pause. */
 const CUSTOMERS_PER_LIST = 4
 const LISTS = 3
 const THINK_MS = 2
 const MIN_WRITES = 1_500
 
 /**
- * Nothing is broken: several people write on a list as fast as they can. Each write raises the list's version, so Galera takes back
- * one of two that come through both nodes at once; it is run again under its key.
+ * Checks concurrent writes to shared lists, without any fault. Every write increments the list's version, so Galera
+ * rolls back one of two that arrive through different nodes at once. The web server retries it with the same
+ * idempotency key.
  */
 export async function runConcurrentWritersTrial(context: ScenarioContext): Promise<void> {
   context.predict(
@@ -49,7 +50,7 @@ export async function runConcurrentWritersTrial(context: ScenarioContext): Promi
     spread === LISTS && countAcknowledged() >= MIN_WRITES,
     `${countAcknowledged()} writes acknowledged, ${spread} of ${LISTS} lists written by several through both servers and nodes`
   )
-  // One that is taken back while it is being certified is counted as both.
+  // A transaction that is aborted during certification appears in both counters.
   const conflicts = Math.max(certificationFailures, aborted)
   const retriesByCause = Object.entries(retries)
   const retried = retriesByCause.reduce((sum, [, count]) => sum + count, 0)
@@ -59,7 +60,8 @@ export async function runConcurrentWritersTrial(context: ScenarioContext): Promi
     unit: `of ${countAcknowledged()} writes`,
     values: [conflicts]
   })
-  // A change that comes to nothing may be taken back by a node as the web server calls it off: that one is not run again.
+  // A node may abort a no-op transaction just as the web server rolls it back. That one is not retried, so the counts
+  // need not match.
   context.check(
     'no conflict between the nodes reaches a shopper: the writes are retried',
     failed === 0 && (conflicts === 0 || retried + replayed > 0),

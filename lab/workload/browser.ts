@@ -2,18 +2,18 @@ import { Agent, type ClientRequestArgs, request as httpRequest } from 'node:http
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import type { Duplex } from 'node:stream'
 
-/** As long as the site's own script waits for an answer before it tries again. */
+/** Matches the time that the site's own script waits for a response before it retries. */
 export const RESPONSE_TIMEOUT_MS = 10_000
 
 export interface HttpResponse {
   status: number
   headers: Record<string, string | string[] | undefined>
   body: string
-  /** The same as it came: a picture is no text. */
+  /** The raw body, for binary content such as pictures. */
   bytes: Buffer
 }
 
-/** No answer came. `sent` is false only when not a byte can have reached a server. */
+/** Thrown when a request gets no complete response. `sent` is false only if no byte can have reached a server. */
 export class NoResponseError extends Error {
   readonly sent: boolean
   readonly code: string
@@ -27,16 +27,16 @@ export class NoResponseError extends Error {
 
 const CONNECT_ERROR_CODES = new Set(['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'EHOSTDOWN', 'EADDRNOTAVAIL'])
 
-/** What a form sends; boxes of one name send each a value. */
+/** The values of a form, by field name. Checkboxes that share a name give an array. */
 export type FormValues = Record<string, string | readonly string[]>
 
-/** A form whose button was pressed. */
+/** The URL path and the values that submitting a form sends. */
 export interface FormSubmission {
   path: string
   form: FormValues
 }
 
-/** A file that a form sends with its fields. */
+/** A file to upload with a form's fields. */
 export interface UploadFile {
   field: string
   type: string
@@ -46,10 +46,10 @@ export interface UploadFile {
 interface RequestOptions {
   method?: 'GET' | 'POST'
   form?: FormValues
-  /** What a script sends in a form's place. */
+  /** A JSON body, which a page's script sends instead of a form. */
   json?: object
   file?: UploadFile
-  /** Asked in the site's place, with the site's cookies: one of the servers behind its balancers. */
+  /** Sends the request, with the site's cookies, to this origin instead: one of the servers behind the balancers. */
   origin?: string
   accept?: string
   authorization?: string
@@ -57,10 +57,16 @@ interface RequestOptions {
   timeoutMs?: number
 }
 
-/** Chromium's kConnectRetryIntervalMs: a connection that takes longer gets a second one beside it, and the first to come wins. */
+/**
+ * Chromium's kConnectRetryIntervalMs: after this time a second connection attempt starts, and the first to succeed
+ * wins.
+ */
 const SECOND_CONNECTION_AFTER_MS = 250
 
-/** Connects as browsers do: a packet lost on the way to a dead balancer costs a quarter of a second, not TCP's whole one. */
+/**
+ * An agent that connects as browsers do, so that a packet lost on the way to a dead balancer costs 250 ms instead of
+ * TCP's one second.
+ */
 class BrowserAgent extends Agent {
   override createConnection(
     options: ClientRequestArgs,
@@ -98,7 +104,7 @@ class BrowserAgent extends Agent {
   }
 }
 
-/** What a browser keeps between requests: cookies and connections. Does not follow redirections. */
+/** An HTTP client that keeps cookies and connections between requests, like a browser. It does not follow redirects. */
 export class SimulatedBrowser {
   readonly #site: URL
   readonly #agent: Agent | false
@@ -107,8 +113,8 @@ export class SimulatedBrowser {
   readonly #localAddress: string | undefined
 
   /**
-   * @param keepsConnections false opens a connection for each request
-   * @param localAddress sends from this address of the host
+   * @param keepAlive false opens a new connection for each request
+   * @param localAddress the local IP address to send from
    */
   constructor(site: string, keepAlive = true, localAddress?: string) {
     this.#site = new URL(site)
@@ -128,7 +134,7 @@ export class SimulatedBrowser {
     return this.#send(path, { ...options, method: 'POST', json })
   }
 
-  /** An answer that goes on as long as the site has something to say. Resolves when it ends, or was silent for too long. */
+  /** Reads a server-sent event stream. Resolves when the stream ends, is aborted, or is idle for `idleTimeoutMs`. */
   readEventStream(
     path: string,
     onData: (text: string) => void,
@@ -163,7 +169,7 @@ export class SimulatedBrowser {
     })
   }
 
-  /** As a request sends them. */
+  /** The value of the Cookie header. */
   get cookie(): string {
     return [...this.#cookies].map(([name, value]) => `${name}=${value}`).join('; ')
   }
@@ -181,7 +187,7 @@ export class SimulatedBrowser {
       ...options.headers
     }
     if (this.#cookies.size > 0) headers.cookie = this.cookie
-    // By this a web server knows a page's script from a program.
+    // The web server uses this header to distinguish a page's script from an API client.
     headers['sec-fetch-mode'] = headers.accept === 'text/html' ? 'navigate' : 'cors'
     if (options.authorization) headers.authorization = options.authorization
     if (body !== undefined) {
@@ -211,8 +217,8 @@ export class SimulatedBrowser {
       outgoing.on('error', (error: NodeJS.ErrnoException) => {
         clearTimeout(timer)
         const code = error.code ?? error.message
-        // A kept connection that turns out to be closed is a browser's own business: it sends the request again, on the next one that
-        // it keeps, and on a new one when there is none left. Chromium does the same (ShouldResendRequest).
+        // Browsers silently resend a request whose keep-alive connection turns out to be closed, on another pooled
+        // connection or a new one. See Chromium's ShouldResendRequest.
         if (outgoing.reusedSocket && (code === 'ECONNRESET' || code === 'EPIPE')) {
           this.#send(path, options).then(resolve, reject)
           return
@@ -222,7 +228,7 @@ export class SimulatedBrowser {
       outgoing.on('response', response => {
         const chunks: Buffer[] = []
         response.on('data', chunk => chunks.push(chunk))
-        // In the middle of an answer: the request itself says nothing more.
+        // A failure in the middle of a response is emitted here, not on the request.
         response.on('error', (error: NodeJS.ErrnoException) => {
           clearTimeout(timer)
           reject(new NoResponseError(error.code ?? error.message, true))

@@ -9,7 +9,7 @@ import { RecordingSession } from './session.ts'
 import { chooseNextAction } from './shopping.ts'
 import { parseWriteResult, type WriteResult } from './write-result.ts'
 
-/** As the list's JSON has it. */
+/** An item as the list's JSON response represents it. */
 interface Item {
   tipo: string
   unit: string
@@ -17,37 +17,37 @@ interface Item {
   done: boolean
 }
 
-/** A write that was acknowledged, and can be taken back. */
+/** An acknowledged write that can be undone. */
 interface UndoableWrite {
   version: number
   operation: string
-  /** Items that would go, and how many would be back. */
+  /** The items that an undo would remove. `wouldRestore` is the number that it would restore. */
   wouldRemove: readonly string[]
   wouldRestore: number
 }
 
-/** Of all actions: a form that was sent long ago, and is sent again by Back or a reload. */
+/** The share of actions that resubmit an old form, as the Back button or a reload does. */
 const RESUBMIT_PROBABILITY = 0.06
 const MAX_RESUBMITTABLE_WRITES = 200
-/** Of all writes. */
+/** The share of writes that are sent twice at once. */
 const DOUBLE_CLICK_PROBABILITY = 0.06
-/** Of all additions: what is on the list already. */
+/** The share of additions that name an item already on the list. */
 const DUPLICATE_PROBABILITY = 0.2
 
 const SHOP = 'Mercado da Ribeira'
-/** A name begins with a word, so that a number before it is read as a quantity. */
+/** Item names start with a word, so that a number before the name is parsed as a quantity. */
 const ITEM_NAMES = ['arroz', 'leite', 'maçãs', 'café', 'pão'] as const
 
-/** What those who share a list share. */
+/** The state that the customers of one list share. */
 interface Household {
   name: string
-  /** Different items. */
+  /** The number of distinct items added. */
   added: number
-  /** Items that were there when their removal was asked for. */
+  /** The number of items that were on the list when their removal was requested. */
   removed: number
   /**
-   * What is added once more is never taken away, and what was taken away is not added once more: it would be another item of the
-   * same name, beside which an undo puts the first one.
+   * The names of items that were added more than once. These are never removed, and removed items are never added
+   * again: that would create a second item of the same name, and an undo would restore the first one next to it.
    */
   readded: Set<string>
   removedNames: Set<string>
@@ -56,18 +56,18 @@ interface Household {
 const pickRandom = <T>(items: readonly T[]): T | undefined => items[Math.floor(Math.random() * items.length)]
 const happensWith = (probability: number): boolean => Math.random() < probability
 
-/** One shopper with a browser, who does what the site's pages offer, one action at a time. */
+/** A simulated shopper who uses the site's pages through a browser, one action at a time. */
 export class SimulatedCustomer {
   readonly #session: RecordingSession
   readonly #household: Household
   readonly #name: string
-  /** Where the list is: for its owner a first list, for the others one among theirs. */
+  /** The list's URL path: the first list's for its owner, `/listas/ID` for the other members. */
   #listPath = '/carrinho'
   readonly #options: WorkloadOptions
   #items: Item[] = []
   #undoable: UndoableWrite | undefined
   readonly #appliedWrites: PendingWrite[] = []
-  /** While there is no signal. */
+  /** Set while the customer is offline. */
   #outbox: SimulatedOutbox | undefined
 
   private constructor(name: string, visitor: RecordingSession, household: Household, options: WorkloadOptions) {
@@ -77,7 +77,7 @@ export class SimulatedCustomer {
     this.#options = options
   }
 
-  /** Those who share a list, each with an account of their own. */
+  /** Creates the customers who share one list, each with their own account. The first is the owner. */
   static createHousehold(
     index: number,
     options: WorkloadOptions,
@@ -100,7 +100,7 @@ export class SimulatedCustomer {
     return this.#session.signUp()
   }
 
-  /** Makes a link by which the others come to this list. */
+  /** Creates an invitation link with which the other customers can join this list. */
   async invite(): Promise<string> {
     const action = '/carrinho/partilhar'
     const form = getForm(await this.#session.open(action), action)
@@ -110,7 +110,7 @@ export class SimulatedCustomer {
     return link
   }
 
-  /** Signs up, and accepts the invitation. */
+  /** Signs up, accepts the invitation, and switches to the shared list. */
   async join(link: string): Promise<void> {
     await this.#session.signUp()
     const form = getForm(await this.#session.open(link), link)
@@ -120,12 +120,15 @@ export class SimulatedCustomer {
     this.#listPath = base
   }
 
-  /** Hears of each change until `signal` fires. */
+  /** Receives live updates until `signal` aborts. */
   listen(onUpdate: (update: LiveUpdateRecord) => void, signal: AbortSignal): Promise<void> {
     return listenForLiveUpdates(this.#session.browser, this.#name, onUpdate, signal)
   }
 
-  /** Shops until `signal` fires; the action under way is finished, so that no write is left undecided for want of patience. */
+  /**
+   * Shops until `signal` aborts. The current action is always finished, so that stopping leaves no write with an
+   * unknown outcome.
+   */
   async shop(signal: AbortSignal): Promise<void> {
     const { lostSignal, thinkMs } = this.#options
     while (!signal.aborted) {
@@ -143,15 +146,16 @@ export class SimulatedCustomer {
   }
 
   /**
-   * Goes on with the open page, and sends what was done there once the phone's signal is back. The stream of changes is not cut: how
-   * soon it tells of them is judged of everybody.
+   * Keeps using the open page offline, and sends the queued writes when `backOnline` aborts. The live update stream
+   * stays connected, because its delay is checked for every customer.
    */
   async #shopOffline(backOnline: AbortSignal): Promise<void> {
     const page = await this.#openList(true)
     if (!page) return
     const outbox = new SimulatedOutbox(page)
     this.#outbox = outbox
-    // By the time it is sent somebody else may have changed the same, and it would rightly be refused.
+    // Do not undo offline: by the time the undo is sent, another customer may have changed the item, and it would
+    // rightly be rejected.
     this.#undoable = undefined
     do {
       await this.#performAction()
@@ -184,7 +188,7 @@ export class SimulatedCustomer {
     )
   }
 
-  /** Half of what is done is done with the page's scripts, the rest by its forms alone. */
+  /** Loads the list page. By default, half of the actions use the page's scripts and the other half only its forms. */
   async #openList(hasScripts = happensWith(0.5)): Promise<ListPage | undefined> {
     if (this.#outbox) return this.#outbox.page
     let page: ListPage | undefined
@@ -219,7 +223,7 @@ export class SimulatedCustomer {
     if (action === 'undo') return this.#undo(page)
     if (action === 'clear') return this.#clear(page, ticked)
     const rows = action === 'tick' || action === 'adjust' ? open : action === 'untick' ? ticked : page.rows
-    // What is ticked is to be cleared.
+    // Ticked items are cleared later, so ticking also leads to removal.
     const leadsToRemoval = action === 'tick' || action === 'remove'
     const row = pickRandom(leadsToRemoval ? rows.filter(({ name }) => !readded.has(name)) : rows)
     if (!row) return
@@ -262,7 +266,8 @@ export class SimulatedCustomer {
   }
 
   async #adjust(page: ListPage, row: ItemRow): Promise<void> {
-    // Of two who take from it, one without seeing the other, the later would be refused.
+    // Do not decrement offline: if two customers decrement without seeing each other's change, the second could be
+    // rejected.
     const delta = !this.#outbox && row.thousandths > 2_000 && happensWith(0.5) ? -1_000 : 1_000
     const request = page.hasScripts ? page.adjust(row, delta) : (await this.#openItem(row)).adjust(delta)
     await this.#submitNewWrite({ what: 'adjust', request, recordFields: { item: row.name, delta } })
@@ -275,7 +280,7 @@ export class SimulatedCustomer {
     await this.#submitNewWrite({ what: 'edit', request, recordFields: { item: row.name, quantity, seen } })
   }
 
-  /** An item's own page; one that offers nothing where the item is gone. */
+  /** Loads an item's page. If the item no longer exists, the page offers no actions. */
   async #openItem(row: ItemRow): Promise<ItemPage> {
     return new ItemPage(await this.#session.open(`${this.#listPath}/artigo/${row.id}`), row, this.#listPath)
   }
@@ -301,7 +306,7 @@ export class SimulatedCustomer {
     if (isDone) this.#household.removed -= wouldRestore
   }
 
-  /** False where one of them has to stay. */
+  /** Records that the items will be removed. Returns false and records nothing if one of them must stay. */
   #tryMarkRemoved(items: readonly string[]): boolean {
     const { readded, removedNames } = this.#household
     if (items.some(item => readded.has(item))) return false
@@ -310,7 +315,10 @@ export class SimulatedCustomer {
     return true
   }
 
-  /** One write that nobody sent before, if the page offers it; some click twice. True when it was done. */
+  /**
+   * Sends a new write if the page offers it, sometimes as a double click, or queues it while offline. Returns whether
+   * it was applied.
+   */
   async #submitNewWrite(
     { request, ...rest }: Omit<PendingWrite, 'request'> & { request: WriteRequest | undefined },
     { wouldRemove = [], wouldRestore = 0 }: Partial<Pick<UndoableWrite, 'wouldRemove' | 'wouldRestore'>> = {}
@@ -335,7 +343,7 @@ export class SimulatedCustomer {
     return applied.length > 0
   }
 
-  /** What the answer says; undefined when nothing was done. */
+  /** Sends a write with retries and returns its result, or undefined if it changed nothing. */
   async #send({ what, request, recordFields, ticked }: PendingWrite): Promise<WriteResult | undefined> {
     let result: WriteResult = {}
     const lastAttempt = await this.#session.sendWithRetry(

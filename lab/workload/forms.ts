@@ -3,18 +3,18 @@ import type { FormSubmission, FormValues } from './browser.ts'
 interface Field {
   name: string
   value: string
-  /** Not so of a box that is not ticked. */
+  /** False for an unchecked checkbox or radio button, and for a file input. */
   isSent: boolean
 }
 
 interface Button {
   name: string
   value: string
-  /** Where it posts to, which may be elsewhere than its form does. */
+  /** The URL that the button posts to, which may differ from its form's action. */
   action: string
 }
 
-/** One form of a page. */
+/** A form parsed from an HTML page. */
 export class PageForm {
   readonly id: string
   readonly action: string
@@ -30,15 +30,15 @@ export class PageForm {
     return this.fields.some(field => field.name === name)
   }
 
-  /** The button that posts there, with this value if it has one. */
+  /** Returns the button that posts to `action` and has this value. */
   findButton(action: string, value = ''): Button | undefined {
     return this.buttons.find(button => button.action === action && button.value === value)
   }
 
   /**
-   * Presses a button, or sends the form as the Enter key does where it has one button. What was typed, or ticked, takes the
-   * place of what its fields hold.
-   * @throws when the form has no such field
+   * Returns what a browser would send when `button` is clicked, or when Enter is pressed in a form with one button.
+   * `values` replaces the fields' own values.
+   * @throws Error if `values` names a field that the form does not have
    */
   buildSubmission(values: FormValues = {}, button?: Button): FormSubmission {
     const form: Record<string, string | string[]> = {}
@@ -54,16 +54,18 @@ export class PageForm {
   }
 }
 
-/** A tag, and its attributes. */
+/** Matches a form-related tag, and captures its closing slash, name and attributes. */
 const FORM_TAG_PATTERN = /<(\/?)(form|input|textarea|button)\b((?:[^>"]|"[^"]*")*)>/g
 
 /**
- * The forms of one of our pages. A field or a button belongs to the form around it, or to the one that it names.
- * @param hasScripts the list's script takes that name off what is outside of the rows, and where its buttons post to
+ * Parses the forms of one of the application's pages. A field or button belongs to the form named by its `form`
+ * attribute, or else to the enclosing form.
+ * @param hasScripts simulates the list's script, which removes `form` and `formaction` from the controls outside the
+ * rows
  */
 export function parseForms(html: string, hasScripts = false): PageForm[] {
   const forms: PageForm[] = []
-  /** All that may belong to a form that comes later. */
+  /** Controls are assigned afterwards, because they may name a form that appears later. */
   const controls: { owner: PageForm | string | undefined; tag: string; attributes: string; text: string }[] = []
   let currentForm: PageForm | undefined
   for (const { 0: match, 1: closingSlash, 2: tag = '', 3: attributes = '', index } of html.matchAll(FORM_TAG_PATTERN)) {
@@ -92,9 +94,9 @@ export function parseForms(html: string, hasScripts = false): PageForm[] {
       const type = findAttribute(attributes, 'type') ?? ''
       const isCheckable = type === 'checkbox' || type === 'radio'
       const isChecked = /\schecked(?=[\s=]|$)/.test(attributes.replace(/"[^"]*"/g, '""'))
-      // A file is sent by `Browser.post`.
+      // Files are passed to `SimulatedBrowser.post` separately.
       const isSent = isCheckable ? isChecked : type !== 'file'
-      // A line's end just after the tag is not part of the text.
+      // HTML ignores a newline directly after the opening textarea tag.
       const fieldValue =
         tag === 'textarea' ? unescapeHtml(text.replace(/^\r?\n/, '')) : (value ?? (isCheckable ? 'on' : ''))
       form.fields.push({ name, value: fieldValue, isSent })
@@ -106,8 +108,8 @@ export function parseForms(html: string, hasScripts = false): PageForm[] {
 const ADD_FORM_DEFAULTS = { merge: '1', product_type: '', quantity: '1', unit: '', local: '', note: '' }
 
 /**
- * The forms of a list's page, and the one with a field for each thing. That one is a page further (`/carrinho/novo`), and has
- * nothing that is not known here.
+ * Parses the forms of a list page, and adds the detailed add form (id `add`) if the page lacks it. That form is on
+ * another page (`/carrinho/novo`), but all its values can be derived from this one.
  */
 export function parseListPageForms(html: string, hasScripts = false): PageForm[] {
   const forms = parseForms(html, hasScripts)
@@ -120,18 +122,18 @@ export function parseListPageForms(html: string, hasScripts = false): PageForm[]
   return [...forms, add]
 }
 
-/** The form that posts to `action` by itself, whatever its buttons do. */
+/** Returns the form whose own action is `action`, ignoring its buttons' `formaction`. */
 export const findForm = (html: string, action: string): PageForm | undefined =>
   parseForms(html).find(form => form.action === action)
 
-/** @throws when the page has no such form */
+/** Returns the form whose own action is `action`. Throws if the page has none. */
 export function getForm(html: string, action: string): PageForm {
   const form = findForm(html, action)
   if (!form) throw new Error(`the page has no form that posts to ${action}`)
   return form
 }
 
-/** An attribute's value; undefined where the tag has none of that name. */
+/** Returns the unescaped value of an attribute in a tag's attribute text, or undefined if it is absent. */
 export function findAttribute(attributes: string, name: string): string | undefined {
   const found = new RegExp(`(?:^|\\s)${name}="([^"]*)"`).exec(attributes)?.[1]
   return found === undefined ? undefined : unescapeHtml(found)

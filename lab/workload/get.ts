@@ -1,4 +1,5 @@
-// get.ts URL [ACCEPT [HEADERS]]: one request, with further headers as JSON, printed as JSON, for checks from the client's machine. The URL may hold user and password.
+// Usage: get.ts URL [ACCEPT [HEADERS]]. Sends one request from the client host and prints the response as JSON. HEADERS
+// is a JSON object. The URL may include a user name and password.
 import { SimulatedBrowser } from './browser.ts'
 
 const url = new URL(process.argv[2] ?? '')

@@ -1,91 +1,101 @@
-/** `fail`: certainly not done. `unknown`: sent, and no answer tells whether it was done. Reads are never unknown. */
+/**
+ * The outcome of a request. `fail` means that it was certainly not applied. `unknown` means that a write was sent, but
+ * no response shows whether it was applied. Reads are never unknown.
+ */
 export type RequestOutcome = 'ok' | 'fail' | 'unknown'
 
-/** What is asked of a list, under a key. */
+/** The kinds of write to a list. Each is sent with an idempotency key. */
 export type WriteAction =
   | 'add'
   | 'remove'
-  /** `done` is what it is to be: ticked off, or to buy again. */
+  /** Ticks or unticks an item, depending on `done`. */
   | 'tick'
-  /** − or +: `delta`, from whatever it is. */
+  /** Changes the quantity by `delta`, with the − or + button. */
   | 'adjust'
-  /** A quantity typed, whatever it was. */
+  /** Sets the quantity to an absolute value. */
   | 'edit'
-  /** All that is ticked off goes. */
+  /** Removes all ticked items. */
   | 'clear'
-  /** Takes an earlier write back. */
+  /** Reverts an earlier write. */
   | 'undo'
 
 export type WorkloadAction =
   | WriteAction
-  /** The list as JSON, every 20 ms, each on a connection of its own. */
+  /** Reads the probe's list as JSON, every 20 ms, each time on a new connection. */
   | 'probe'
   | 'signup'
   | 'login'
-  /** The list's HTML page, or an item's. `items` is what the list showed. */
+  /** Loads the HTML page of a list or an item. For a list, `items` is what the page showed. */
   | 'page'
-  /** The list as JSON. `items` is what it held. */
+  /** Reads the list as JSON. `items` is its content. */
   | 'read'
-  /** The list as JSON after the workload has ended. */
+  /** Reads the list as JSON after the workload has ended. */
   | 'final'
 
-/** Somebody's open page heard that the list is at this version: another line of `history.jsonl`. */
+/**
+ * A live update that a customer's open page received, as stored in `history.jsonl`. `heard` is the list version that it
+ * announced.
+ */
 export interface LiveUpdateRecord {
   at: number
   who: string
   heard: number
 }
 
-/** One request; one line of `history.jsonl`. */
+/** One request of the workload and its outcome, as stored in a line of `history.jsonl`. */
 export interface RequestRecord {
-  /** Unix time in milliseconds at which it was sent. */
+  /** The Unix time in milliseconds at which the request was sent. */
   at: number
-  /** Until its answer, or until it was given up. */
+  /** The time until the response arrived or the request failed. */
   ms: number
-  /** The owner of a list, or whoever else uses it: `c01`, `c01/2`. */
+  /** The customer's name: `c01` for a list's owner, `c01/2` for another member. */
   who: string
   what: WorkloadAction
   outcome: RequestOutcome
   status?: number
   error?: string
-  /** The web server, database node and balancer that the answer names. */
+  /** The web server named in the response headers. Likewise `node` for the database node, and `balancer`. */
   server?: string
   node?: string
   balancer?: string
-  /** The item written: its text. Adding what is to buy already changes nothing. */
+  /** The name of the item written. Adding an item that is already on the list and unticked changes nothing. */
   item?: string
-  /** The key of the write: repeated attempts of one write share it. */
+  /** The write's idempotency key, which all its attempts share. */
   operation?: string
-  /** 1 for the first try of a request, then counting. */
+  /** The attempt number, starting at 1. */
   attempt?: number
   items?: string[]
-  /** Those of `items` that are ticked off. */
+  /** The subset of `items` that is ticked. */
   ticked?: string[]
-  /** The quantity of each of `items`, in thousandths; null where it is not shown. */
+  /** The quantity of each of `items` in thousandths, or null if it is not shown. */
   quantities?: (number | null)[]
-  /** What a tick asks for. */
+  /** The state that a tick requests: true for ticked, false for unticked. */
   done?: boolean
-  /** The number of the change that a write made. */
+  /** The version of the change that a write created. */
   version?: number
-  /** What an addition or an edit asks for, in thousandths. */
+  /** The quantity that an addition or edit requests, in thousandths. */
   quantity?: number
-  /** The quantity that was on the page of an edit. */
+  /** The quantity that the edit form showed, in thousandths. */
   seen?: number
-  /** What − or + asks for, in thousandths; and what the answer says that the quantity is then. */
+  /** The step that − or + requests, in thousandths. `left` is the resulting quantity in the response. */
   delta?: number
   left?: number
-  /** What a clearing asks for; and what the answer says that it took. */
+  /** The items that a clear requested. `cleared` lists those that the response reports as removed. */
   asked?: string[]
   cleared?: string[]
-  /** The `operation` that an undo takes back. */
+  /** The `operation` of the write that an undo reverts. */
   undoes?: string
-  /** The answer says that nothing was changed: the item was not there, or of an addition, that it was. */
+  /** Set if the response reports that nothing changed: the item was missing or, for an addition, already present. */
   missing?: true
-  /** The answer, a right one where several write on a list, says that nothing was done: status or code. */
+  /**
+   * The status or message key with which the server rejected the request. Rejections are legitimate on a shared list.
+   */
   refused?: string
-  /** A page asked for a login although this customer had one. */
+  /** Set if the site required a login although the customer had signed in. */
   loggedOut?: true
-  /** No request: done on a phone without a signal, which counts as acknowledged and is sent later. */
+  /**
+   * Set for a write queued offline. The record is not a request: the write counts as acknowledged and is sent later.
+   */
   noted?: true
 }
 
@@ -100,22 +110,25 @@ const WRITE_ACTIONS: ReadonlySet<WorkloadAction> = new Set<WriteAction>([
 ])
 export const isWriteAction = (action: WorkloadAction): action is WriteAction => WRITE_ACTIONS.has(action)
 
-/** Whose list a line is about. */
+/** Returns the name of the list that a record refers to, which is its owner's name: `c01` for `c01/2`. */
 export const getListName = (record: Pick<RequestRecord, 'who'>): string => record.who.split('/', 1)[0] as string
 
-/** What the runner asks of the workload. */
+/** The settings that the runner passes to the workload process. */
 export interface WorkloadOptions {
   site: string
-  /** Distinguishes this run's customers and items from earlier ones'. */
+  /** The run's id, which distinguishes its customers and items from those of earlier runs. */
   run: string
   customers: number
-  /** Of them so many share each list, and write on it at the same time. */
+  /** The number of customers who share each list and write to it concurrently. */
   perList: number
-  /** Begins the customers' names; each workload of a run has another. */
+  /** The prefix of the customers' names, unique for each workload of a run. */
   prefix: string
   probeEveryMs: number
-  /** A customer's pause between two actions: this, plus or minus half of it. */
+  /** A customer's mean pause between two actions. The actual pause varies by up to 50 %. */
   thinkMs: number
-  /** How often a customer's phone loses the signal, about, and for how long at most. Never where it is left out. */
+  /**
+   * The mean interval between a customer's offline periods, and their maximum length. If omitted, customers stay
+   * online.
+   */
   lostSignal?: { everyMs: number; maxMs: number }
 }

@@ -2,21 +2,21 @@ import { randomUUID } from 'node:crypto'
 import type { FormSubmission, FormValues, HttpResponse, SimulatedBrowser } from './browser.ts'
 import { findAttribute, type PageForm, parseForms, parseListPageForms, unescapeHtml } from './forms.ts'
 
-/** An account's first list. */
+/** The base URL path of an account's first list. */
 const FIRST_LIST_BASE = '/carrinho'
 export const FIRST_LIST_PATH = `${FIRST_LIST_BASE}/`
 
-/** What a page shows of an item. */
+/** An item as the list page shows it. */
 export interface ItemRow {
   id: string
   name: string
   done: boolean
   thousandths: number
-  /** Told of what is ticked. */
+  /** The item's version. The page includes it only for ticked items. */
   version: string
 }
 
-/** An item as somebody asks for it. */
+/** The values that a customer enters to add an item. */
 export interface NewItem {
   name: string
   quantity: number
@@ -24,27 +24,33 @@ export interface NewItem {
   shop: string
 }
 
-/** One request that writes. Sent again it is the same write, as its key is in it. */
+/** A prepared write request. It contains its idempotency key, so sending it again is a retry of the same write. */
 export interface WriteRequest {
   key: string
   send: (browser: SimulatedBrowser) => Promise<HttpResponse>
 }
 
-/** Reads `1,5 kg`; one of what has no unit is not written. */
+/**
+ * Parses a quantity such as `1,5 kg` into thousandths. The page omits a quantity of 1 without a unit, so that is the
+ * default.
+ */
 const parseThousandths = (text: string): number => Math.round((Number.parseFloat(text.replace(',', '.')) || 1) * 1_000)
 
 const ROW_PATTERN = /<li id="item-[^"]*" data-item="(\d+)"([^>]*)>(.*?)<\/li>/gs
 
-/** The list's page as a customer has it open: what it shows, and what can be sent from it. What it does not offer is undefined. */
+/**
+ * A parsed list page: its rows, and methods that prepare its write requests. A method returns undefined if the page
+ * does not offer the action.
+ */
 export class ListPage {
   rows: readonly ItemRow[]
   readonly hasScripts: boolean
   readonly #forms: readonly PageForm[]
   readonly #accountId: string
-  /** Where the list is, for whoever opened it. */
+  /** The list's base URL path for the customer who opened it. */
   readonly #base: string
 
-  /** @param hasScripts sends what the page's scripts send, else what its forms do without them */
+  /** @param hasScripts whether to send what the page's scripts send, instead of plain form submissions */
   constructor(html: string, hasScripts: boolean) {
     this.rows = Array.from(html.matchAll(ROW_PATTERN), ([, id = '', attributes = '', row = '']) => ({
       id,
@@ -60,8 +66,9 @@ export class ListPage {
   }
 
   /**
-   * @param asText in the one field, as people type: `2 kg arroz @Lidl`; else in a field for each
-   * @param key another one than the page's, from which several are added
+   * Prepares a request that adds an item.
+   * @param asText uses the quick entry field (`2 kg arroz @Lidl`) instead of separate fields
+   * @param key replaces the page's idempotency key, to add several items from one page
    */
   add({ name, quantity, unit, shop }: NewItem, asText: boolean, key?: string): WriteRequest | undefined {
     const amount = String(quantity).replace('.', ',')
@@ -77,7 +84,10 @@ export class ListPage {
     return this.#submitForm(`${this.#base}/marcar`, '', { done: boxes })
   }
 
-  /** − or +, by as many thousandths. Without scripts that is on the item's page, and so is deleting. */
+  /**
+   * Prepares a quantity step of `delta` thousandths. Without scripts, stepping and deleting are only on the item's
+   * page.
+   */
   adjust({ id }: ItemRow, delta: number): WriteRequest | undefined {
     return this.hasScripts ? this.#postJson('quantidade', { step: `${id}:${delta}` }) : undefined
   }
@@ -86,20 +96,20 @@ export class ListPage {
     return this.hasScripts ? this.#postJson('apagar', { id }) : undefined
   }
 
-  /** Takes away all that is ticked. */
+  /** Prepares a request that removes all ticked items. */
   clear(): WriteRequest | undefined {
     const was = this.rows.filter(({ done }) => done).map(({ id, version }) => `${id}:${version}`)
     return this.hasScripts ? this.#postJson('limpar', { was: was.join() }) : this.#submitForm(`${this.#base}/limpar`)
   }
 
-  /** Without scripts only what was done last can be taken back, by the button beside its message. */
+  /** Prepares an undo. Without scripts, only the last change can be undone, with the button in its flash message. */
   undo(version: number): WriteRequest | undefined {
     return this.hasScripts
       ? this.#postJson('anular', { version })
       : this.#submitForm(`${this.#base}/anular`, String(version))
   }
 
-  /** Fills in the form that has these fields and this button, and presses it. */
+  /** Prepares a submission of the form that has these fields and this button. */
   #submitForm(action: string, value = '', values: FormValues = {}): WriteRequest | undefined {
     const fields = Object.keys(values)
     const form = this.#forms.find(
@@ -125,13 +135,19 @@ export class ListPage {
     }
   }
 
-  /** By these a web server knows a page's script, and whose page it is. */
+  /**
+   * Returns the headers that identify a request as coming from a page's script, and the account that the page belongs
+   * to.
+   */
   #getScriptOptions() {
     return { accept: 'application/json', headers: { 'x-account': this.#accountId } }
   }
 }
 
-/** All that is done on one page has one key, and is told apart by what it is done to. */
+/**
+ * Wraps a form submission. All forms on a page share one idempotency key, so the path and target are appended to tell
+ * their writes apart.
+ */
 const toWriteRequest = (
   submission: FormSubmission,
   target: string | readonly string[],
@@ -141,13 +157,16 @@ const toWriteRequest = (
   send: browser => browser.post(submission, options)
 })
 
-/** The page of an item, to which its quantity leads without scripts. What it does not offer is undefined. */
+/**
+ * A parsed item page, which the quantity button opens when scripts are off. A method returns undefined if the page does
+ * not offer the action.
+ */
 export class ItemPage {
   readonly #forms: readonly PageForm[]
   readonly #id: string
   readonly #base: string
 
-  /** @param base where its list is */
+  /** @param base the base URL path of the item's list */
   constructor(html: string, { id }: Pick<ItemRow, 'id'>, base = FIRST_LIST_BASE) {
     this.#forms = parseForms(html)
     this.#id = id
@@ -162,7 +181,10 @@ export class ItemPage {
     return this.#submitForm(`${this.#base}/apagar`, this.#id)
   }
 
-  /** Another quantity, typed; `change` is told the one that is there, in thousandths. */
+  /**
+   * Prepares an edit of the quantity. `getNewQuantity` receives the current quantity and returns the new one, both in
+   * thousandths.
+   */
   edit(
     getNewQuantity: (current: number) => number
   ): { request: WriteRequest; seen: number; quantity: number } | undefined {

@@ -2,11 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { SimulatedBrowser } from './browser.ts'
 import type { LiveUpdateRecord } from './history.ts'
 
-/** As long as the site's own page waits for a sign, and before it asks again. */
+/** The idle timeout and the reconnect delay match those of the site's own page. */
 const IDLE_TIMEOUT_MS = 8_000
 const RECONNECT_DELAY_MS = 600
 
-/** Hears of each change of a list, as its page does while somebody looks at it. */
+/** Receives a customer's live updates as an open list page does, reconnecting until `signal` aborts. */
 export async function listenForLiveUpdates(
   browser: SimulatedBrowser,
   who: string,

@@ -1,20 +1,20 @@
-// How well the machine itself does, which all the lab's hosts share: one JSON line for each moment at which it stood still.
-// `disk`: a write of 4 KB waited for the disk; `processor`: a timer of this process fired late. Ends when standard input does.
+// Monitors the machine that all the lab's hosts share, and prints one JSON line per stall. `disk` means that a 4 KB
+// write was slow; `processor` means that a timer fired late. Exits when standard input closes.
 
 import { open, unlink } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** One such moment. Unix time, and milliseconds. */
+/** One stall of the machine's disk or CPU: its start in Unix time and its duration, both in milliseconds. */
 export interface MachineStall {
   at: number
   ms: number
   what: 'disk' | 'processor'
 }
 
-/** Shorter ones are no news on any machine. */
+/** Shorter delays are normal on any machine. */
 const MIN_STALL_MS = 20
 const TIMER_MS = 20
-/** Rarely enough not to be a load of its own. */
+/** Long enough that the writes add no significant load. */
 const WRITE_INTERVAL_MS = 50
 const FILE = '/var/tmp/standstill'
 

@@ -1,5 +1,5 @@
-// The workload: customers and a probe. Runs inside the lab's network, writes one JSON line per request to standard output,
-// says {"ready":true} when every customer has signed in, and ends when its standard input does.
+// The workload process, which runs the customers and the probe inside the lab's network. It prints one JSON line per
+// request, prints {"ready":true} when every customer has signed in, and stops when standard input closes.
 
 import { SimulatedCustomer } from './customer.ts'
 import type { LiveUpdateRecord, RequestRecord, WorkloadOptions } from './history.ts'
@@ -18,7 +18,7 @@ process.stdin.on('error', () => controller.abort())
 const households = Array.from({ length: options.customers / options.perList }, (_, index) =>
   SimulatedCustomer.createHousehold(index, options, writeRecord)
 )
-// Hashing a password takes the servers tens of milliseconds: one at a time.
+// Sign up sequentially, because hashing a password takes the servers tens of milliseconds.
 for (const [owner, ...others] of households) {
   await owner?.signUp()
   const link = others.length > 0 ? await owner?.invite() : undefined

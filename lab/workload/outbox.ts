@@ -1,21 +1,21 @@
 import type { RequestRecord, WriteAction } from './history.ts'
 import type { ItemRow, ListPage, WriteRequest } from './list-page.ts'
 
-/** A write, as it is sent for the first time and again. */
+/** A write that can be sent and resent, with the fields to record in the history for each attempt. */
 export interface PendingWrite {
   what: WriteAction
   request: WriteRequest
   recordFields: Partial<RequestRecord>
-  /** The names of what is ticked, by id. */
+  /** For a clear, the names of the ticked items by id. */
   ticked?: ReadonlyMap<string, string>
 }
 
-/** A phone without a signal: its page goes on with what is done there, and keeps it until it can be sent. */
+/** Simulates an offline phone: it applies writes to the open page and queues them until they can be sent. */
 export class SimulatedOutbox {
   readonly page: ListPage
   readonly #queue: PendingWrite[] = []
 
-  /** @param page as it was last loaded, with scripts */
+  /** @param page the list page as last loaded, with scripts */
   constructor(page: ListPage) {
     this.page = page
   }
@@ -27,7 +27,10 @@ export class SimulatedOutbox {
     )
   }
 
-  /** In the order in which it was done. @param send resolves when there is an answer: until then nothing else is sent */
+  /**
+   * Sends the queued writes in order, one at a time.
+   * @param send must resolve only when the write has a response
+   */
   async flush(send: (write: PendingWrite) => Promise<unknown>): Promise<void> {
     for (let first = this.#queue[0]; first; first = this.#queue[0]) {
       await send(first)
@@ -36,7 +39,7 @@ export class SimulatedOutbox {
   }
 }
 
-/** What the page shows of an item at once; nothing when it was removed. */
+/** Applies a write to a row optimistically, as the page does. Returns no row for a removal. */
 function applyToRow(row: ItemRow, { what, recordFields: { done = row.done, delta = 0 } }: PendingWrite): ItemRow[] {
   return what === 'remove' ? [] : [{ ...row, done, thousandths: row.thousandths + delta }]
 }

@@ -1,5 +1,6 @@
-// A customer who sends pictures of items through the site, one after the other, and looks at each through every web server. One JSON
-// line for each to standard output, as of other files. When standard input ends, all that were acknowledged are looked at once more.
+// Simulates a customer who uploads item pictures through the site, one at a time, and downloads each from every web
+// server. Prints one JSON line per operation, in the format of the other file workloads. When standard input closes, it
+// downloads all acknowledged pictures once more.
 
 import { createHash, randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -12,16 +13,16 @@ import type { FileOperationRecord } from './storage.ts'
 export interface PictureWorkloadOptions {
   site: string
   run: string
-  /** The web servers, past the balancers: name and address. */
+  /** The URL of each web server by name, for requests that bypass the balancers. */
   servers: Record<string, string>
   everyMs: number
 }
 
 const PASSWORD = 'uma palavra-passe de laboratório'
-/** An account may have 500, and an item three. */
+/** The site allows 500 pictures per account and three per item. */
 const PICTURES_PER_ACCOUNT = 400
 const PICTURES_PER_ITEM = 3
-/** As the site's script does. */
+/** Matches the retries of the site's own script. */
 const MAX_ATTEMPTS = 6
 const RETRY_DELAY_MS = 500
 
@@ -31,7 +32,7 @@ process.stdin.resume()
 for (const event of ['end', 'error']) process.stdin.on(event, () => (isStopped = true))
 
 const PICTURE_SIZE_PX = 64
-/** A PNG of 64 × 64 pixels like no other. */
+/** Creates a unique PNG of 64 × 64 random pixels. */
 function createRandomPng(): Buffer {
   const chunk = (type: string, data: Buffer) => {
     const body = Buffer.concat([Buffer.from(type), data])
@@ -43,7 +44,7 @@ function createRandomPng(): Buffer {
   const header = Buffer.alloc(13)
   header.writeUInt32BE(PICTURE_SIZE_PX, 0)
   header.writeUInt32BE(PICTURE_SIZE_PX, 4)
-  // Eight bits of red, green and blue each.
+  // Bit depth 8, colour type RGB.
   header.set([8, 2], 8)
   const rows = Array.from({ length: PICTURE_SIZE_PX }, () =>
     Buffer.concat([Buffer.alloc(1), randomBytes(3 * PICTURE_SIZE_PX)])
@@ -67,7 +68,10 @@ function writeRecord(operation: Omit<FileOperationRecord, 'ms' | 'storage'>, end
 
 const getServerName = (response: HttpResponse) => String(response.headers['x-served-by'] ?? 'client')
 
-/** Again where no answer came, or one that says nothing of what was done. @param isAnswer also of 5xx */
+/**
+ * Sends a request, and retries after a 5xx status or no response.
+ * @param isFinal accepts a 5xx response without a retry
+ */
 async function sendWithRetry(
   send: () => Promise<HttpResponse>,
   isFinal = (_: HttpResponse) => false
@@ -87,7 +91,7 @@ interface StoredPicture {
   hash: string
 }
 const stored: StoredPicture[] = []
-/** Acknowledged, and of which no page could be seen yet that names them. */
+/** Acknowledged uploads whose hash is not known yet, because their item's page could not be loaded. */
 const unidentified: AcknowledgedUpload[] = []
 interface AcknowledgedUpload {
   browser: SimulatedBrowser
@@ -97,7 +101,7 @@ interface AcknowledgedUpload {
   host: string
   previousHashes: ReadonlySet<string>
 }
-/** Distinguishes its accounts from those of one that ended early. */
+/** Distinguishes this process's accounts from those of an earlier one that exited early. */
 const instanceId = Date.now().toString(36)
 let accounts = 0
 let items = 0
@@ -106,7 +110,7 @@ async function signUp(): Promise<SimulatedBrowser> {
   accounts += 1
   const browser = new SimulatedBrowser(site)
   const form = getForm((await sendWithRetry(() => browser.get('/signup'))).body, '/signup')
-  // Not among the run's shoppers, whose lists are compared with their history.
+  // Use another domain than the run's customers, whose lists are compared with their history.
   const email = `photos${accounts}.${run}.${instanceId}@example.net`
   const submission = form.buildSubmission({ name: `Photos ${accounts}`, email, password: PASSWORD })
   const { status } = await sendWithRetry(() => browser.post(submission))
@@ -114,7 +118,7 @@ async function signUp(): Promise<SimulatedBrowser> {
   return browser
 }
 
-/** The path of a new item's pictures. */
+/** Adds an item and returns the URL path of its pictures page. */
 async function createItem(browser: SimulatedBrowser): Promise<string> {
   items += 1
   const itemName = `photographed ${run} ${items}`
@@ -133,7 +137,9 @@ async function createItem(browser: SimulatedBrowser): Promise<string> {
 const findPictureHashes = (page: string) =>
   [...page.matchAll(/\/fotografia\/([0-9a-f]{64})"/g)].map(([, hash]) => hash as string)
 
-/** @returns the hash under which it is kept; undefined where it may not be, or its page does not come */
+/**
+ * Uploads a random picture. Returns its hash, or undefined if the upload failed or the item's page could not be loaded.
+ */
 async function uploadPicture(browser: SimulatedBrowser, path: string): Promise<string | undefined> {
   const page = await sendWithRetry(() => browser.get(path))
   const submission = getForm(page.body, path).buildSubmission()
@@ -141,7 +147,7 @@ async function uploadPicture(browser: SimulatedBrowser, path: string): Promise<s
   const at = now()
   let response: HttpResponse
   try {
-    // 503 is the site's own word: no pictures just now.
+    // Do not retry a 503: it is the application's own response when picture storage is unavailable.
     response = await sendWithRetry(
       () => browser.post(submission, { file }),
       ({ status }) => status === 503
@@ -161,7 +167,10 @@ async function uploadPicture(browser: SimulatedBrowser, path: string): Promise<s
   return name
 }
 
-/** What its item's page calls it; empty where it is not on it, undefined where that does not come. */
+/**
+ * Finds an upload's hash on its item's page, and records the write. Returns an empty string if the picture is not on
+ * the page, and undefined if the page could not be loaded.
+ */
 async function identifyUpload({
   browser,
   path,
@@ -173,7 +182,7 @@ async function identifyUpload({
   const page = await sendWithRetry(() => browser.get(path))
   if (page.status !== 200) return undefined
   const hash = findPictureHashes(page.body).find(candidate => !previousHashes.has(candidate))
-  // Told that it is there, and not named on the page: what the ledger is for.
+  // An acknowledged picture that is missing from the page is recorded too, so that the ledger reports it as lost.
   writeRecord({ at, host, what: 'write', outcome: 'ok', name: hash ?? 'not on the page' }, endedAt)
   if (hash !== undefined) stored.push({ browser, hash })
   return hash ?? ''
@@ -209,11 +218,11 @@ for (let count = 0; !isStopped; count += 1) {
     }
     if (path === '' || count % PICTURES_PER_ITEM === 0) path = await createItem(browser)
     const hash = await uploadPicture(browser, path)
-    // Of two that came to one item it could not be told later which is which.
+    // Switch to a new item, because two unidentified uploads on one item could not be told apart later.
     if (unidentified.at(-1)?.path === path) path = ''
     if (hash) for (const server of Object.keys(servers)) await downloadPicture({ browser, hash }, server, 'read')
   } catch (error) {
-    // What came before the picture failed: another item is tried, and all that is known stays known.
+    // A step before the upload failed. Continue with a new item, and keep the pictures stored so far.
     writeRecord({ at, host: 'client', what: 'write', outcome: 'fail', error: (error as Error).message })
     path = ''
   }

@@ -3,11 +3,14 @@ import type { RequestRecord, WorkloadOptions } from './history.ts'
 import { sendAndRecord } from './recorder.ts'
 import { signUpThroughForm } from './sign-up.ts'
 
-/** Under way at most: in an outage more would only queue up before the customers. */
+/** Limits concurrent probes. During an outage, more would only queue up ahead of the customers' requests. */
 const MAX_IN_FLIGHT = 50
 const PASSWORD = 'uma palavra-passe de laboratório'
 
-/** Looks at the list of an account of its own on a fixed rhythm, each time on a new connection and without waiting for earlier answers. */
+/**
+ * Requests its own account's list at a fixed interval, each time on a new connection and without waiting for earlier
+ * responses.
+ */
 export class AvailabilityProbe {
   readonly #options: WorkloadOptions
   readonly #onRecord: (record: RequestRecord) => void
@@ -19,7 +22,7 @@ export class AvailabilityProbe {
     this.#browser = new SimulatedBrowser(options.site, false)
   }
 
-  /** The account whose list is looked at. Not part of the history. @throws when the site has no answer to it */
+  /** Creates the probe's account. These requests are not recorded in the history. Throws if the sign-up fails. */
   async signUp(): Promise<void> {
     const { prefix, run } = this.#options
     const email = `${prefix}probe.${run}@example.org`

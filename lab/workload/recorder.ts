@@ -1,14 +1,14 @@
 import { type HttpResponse, NoResponseError } from './browser.ts'
 import { isWriteAction, type RequestOutcome, type RequestRecord, type WorkloadAction } from './history.ts'
 
-/** A write is done at these, and at no other. */
+/** The only statuses that mean that a write was applied. */
 const SUCCESS_STATUSES = new Set([200, 201, 204, 302, 303])
 
-/** The one place that decides what an answer, or its absence, means. */
+/** Classifies a response, or the lack of one, as `ok`, `fail` or `unknown`. */
 export function classifyOutcome(isWrite: boolean, result: HttpResponse | NoResponseError): RequestOutcome {
   if (result instanceof NoResponseError) return isWrite && result.sent ? 'unknown' : 'fail'
   if (SUCCESS_STATUSES.has(result.status)) return 'ok'
-  // A balancer or server that answers 5xx may have lost the answer of a write that was carried out.
+  // A balancer or server that returns 5xx may have lost the response to a write that was applied.
   return isWrite && result.status >= 500 ? 'unknown' : 'fail'
 }
 
@@ -22,7 +22,7 @@ const getHeader = (response: HttpResponse, name: string) => {
   return Array.isArray(value) ? value[0] : value
 }
 
-/** Sends once, and hands the line to `write` whatever happens. */
+/** Sends a request once and passes its record to `onRecord`, whether or not it got a response. */
 export async function sendAndRecord(
   onRecord: (record: RequestRecord) => void,
   fields: { who: string; what: WorkloadAction } & Partial<RequestRecord>,

@@ -1,5 +1,5 @@
-// repeat.ts URL COUNT [ADDRESS…]: COUNT requests one after the other, each on a connection of its own, from each of the
-// addresses given, which must be this host's. Prints, as JSON, who answered each.
+// Usage: repeat.ts URL COUNT [ADDRESS…]. Sends COUNT sequential requests, each on a new connection, from each given IP
+// address of this host. Prints as JSON which server handled each.
 import { SimulatedBrowser } from './browser.ts'
 
 const [target = '', count = '10', ...addresses] = process.argv.slice(2)

@@ -1,4 +1,4 @@
-// Puts the guide's sample accounts and items in, through the site's own forms, once the site answers. Harmless to repeat.
+// Creates the lab guide's sample accounts and items through the site's forms, once the site is ready. Idempotent.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SimulatedBrowser } from './browser.ts'
 import { getForm } from './forms.ts'
@@ -32,7 +32,7 @@ async function seedAccount(account: (typeof accounts)[number]): Promise<void> {
   const fetchList = async () => browser.get(FIRST_LIST_PATH, { accept: 'application/json' })
   const login = getForm((await browser.get('/login')).body, '/login')
   await browser.post(login.buildSubmission({ email: account.email, password }))
-  // Items are for a new account alone: what its owner deleted must not come back with the next start.
+  // Only add items to a new account, so that items that its owner deleted do not return on the next start.
   if ((await fetchList()).status !== 200) {
     await signUpThroughForm(browser, { name: account.name, email: account.email, password })
     for (const [name, quantity, shop] of account.items) {

@@ -4,17 +4,22 @@ import { findForm } from './forms.ts'
 import type { RequestRecord, WorkloadOptions } from './history.ts'
 import { sendAndRecord } from './recorder.ts'
 
-/** Like the site's own script: the first repetition after half a second, then doubling up to this. */
+/** The maximum retry delay. As in the site's own script, the delay starts at 500 ms and doubles. */
 const MAX_RETRY_DELAY_MS = 2_000
-/** After this a customer gives up, and the write stays unknown. Longer than a power cut of everything. */
+/**
+ * After this time a customer stops retrying, and the write stays unknown. Longer than recovery from a full power cut.
+ */
 const RETRY_TIMEOUT_MS = 120_000
 const PASSWORD = 'uma palavra-passe de laboratório'
 
-/** A page redirects to the login, JSON says 401. */
+/** Returns whether a response demands a login: a redirect to /login for a page, or 401 for JSON. */
 const requiresLogin = ({ status, headers }: HttpResponse) =>
   status === 401 || ((status === 302 || status === 303) && String(headers.location ?? '').startsWith('/login'))
 
-/** Somebody with a browser and a session, who asks until there is an answer; each request is a line of the history. */
+/**
+ * A customer's browser session. It retries each request until it gets a response, and records every attempt in the
+ * history.
+ */
 export class RecordingSession {
   readonly browser: SimulatedBrowser
   readonly #name: string
@@ -28,7 +33,7 @@ export class RecordingSession {
     this.#onRecord = onRecord
   }
 
-  /** Of `c01/2` it is `c01-2.…`. */
+  /** The customer's e-mail address, which for `c01/2` starts with `c01-2.`. */
   get #email(): string {
     return `${this.#name.replace('/', '-')}.${this.#options.run}@example.org`
   }
@@ -43,7 +48,7 @@ export class RecordingSession {
     })
   }
 
-  /** Opens a page, again and again until it is there. */
+  /** Loads a page with retries, and returns its HTML. */
   async open(path: string): Promise<string> {
     let body = ''
     await this.sendWithRetry('page', {}, async () => {
@@ -54,7 +59,7 @@ export class RecordingSession {
     return body
   }
 
-  /** Presses the button of a form, again and again until it is answered. */
+  /** Submits a form with retries, and returns the response. */
   async submit(submission: FormSubmission): Promise<HttpResponse> {
     let response: HttpResponse | undefined
     await this.sendWithRetry('page', {}, async () => {
@@ -68,25 +73,31 @@ export class RecordingSession {
     await this.sendWithRetry('login', {}, async () => {
       const page = await this.browser.get('/login')
       const form = findForm(page.body, '/login')
-      // Already signed in: /login leads away.
+      // /login redirects a user who is already signed in.
       if (!form) return page
       return this.browser.post(form.buildSubmission({ email: this.#email, password: PASSWORD }))
     })
   }
 
-  /** What was done on a phone without a signal. */
+  /** Records a write that was queued while offline. */
   recordOfflineWrite(what: RequestRecord['what'], fields: Partial<RequestRecord>): void {
     const at = performance.timeOrigin + performance.now()
     this.#onRecord({ at, ms: 0, who: this.#name, what, outcome: 'ok', noted: true, ...fields })
   }
 
-  /** Gone, or overtaken: as it should be where somebody else was there first, and nowhere else. */
+  /**
+   * Marks a request as rejected because its item was removed or changed. That is correct on a shared list, where
+   * another customer may have been first, and a failure otherwise.
+   */
   recordRejection(record: RequestRecord, reason: string): void {
     record.refused = reason
     record.outcome = this.#options.perList > 1 ? 'ok' : 'fail'
   }
 
-  /** Sends the same thing until a server gives an answer of its own, as the site's script and a patient shopper do. */
+  /**
+   * Retries a request until the application gives a definite response, as the site's script or a patient shopper would.
+   * Logs in again if required. Returns the last attempt's record.
+   */
   async sendWithRetry(
     what: RequestRecord['what'],
     fields: Partial<RequestRecord>,
@@ -101,7 +112,7 @@ export class RecordingSession {
         { who: this.#name, what, attempt, ...fields },
         send,
         (response, record) => {
-          // Not the redirection of a write that was done, which leads to the list.
+          // A redirect to the login page is a failure, unlike the redirect to the list after a successful write.
           if (what !== 'login' && what !== 'signup' && requiresLogin(response)) {
             isLoginRequired = true
             record.outcome = 'fail'

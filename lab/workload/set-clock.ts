@@ -1,5 +1,6 @@
-// set-clock.ts MS: the clock of this host's web server goes so much ahead, from now on; 0: it is right again. All containers have the
-// kernel's one clock, so it is set where the server reads it: by Node's inspector, which SIGUSR1 opens.
+// Usage: set-clock.ts MS. Sets the clock of this host's web server ahead by MS milliseconds; 0 resets it. All
+// containers share the kernel's clock, so this replaces `Date` inside the server through Node's inspector, which
+// SIGUSR1 opens.
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 

@@ -1,25 +1,28 @@
 import type { WriteAction } from './history.ts'
 
-/** More than what a family buys in a week. A soak reaches it, and nothing else does. */
+/**
+ * The size at which customers stop adding to a list: more than a family buys in a week. Only the soak scenario reaches
+ * it.
+ */
 export const MAX_WORKLOAD_LIST_ITEMS = 90
 
-/** What is known of a list when the dice fall. */
+/** The state of a list from which a customer's next action is chosen. */
 export interface ShoppingState {
   open: number
   ticked: number
-  /** The account's items: those that were added, and those that were taken away, some perhaps. */
+  /** The number of items added so far. `removed` is the number that were, or may have been, removed. */
   added: number
   removed: number
-  /** The last write that can be taken back, and how many items that would take away, or bring back. */
+  /** The last write that can be undone, with the number of items that the undo would remove or restore. */
   undoable: { wouldRemove: number; wouldRestore: number } | undefined
-  /** The phone has no signal: only what the open page can do by itself. */
+  /** Restricts the choice to actions that the open page can perform offline. */
   isOffline?: boolean
 }
 
 /**
- * What a customer does next. What was added and stays is what the ledger compares at the end: at least half of it does, unless the
- * list is full; and of what stays, much is ticked off.
- * @param chance a number from 0 to 1, as the dice fall
+ * Chooses a customer's next action. Unless the list is full, at least half of the added items stay on it for the ledger
+ * to check, and many of those get ticked.
+ * @param random a random number from 0 to 1
  */
 export function chooseNextAction(
   { open, ticked, added, removed, undoable, isOffline = false }: ShoppingState,
@@ -46,5 +49,5 @@ export function chooseNextAction(
   return 'add'
 }
 
-/** What went is what people want back. */
+/** Returns the probability of an undo. Users most often undo removals. */
 const getUndoWeight = ({ wouldRestore }: { wouldRestore: number }): number => (wouldRestore > 0 ? 0.35 : 0.08)

@@ -1,7 +1,7 @@
 import type { SimulatedBrowser } from './browser.ts'
 import { getForm } from './forms.ts'
 
-/** Makes an account through the site's form, by which the browser is signed in. @throws when the site does not take it */
+/** Creates an account through the sign-up form, which also signs the browser in. Throws if the site rejects it. */
 export async function signUpThroughForm(
   browser: SimulatedBrowser,
   account: { name: string; email: string; password: string }

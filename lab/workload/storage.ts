@@ -1,6 +1,6 @@
-// A writer and a reader of files on shared storage, from one host; or a reader of a page's assets, from the client's machine. One JSON
-// line for each to standard output. What another host's writer was told is done comes by standard input, a JSON line each, and is
-// read here. Ends when standard input does.
+// Runs a file writer and reader on one host's shared storage, or an asset reader on the client host. Prints one JSON
+// line per operation. The names of files acknowledged on another host arrive as JSON lines on standard input, and are
+// read here. Exits when standard input closes.
 
 import { execFile } from 'node:child_process'
 import { createHash, randomBytes, randomInt } from 'node:crypto'
@@ -10,19 +10,24 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { SimulatedBrowser } from './browser.ts'
 
-/** One file, or one asset, written or read. */
+/** One write or read of a file, picture or asset, as stored in a line of `files.jsonl`. */
 export interface FileOperationRecord {
-  /** Unix time in milliseconds at which it began. */
+  /** The Unix time in milliseconds at which the operation started. */
   at: number
   ms: number
-  /** `replica`, `arbiter` or `nfs`; of an asset `site`, of a customer's picture `pictures`. */
+  /**
+   * The storage under test: `replica`, `arbiter` or `nfs`; `site` for an asset; `pictures` for a customer's picture.
+   */
   storage: string
-  /** The host whose mount it went through; of an asset and a picture the web server that answered. */
+  /** The host whose mount was used. For an asset or picture, the web server that responded. */
   host: string
   what: 'write' | 'read' | 'asset' | 'final'
-  /** `missing`: not there, although its writer was told that it is. `wrong`: other bytes than those that were written. */
+  /**
+   * The result. `missing` means that an acknowledged file was not found; `wrong` means that its content differed from
+   * what was written.
+   */
   outcome: 'ok' | 'fail' | 'missing' | 'wrong'
-  /** The hash of its content. */
+  /** The file's name, which is the hash of its content. */
   name?: string
   error?: string
 }
@@ -30,18 +35,20 @@ export interface FileOperationRecord {
 export interface StorageWorkloadOptions {
   storage: string
   host: string
-  /** A folder that the host has mounted, a folder on an NFS server, which libnfs reaches without a mount, or the site's address. */
+  /** The location to use: a mounted folder, an `nfs:` URL that libnfs reaches without a mount, or the site's URL. */
   where: string
   everyMs: number
 }
 
-/** Where files are. `write` returns when they are there to stay; `read` throws an error with the code ENOENT for what is not there. */
+/**
+ * A file store. `write` resolves when the file is durable; `read` throws an error with code ENOENT for a missing file.
+ */
 interface Storage {
   write(name: string, content: Buffer): Promise<void>
   read(name: string): Promise<Buffer>
 }
 
-/** As the application keeps its pictures: written beside, flushed, renamed. */
+/** Stores files the way the application stores pictures: write to a temporary name, fsync, rename. */
 const createMountedStorage = (folder: string): Storage => ({
   async write(name, content) {
     const tempPath = `${folder}/.${name}.new`
@@ -58,7 +65,7 @@ const createMountedStorage = (folder: string): Storage => ({
 })
 
 const execFileAsync = promisify(execFile)
-/** A kernel's hard mount would wait for ever; this is a soft one. */
+/** Makes libnfs behave like a soft mount. A kernel's hard mount would wait forever. */
 const NFS_TIMEOUT_MS = 2_000
 
 const createLibnfsStorage = (url: string): Storage => {
@@ -126,7 +133,10 @@ async function runAndRecord(
 
 const roundToTenth = (ms: number) => Math.round(ms * 10) / 10
 
-/** By turns, one at a time: what hangs is a gap, and no queue behind it. */
+/**
+ * Runs `action` at a fixed interval, never concurrently, so that a hanging operation shows as a gap and builds no
+ * queue.
+ */
 async function repeatUntilStopped(action: () => Promise<void>): Promise<void> {
   while (!isStopped) {
     const nextAt = performance.now() + options.everyMs
@@ -135,7 +145,7 @@ async function repeatUntilStopped(action: () => Promise<void>): Promise<void> {
   }
 }
 
-/** From a thumbnail to a small picture. */
+/** File sizes range from a thumbnail to a small picture. */
 const MIN_FILE_BYTES = 2_000
 const MAX_FILE_BYTES = 60_000
 
@@ -150,7 +160,7 @@ async function writeAndReadFiles(storage: Storage): Promise<void> {
   }
   let newest: string | undefined
   const readNextFile = async () => {
-    // Once each as soon as it is known of, and old ones between.
+    // Read the newest file as soon as it is announced, and random older ones in between.
     const name =
       acknowledgedNames.at(-1) === newest
         ? acknowledgedNames[randomInt(acknowledgedNames.length || 1)]
@@ -164,7 +174,7 @@ async function writeAndReadFiles(storage: Storage): Promise<void> {
   await Promise.all([repeatUntilStopped(writeRandomFile), repeatUntilStopped(readNextFile)])
 }
 
-/** The web content, as browsers get it: the style sheet that the login page names. */
+/** Keeps fetching the style sheet that the login page links to, as browsers do. */
 async function readAssets(site: string): Promise<void> {
   const browser = new SimulatedBrowser(site, false)
   const asset = /\/static\/main\.\w+\.css/.exec((await browser.get('/login')).body)?.[0]

@@ -1,22 +1,22 @@
 import type { HttpResponse } from './browser.ts'
 
-/** What an answer says of a write. */
+/** The result of a write, as reported by its JSON response or flash message. */
 export interface WriteResult {
-  /** Why nothing was done, where that is an error. */
+  /** The status or message key if the write was rejected. */
   refused?: string
-  /** Nothing was changed: it was not there; or, where it was to be added, it was. */
+  /** True if nothing changed: the item was missing or, for an addition, already present. */
   missing?: boolean
-  /** The change that was made, to take it back. */
+  /** The version of the resulting change, which an undo needs. */
   version?: number
-  /** The quantity that an item has then, in thousandths. */
+  /** The item's resulting quantity, in thousandths. */
   left?: number
-  /** The ids of what a clearing took. */
+  /** The ids of the items that a clear removed. */
   removed?: number[]
-  /** How many that were, where no more is said. */
+  /** The number of items that a clear removed, if the response does not list them. */
   removedCount?: number
 }
 
-/** A script is told in JSON; who has none, by the message of the next page, which the browser carries there in a cookie. */
+/** Extracts a write's result from a JSON response, or from the flash cookie that a plain form submission sets. */
 export function parseWriteResult(response: HttpResponse): WriteResult {
   const { status, headers, body } = response
   if (status === 404 || status === 409) return { refused: String(status) }

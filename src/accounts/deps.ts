@@ -3,16 +3,16 @@ import type { AuthLimits, LoginThrottle } from './login/throttle.ts'
 import type { TaskQueue } from './passwords/fair-queue.ts'
 import type { PasswordHasher } from './passwords/hashing.ts'
 
-/** What the rules of accounts are made of. */
+/** The dependencies shared by all parts of the account service. */
 export interface AccountDeps {
   store: Store
   passwords: PasswordHasher
   throttle: LoginThrottle
   limits: AuthLimits
-  /** Whether people are told by mail. */
+  /** Whether mail is configured, so that users get notifications. */
   hasMail: boolean
   /** The queue for all work that hashes a password. */
   hashQueue: TaskQueue
-  /** Guesses at one secret wait for each other, and hold up nobody else meanwhile. */
+  /** Runs password attempts with the same key one at a time. A waiting attempt holds no slot in `hashQueue`. */
   queueAttempt: <R>(kind: string, key: string, attempt: () => Promise<R>) => Promise<R>
 }

@@ -1,8 +1,8 @@
 import { cleanEmailAddress } from '../shared/normalize-email.ts'
 
-/** Browsers run this module too, so it uses nothing that old ones lack. */
+/** This module also runs in browsers, so it uses no features that old browsers lack. */
 
-/** Where most people have their email: how each comes out when it is typed in a hurry, and how it ends. */
+/** The domains of popular e-mail providers, each with the common misspellings of its name. */
 const PROVIDER_TYPOS: Readonly<Record<string, string>> = {
   'gmail.com': 'gmial gmai gmal gmil gamil gmaill gmali gnail gimail ggmail',
   'hotmail.com': 'hotmial hotmal hotmai hotmil hormail hotnail homail hotamil otmail',
@@ -18,18 +18,18 @@ for (const provider of Object.keys(PROVIDER_TYPOS)) {
     providersBySpelling.set(spelling, [name, suffix])
 }
 
-/** No domain ends so. */
+/** Misspellings of "com" that are not top-level domains. */
 const INVALID_SUFFIX = /^(?:con|cmo|ocm|comm|vom|xom)$/
-/** Real country endings, but typing mistakes after a known provider. */
+/** Real country-code domains that are typos when they follow a known provider. */
 const UNLIKELY_SUFFIX = /^(?:co|cm|om)$/
 
 export interface EmailTypo {
   email: string
-  /** What was probably meant; without it something is missing, and nobody can say what. */
+  /** The corrected e-mail address. Undefined if the domain looks incomplete and no correction is known. */
   suggestion?: string
 }
 
-/** What is to be asked about an email before an account depends on it; undefined for one that looks right. */
+/** Checks an e-mail address for a misspelt or incomplete domain. Returns undefined if it finds no such typo. */
 export function detectEmailTypo(input: string): EmailTypo | undefined {
   const email = cleanEmailAddress(input)
   if (!/^[^\s@]+@[^\s@]+$/u.test(email)) return undefined

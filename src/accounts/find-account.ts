@@ -3,7 +3,7 @@ import { toLegacyLoginKey, toLoginKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { deleteAccountRows } from './data/purge.ts'
 
-/** Tries the older form of the login key first, as some accounts have only that one. */
+/** Tries the legacy form of the login key first, because some accounts have only that form. */
 const findByEmail = async ({ accounts }: Store, db: DbSession, email: string) => {
   const legacyKey = toLegacyLoginKey(email)
   const key = toLoginKey(email)
@@ -11,14 +11,20 @@ const findByEmail = async ({ accounts }: Store, db: DbSession, email: string) =>
   return account ?? accounts.findByEmailKey(db, key)
 }
 
-/** Finds the account of an e-mail. One that another application added since the last `migrate` is not adopted yet. */
+/**
+ * Finds an account by e-mail address. `isAdopted` is false if another application added it since the last `migrate`, so
+ * that it has no login key yet.
+ */
 export async function findAccount(store: Store, db: DbSession, email: string) {
   const adopted = await findByEmail(store, db, email)
   const account = adopted ?? (await store.accounts.findUnadopted(db, toLoginKey(email)))
   return account && { ...account, isAdopted: adopted !== undefined }
 }
 
-/** Gives an account its login key. Does nothing if another account has that key by now. */
+/**
+ * Sets the login key of an account that another application created. Does nothing if another account has taken that
+ * key.
+ */
 export async function adoptAccount(store: Store, db: DbSession, id: number, key: string): Promise<void> {
   const isNewlyAdopted = await db.withRetry(async maybeDone => {
     try {
@@ -28,6 +34,6 @@ export async function adoptAccount(store: Store, db: DbSession, id: number, key:
       return false
     }
   })
-  // Its items are its own. Other rows are left from an account with the same id that was deleted by hand.
+  // The items belong to this account. Any other rows are left over from a manually deleted account with the same id.
   if (isNewlyAdopted) await deleteAccountRows(store, id, () => db, ['items'])
 }

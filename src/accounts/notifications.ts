@@ -5,7 +5,10 @@ import type { AccountDeps } from './deps.ts'
 
 export type MailNotification = typeof mails.$inferSelect
 
-/** Builds mails to queue in the transaction of the change that they report. Empty where the site sends no mail. */
+/**
+ * Builds the mails to queue in the same transaction as the change that they report. Returns none if mail is not
+ * configured.
+ */
 export function buildNotifications(
   { hasMail }: Pick<AccountDeps, 'hasMail'>,
   { accountId, language }: { accountId: number; language: Language },

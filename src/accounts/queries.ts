@@ -7,7 +7,7 @@ export interface AccountWithPassword {
   id: number
   name: string
   email: string
-  /** As stored: argon2id, one of Werkzeug's, or a plaintext of the lab guide's. */
+  /** The stored value: an argon2id hash, a Werkzeug hash, or a legacy plaintext password. */
   password: string
 }
 
@@ -18,22 +18,25 @@ interface NewAccount {
   password: string
 }
 
-/** What an account is called. */
+/** An account's name and e-mail address. */
 export interface AccountIdentity {
   name: string
   email: string
 }
 
-/** Stored as the password of an account that signs in only by this OpenID login. No password matches it. */
+/**
+ * Builds the value stored as the password of an account that signs in only with this OpenID login. No password matches
+ * it.
+ */
 export const buildNoPasswordMarker = (openIdLoginId: string): string => `*openid: ${openIdLoginId}`
 
 export const hasPassword = (stored: string | undefined): boolean => !stored?.startsWith(buildNoPasswordMarker(''))
 
-/** Accounts without a login key that are looked through at once. */
+/** The maximum number of accounts without a login key that one lookup scans. */
 const MAX_UNADOPTED_SCAN = 1000
 
 const columns = { id: accounts.id, name: accounts.name, email: accounts.email, password: accounts.password }
-/** As this application and Werkzeug write hashes; and what stands in the place of one. */
+/** LIKE patterns for our password hashes, Werkzeug's, and the "no password" marker. */
 const HASH_PATTERNS = [
   `${buildNoPasswordMarker('')}%`,
   '$argon2id$%',
@@ -48,9 +51,12 @@ const countAccounts = async (db: Db, condition?: SQL): Promise<number> => {
   return row?.n ?? 0
 }
 
-/** `clientes`: who has lists. */
+/** Queries on `clientes`, the table of accounts. */
 export const accountQueries = {
-  /** By the e-mail's login key, byte for byte, whatever the database takes for the same; undefined if nobody has it. */
+  /**
+   * Finds an account by its login key (the normalised e-mail address). Compares byte for byte, whatever the database's
+   * collation.
+   */
   async findByEmailKey(db: Db, key: string): Promise<AccountWithPassword | undefined> {
     const rows = await db
       .select({ account: columns, emailKey: accounts.emailKey })
@@ -60,8 +66,9 @@ export const accountQueries = {
   },
 
   /**
-   * Rows put there by other means have no login key yet; the oldest whose e-mail makes this one. `migrate` gives keys to
-   * all that can have one, so only what came since is looked through, and of that no more than the newest `UNADOPTED`.
+   * Finds the oldest account that has no login key yet and whose e-mail address normalises to `key`. Other applications
+   * insert such rows. `migrate` assigns keys where it can, so only later rows remain, and only the newest
+   * `MAX_UNADOPTED_SCAN` are scanned.
    */
   async findUnadopted(db: Db, key: string): Promise<AccountWithPassword | undefined> {
     const rows = await db
@@ -78,7 +85,7 @@ export const accountQueries = {
     return account?.password
   },
 
-  /** @throws an error with verdict `duplicate` when the e-mail is taken */
+  /** @throws a `duplicate` error if the e-mail address is taken */
   async add(db: Db, account: NewAccount): Promise<void> {
     await db.insert(accounts).values(account)
   },
@@ -87,13 +94,19 @@ export const accountQueries = {
     await db.update(accounts).set({ password }).where(eq(accounts.id, id))
   },
 
-  /** Replaces a hash only if it is still the one that was verified, so that a change made meanwhile stands. */
+  /**
+   * Replaces a hash only if it is still the one that was verified, so that a concurrent password change is not
+   * overwritten.
+   */
   async upgradePassword(db: Db, id: number, from: string, to: string): Promise<boolean> {
     const isUnchanged = and(eq(accounts.id, id), eq(accounts.password, from))
     return (await db.update(accounts).set({ password: to }).where(isUnchanged)).affectedRows > 0
   },
 
-  /** Sets the login key if there is none, and says whether it did. @throws a `duplicate` error when the e-mail is taken */
+  /**
+   * Sets the login key if there is none, and returns whether it did.
+   * @throws a `duplicate` error if the e-mail address is taken
+   */
   async setEmailKey(db: Db, id: number, emailKey: string): Promise<boolean> {
     const hasNoKey = and(eq(accounts.id, id), isNull(accounts.emailKey))
     return (await db.update(accounts).set({ emailKey }).where(hasNoKey)).affectedRows > 0
@@ -109,17 +122,20 @@ export const accountQueries = {
     await db.update(accounts).set({ name }).where(eq(accounts.id, id))
   },
 
-  /** Another spelling of the same e-mail. */
+  /** Stores another spelling of the same e-mail address. The login key is unchanged. */
   async setEmailSpelling(db: Db, id: number, email: string): Promise<void> {
     await db.update(accounts).set({ email }).where(eq(accounts.id, id))
   },
 
-  /** Another e-mail. @throws an error with verdict `duplicate` when it is taken */
+  /**
+   * Sets a new e-mail address and its login key.
+   * @throws a `duplicate` error if the address is taken
+   */
   async changeEmail(db: Db, id: number, email: string, emailKey: string): Promise<void> {
     await db.update(accounts).set({ email, emailKey }).where(eq(accounts.id, id))
   },
 
-  /** From now on nobody can log in to it, and its e-mail is free. What it has is still there. */
+  /** Anonymises the account's row, which disables login and frees its e-mail address. Its data is not deleted. */
   async close(db: Db, id: number): Promise<void> {
     const placeholder = `deleted ${id}`
     await db
@@ -128,7 +144,7 @@ export const accountQueries = {
       .where(eq(accounts.id, id))
   },
 
-  /** Finds up to 100 accounts that `blank` has closed. */
+  /** Returns the ids of up to 100 closed accounts that are still to be deleted. */
   async findClosed(db: Db): Promise<number[]> {
     const rows = await db
       .select({ id: accounts.id })
@@ -138,12 +154,15 @@ export const accountQueries = {
     return rows.map(({ id }) => id)
   },
 
-  /** Deletes the row of a closed account. @throws an error while it still has items */
+  /**
+   * Deletes the row of a closed account.
+   * @throws if the account still has items
+   */
   async removeClosed(db: Db, id: number): Promise<void> {
     await db.delete(accounts).where(and(eq(accounts.id, id), eq(accounts.password, DELETED_ACCOUNT_MARKER)))
   },
 
-  /** How many there are, how many cannot log in as their password is no hash, how many for want of a login key. */
+  /** Counts all accounts, and those that cannot log in because they have a plaintext password or no login key. */
   count: async (db: Db): Promise<{ accounts: number; plaintext: number; withoutKey: number }> => ({
     accounts: await countAccounts(db),
     plaintext: await countAccounts(db, and(...HASH_PATTERNS.map(pattern => notLike(accounts.password, pattern)))),

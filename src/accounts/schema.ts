@@ -48,7 +48,7 @@ export const loginForm = defineForm(loginSchema, {
 })
 export type LoginInput = Static<typeof loginSchema>
 
-/** A form that asks for the current password, and nothing else. */
+/** A form whose only field is the current password. */
 export const passwordConfirmationForm = defineForm(
   Type.Object({ current: secretField({ field: 'password', label: 'label.confirmPassword' }) }),
   { validators: { current: checkExistingPassword } }
@@ -60,15 +60,18 @@ const identitySchema = Type.Object({
   current: secretField({ field: 'password', label: 'label.confirmPassword' })
 })
 
-/** `was_…`: what the page showed, so that nothing is changed that was not touched. */
+/**
+ * The form for changing the name and e-mail address. The `was_…` fields hold the values that the page showed, so that
+ * only edited fields change.
+ */
 export const identityForm = defineForm(identitySchema, {
   hidden: ['was_name', 'was_email', 'ask', 'sure'],
   validators: { email: checkAndCleanEmail, current: checkExistingPassword }
 })
 
 /**
- * What somebody is called who comes with a name and an e-mail from elsewhere, by the rules for what is typed here: without a name that
- * would do, by the e-mail. Undefined without an e-mail.
+ * Validates a name and an e-mail address from an external source by the same rules as the form. An invalid name falls
+ * back to the local part of the address. Returns undefined without a valid address.
  */
 export function buildIdentity(name: string | undefined, email: string | undefined): PasswordOwner | undefined {
   for (const candidate of [name, email?.split('@')[0]]) {
@@ -78,10 +81,13 @@ export function buildIdentity(name: string | undefined, email: string | undefine
   return undefined
 }
 
-/** Stands in for what was left as it was: that is not checked, as it may have come from another application. */
+/**
+ * Replaces unchanged fields during validation, because their values may come from another application and need not be
+ * valid here.
+ */
 const PLACEHOLDER_IDENTITY = { name: '-', email: 'a@b' }
 
-/** Checks the form of name and e-mail, and returns the fields that were changed. */
+/** Validates the name and e-mail form, and returns only the fields that were changed. */
 export function checkIdentityChange(
   form: RawForm,
   existing: PasswordOwner
@@ -100,7 +106,9 @@ export function checkIdentityChange(
   }
 }
 
-/** A new password, twice. Checked below: what is right depends on whose password it is. */
+/**
+ * The new password and its repetition. They are validated separately below, because the rules depend on the account.
+ */
 const newPasswordFields = {
   next: secretField({ field: 'new_password', label: 'label.newPassword', ...newPasswordLimits }),
   again: secretField({ field: 'new_password_again', label: 'label.repeatPassword' })
@@ -108,10 +116,10 @@ const newPasswordFields = {
 export const changePasswordForm = defineForm(
   Type.Object({ current: secretField({ field: 'password', label: 'label.currentPassword' }), ...newPasswordFields })
 )
-/** For whoever has shown without a password whose account it is. */
+/** The form that sets a password without the current one, for a user who has authenticated in another way. */
 export const newPasswordForm = defineForm(Type.Object(newPasswordFields))
 
-/** Asks for a link to choose one. */
+/** The form that requests a password reset link. */
 export const forgotPasswordForm = defineForm(Type.Object({ email }), { validators: { email: checkEmail } })
 
 export interface PasswordChangeInput {
@@ -151,7 +159,10 @@ function checkRepeatedPassword(form: RawForm, owner: PasswordOwner) {
 const isSameText = (raw: unknown, text: string): boolean =>
   typeof raw === 'string' && !isFarLongerThan(raw, MAX_PASSWORD_LENGTH) && raw.normalize('NFC') === text
 
-/** As it was typed. What cannot be seen, or stands around it, came along when it was pasted: no reason to refuse it. */
+/**
+ * Validates an e-mail address and returns it as entered. Invisible characters and surrounding spaces come from pasting,
+ * and are tolerated.
+ */
 function checkEmail(raw: unknown): FieldResult<string> {
   if (Array.isArray(raw)) return failField('field.repeated')
   if (typeof raw !== 'string' || !hasVisibleCharacters(raw)) return failField('field.required')
@@ -161,13 +172,13 @@ function checkEmail(raw: unknown): FieldResult<string> {
   return !hasControlCharacters(email) && /^[^\s@]+@[^\s@]+$/u.test(email) ? { value: raw } : failField('field.email')
 }
 
-/** As it is stored. */
+/** Validates an e-mail address and returns it in its stored form. */
 function checkAndCleanEmail(raw: unknown): FieldResult<string> {
   const checked = checkEmail(raw)
   return checked.error ? checked : { value: cleanEmailAddress(checked.value) }
 }
 
-/** Joiners and variation selectors that a keyboard does write: in emoji and in scripts that need them. */
+/** Joiners and variation selectors that keyboards do produce: in emoji, and in scripts that need them. */
 const ALLOWED_JOINERS = /(?<=[\p{Emoji}\p{M}\u200d]|(?!\p{Script=Latin})\p{L})(?:\u200c|\u200d|\ufe0e|\ufe0f)/gu
 const FORBIDDEN_CHARACTERS = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029\p{Default_Ignorable_Code_Point}]/u
 
@@ -184,10 +195,10 @@ function checkNewPassword(raw: unknown, owner: PasswordOwner): FieldResult<strin
   return weakness ? failField(weakness) : { value: password }
 }
 
-/** The start of another field, to compare a password with. That field has its own check. */
+/** Returns the start of another field, to compare a password with. That field is validated separately. */
 const toBoundedText = (raw: unknown): string => (typeof raw === 'string' ? raw.slice(0, MAX_EMAIL_LENGTH) : '')
 
-/** A password to compare, not to choose: only what would waste a hash is refused. */
+/** Validates a password that will be verified rather than set. Rejects only input that is not worth hashing. */
 export function checkExistingPassword(raw: unknown): FieldResult<string> {
   if (Array.isArray(raw)) return failField('field.repeated')
   if (typeof raw !== 'string' || raw === '') return failField('field.required')

@@ -14,14 +14,15 @@ import { signupOperations } from './signup.ts'
 
 export type AccountService = ReturnType<typeof createAccountService>
 
-/** All that is done with accounts. */
+/** Creates the service for login, sign-up, account settings, password reset and OpenID Connect. */
 export function createAccountService(
   store: Store,
   passwords: PasswordHasher,
   throttle: LoginThrottle,
   config: AuthLimits & Partial<Pick<Config, 'mail'>>
 ) {
-  // A place more than there are lanes to hash in: one asks the database while another is being hashed.
+  // The queue has one more slot than there are concurrent hashes, so one task can query the database while another is
+  // hashing.
   const hashQueue = createFairQueue(PASSWORD_HASH_CONCURRENCY + 1)
   const perKeyQueue = createPerKeyQueue(1)
   const deps: AccountDeps = {
@@ -40,7 +41,7 @@ export function createAccountService(
     ...resetOperations(deps),
     ...openIdOperations(deps),
 
-    /** Whose e-mail this is; for the operator. */
+    /** Finds an account by e-mail address, without authenticating anyone. */
     findByEmail: (db: DbSession, email: string) => findAccount(store, db, email)
   }
 }

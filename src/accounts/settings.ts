@@ -16,7 +16,10 @@ import { type AccountIdentity, hasPassword } from './queries.ts'
 import type { PasswordChangeInput } from './schema.ts'
 import { claimEmailThrottled } from './signup.ts'
 
-/** What somebody who is logged in changes of the own account: each asks for the password again. */
+/**
+ * Creates the part of the account service with which signed-in users change their own account. Each change requires
+ * re-authentication.
+ */
 export function settingsOperations(deps: AccountDeps) {
   const { store, passwords, throttle, queueAttempt } = deps
   const { accounts, sessions } = store
@@ -35,7 +38,7 @@ export function settingsOperations(deps: AccountDeps) {
     return { passwordFingerprint: getPasswordFingerprint(hash), ended }
   }
 
-  /** Runs `then` if `current` is the password of the account whose session this is. */
+  /** Runs `action` if `currentPassword` is the account's password. Attempts are throttled. */
   const withPasswordConfirmation = <R>(
     db: DbSession,
     accountId: number,
@@ -50,7 +53,10 @@ export function settingsOperations(deps: AccountDeps) {
       return outcome ? action() : 'wrong'
     })
 
-  /** `notices` is given when the e-mail is a new one, not only spelled differently. Undefined when it is taken. */
+  /**
+   * Updates the name and e-mail address. Returns undefined if the address is taken. Pass `notifications` only for a new
+   * address, not for another spelling of the same one.
+   */
   const setIdentity = (
     db: DbSession,
     id: number,
@@ -64,7 +70,7 @@ export function settingsOperations(deps: AccountDeps) {
           if (email === undefined) return
           if (!notifications) return accounts.setEmailSpelling(tx, id, email)
           await accounts.changeEmail(tx, id, email, toLoginKey(email))
-          // They went to a mailbox that is no longer the account's.
+          // Outstanding reset links went to the old mailbox.
           await store.resets.invalidateAll(tx, id, Date.now())
           for (const notification of notifications) await store.mails.add(tx, notification)
         })
@@ -76,7 +82,7 @@ export function settingsOperations(deps: AccountDeps) {
     })
 
   return {
-    /** Whether `current` is the password of the account whose session this is; for what outlives a session. */
+    /** Checks the signed-in account's password before an action whose effect outlives the session. */
     confirmPassword: (
       db: DbSession,
       accountId: number,
@@ -97,8 +103,8 @@ export function settingsOperations(deps: AccountDeps) {
       ),
 
     /**
-     * The same for an account that has none yet: whoever calls knows that its owner has just signed in by OpenID Connect again.
-     * Undefined where it has one.
+     * Like `changePassword`, for an account without a password. The caller must have just re-authenticated the user
+     * with OpenID Connect. Returns undefined if the account already has a password.
      */
     async setFirstPassword(
       db: DbSession,
@@ -112,11 +118,11 @@ export function settingsOperations(deps: AccountDeps) {
         : setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
     },
 
-    /** Whether it can be asked for one: an account that was made by OpenID Connect has none at first. */
+    /** Checks whether the account has a password. An account created through OpenID Connect starts without one. */
     hasPassword: async (db: DbSession, accountId: number): Promise<boolean> =>
       hasPassword(await accounts.findPassword(db, accountId)),
 
-    /** Ends the account's other sessions, for whoever knows its password. */
+    /** Checks the password, then ends the account's other sessions. */
     endOtherSessions: (
       db: DbSession,
       accountId: number,
@@ -128,8 +134,8 @@ export function settingsOperations(deps: AccountDeps) {
       })),
 
     /**
-     * Changes what is given of its name and e-mail. Sessions stay: they are the account's, whatever it is called. Another e-mail
-     * is counted with the sign-ups of that network, as its answer tells the same.
+     * Changes the name, the e-mail address or both. Sessions stay valid. A new address counts towards the network's
+     * sign-up limit, because the response also reveals whether an address is taken.
      */
     changeIdentity: (
       db: DbSession,
@@ -158,8 +164,8 @@ export function settingsOperations(deps: AccountDeps) {
       }),
 
     /**
-     * Closes the account: from then on nobody can log in to it, its sessions have ended and its e-mail is free. What it has is
-     * taken away afterwards, see purge.ts.
+     * Closes the account: disables login, ends its sessions and frees its e-mail address. Its data is deleted
+     * afterwards by `purgeAccount`.
      */
     close: (
       db: DbSession,

@@ -8,8 +8,8 @@ import { type ThrottledResult, throttleSubjects, toThrottledResult } from './log
 import type { SignupInput } from './schema.ts'
 
 /**
- * An e-mail that nobody has yet, claimed by `claim`, unless so many came from there that it has to wait. Those who are told
- * that one is taken wait much sooner: each answer tells who has an account.
+ * Runs `claim` under the network's sign-up throttle. `claim` returns undefined if the e-mail address is taken. That
+ * outcome is throttled much sooner, because it reveals who has an account.
  */
 export async function claimEmailThrottled<R>(
   { throttle, limits }: AccountDeps,
@@ -28,7 +28,10 @@ export async function claimEmailThrottled<R>(
   return 'taken'
 }
 
-/** Undefined when the e-mail is taken. @param password what is stored; no other account has the same */
+/**
+ * Inserts an account. Returns undefined if the e-mail address is taken. `password` is the value to store, and must be
+ * unique to this account.
+ */
 export async function addAccount(
   store: Store,
   db: DbSession,
@@ -49,24 +52,24 @@ export async function addAccount(
   if (!added) return undefined
   const account = await accounts.findByEmailKey(db, key)
   if (!account) throw new Error('the account that was just inserted was not found')
-  // The database may reuse the id of an account that was deleted by hand, whose other rows are still there.
+  // The database may reuse the id of a manually deleted account whose other rows still exist.
   await deleteAccountRows(store, account.id, () => db)
   return { id: account.id, name, email }
 }
 
-/** Makes accounts. */
+/** Creates the sign-up part of the account service. */
 export function signupOperations(deps: AccountDeps) {
   const { store, passwords, hashQueue } = deps
 
   const create = async (db: DbSession, { name, email, password }: SignupInput): Promise<Authenticated | undefined> => {
     const hash = await passwords.hash(password)
-    // Its salt is random: where it stands, an earlier try of this very sign-up put it.
+    // The salt is random, so if this hash is stored, an earlier attempt of this same sign-up stored it.
     const account = await addAccount(store, db, { name, email, password: hash })
     return account && { account, passwordFingerprint: getPasswordFingerprint(hash) }
   }
 
   return {
-    /** A visitor's own account. */
+    /** Creates an account for a visitor, subject to the network's sign-up throttle. */
     signUp: (
       db: DbSession,
       input: SignupInput,
@@ -74,7 +77,7 @@ export function signupOperations(deps: AccountDeps) {
     ): Promise<Authenticated | 'taken' | ThrottledResult> =>
       hashQueue('signup', () => claimEmailThrottled(deps, db, network, () => create(db, input))),
 
-    /** The operator's way: without a limit. Undefined when the e-mail is taken. */
+    /** Creates an account without throttling, for the operator. Returns undefined if the e-mail address is taken. */
     create
   }
 }

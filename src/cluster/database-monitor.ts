@@ -6,19 +6,18 @@ import type { ServerState } from './server-state.ts'
 
 const POLL_INTERVAL_MS = 1000
 /**
- * Without an answer it asks sooner at first, as a start takes under a second, and then less and less often: a database that
- * is short of time must not be kept from coming up by those who wait for it.
+ * After a failed poll, retries start quickly, because a database starts in under a second, and then back off: the
+ * servers that wait for an overloaded database must not keep it from coming up.
  */
 const INITIAL_RETRY_MS = 100
 const BACKOFF_FACTOR = 1.5
 const POLL_TIMEOUT_MS = 1000
-/** The deadline of a trial write. */
 const WRITE_PROBE_TIMEOUT_MS = 3000
 
 const SILENCE_CHECK_INTERVAL_MS = 100
-/** The pool's watch hears from each node four times a second. */
+/** The pool's watchdog gets a response from each node four times a second. */
 const SILENCE_THRESHOLD_MS = 350
-/** The peers are asked after this much silence, when the database has been asked once more. */
+/** The peers are checked after this much silence, by which time the database has been polled once more. */
 const PEER_CHECK_DELAY_MS = 500
 const PEER_CHECK_INTERVAL_MS = 500
 
@@ -26,17 +25,18 @@ interface DatabaseStatusChange {
   reachable: boolean
   failure?: string
   reason?: string
-  /** The server that has a database while this one has none. */
+  /** The peer that reaches the database while this server does not. */
   peerWithDatabase?: string
-  /** Why this release cannot serve on the schema that was found. */
+  /** Why the database schema is incompatible with this release. */
   problem?: string
-  /** It takes writes again. */
+  /** Set when the database accepts writes again. */
   isWritable?: true
 }
 
 /**
- * Polls the database and its schema, so that health checks need no query. While it is full or read-only, a write is tried,
- * too. When it falls silent, the peers are asked whether it is down or only this server is cut off from it.
+ * Polls the database and its schema version, so that health checks need no query. While the database is full or
+ * read-only, it also tries a write. When the database stops responding, it checks with the peers whether it is down or
+ * only this server is cut off. Returns a function that stops the monitor.
  */
 export function startDatabaseMonitor(
   store: Store,
@@ -48,7 +48,7 @@ export function startDatabaseMonitor(
   let timer: NodeJS.Timeout | undefined
   let reachable: boolean | undefined
   let problem: string | undefined
-  /** Kinds of failures of this outage that are in the log. */
+  /** The kinds of failure that have been logged during the current outage. */
   const reported = new Set<string>()
   let retryMs = INITIAL_RETRY_MS
   let isPolling = false
@@ -98,7 +98,7 @@ export function startDatabaseMonitor(
     isCheckingPeers = true
     const server = await peers.findPeerWithDatabase()
     isCheckingPeers = false
-    // It may have answered meanwhile.
+    // The database may have responded meanwhile.
     if (stopped || store.dialect.msSinceLastResponse() <= SILENCE_THRESHOLD_MS) return
     const before = serverState.databaseReachability
     serverState.recordPeerCheck(server)

@@ -10,25 +10,33 @@ const SCHEMA_WAIT_INTERVAL_MS = 500
 const RETRY_SPEEDUP = 6
 const HEARTBEAT_TIMEOUT_MS = 2000
 const DEREGISTER_TIMEOUT_MS = 500
-/** Longer than a peer takes to ask its database, and short enough for a request that waits for it. */
+/**
+ * The timeout of a peer check: longer than a peer takes to ping its database, and short enough for a request that waits
+ * for it.
+ */
 const PEER_TIMEOUT_MS = 400
 
 export interface PeerRegistry {
-  /** The name of a peer that reaches the database right now; undefined if none says so in time. */
+  /** Returns the name of a peer that reaches the database right now; undefined if none confirms it in time. */
   findPeerWithDatabase(): Promise<string | undefined>
-  /** The same for a peer that can also write. */
+  /**
+   * Returns the name of a peer that reaches the database and can write to it; undefined if none confirms it in time.
+   */
   findWritablePeer(): Promise<string | undefined>
   /** Stops the heartbeats and deletes this server's row. */
   stop(): Promise<void>
 }
 
-/** Keeps this server's row in `servers` fresh while the database can be reached, and reads the others'. */
+/**
+ * Writes this server's heartbeat to the `servers` table at intervals, and reads the other servers' rows to discover its
+ * peers.
+ */
 export function startPeerRegistry(
   store: Store,
   serverState: ServerState,
   onError: (error: unknown) => void
 ): PeerRegistry {
-  /** The other servers by address. Restarts leave several rows for one address; the peer's answer says which is current. */
+  /** Restarts leave several rows for one address; the peer's response shows which is current. */
   let peersByAddress = new Map<string, ServerRow[]>()
   let stopped = false
   let timer: NodeJS.Timeout | undefined
@@ -52,7 +60,7 @@ export function startPeerRegistry(
         () => undefined,
         error => ({ error })
       )
-    // The peers are read even if the heartbeat failed: a server that cannot write has to know who can.
+    // The peers are read even if the heartbeat failed: a server that cannot write has to know which peer can.
     const recentServers = await store.servers.findSeenSince(db, now - PEER_EXPIRY_MS)
     peersByAddress = groupByAddress(
       recentServers.filter(other => other.id !== id && other.address !== '' && other.address !== address)
@@ -63,7 +71,7 @@ export function startPeerRegistry(
   const intervalMs = getHeartbeatIntervalMs(store.dialect.engine)
   const schedule = (delayMs: number) => {
     timer = setTimeout(() => {
-      // A failure keeps the known peers, as they are needed most while the database is away.
+      // A failure keeps the known peers, because they are needed most while the database is unavailable.
       pendingHeartbeat = sendHeartbeat()
         .then(
           () => (serverState.isSchemaCompatible ? intervalMs * (0.75 + Math.random() / 2) : SCHEMA_WAIT_INTERVAL_MS),
@@ -80,7 +88,7 @@ export function startPeerRegistry(
   schedule(0)
 
   return {
-    // The first that says yes; none when all have said no, or nothing.
+    // The first peer to confirm wins. The result is undefined if all deny or time out.
     findPeerWithDatabase: () => findFirstPeer(peersByAddress, () => true),
     findWritablePeer: () => findFirstPeer(peersByAddress, ({ writes }) => writes === true),
 
@@ -101,7 +109,7 @@ function groupByAddress(servers: ServerRow[]): Map<string, ServerRow[]> {
   return grouped
 }
 
-/** A peer's answer to /health/database. An older release may leave fields out. */
+/** A peer's response to /health/database. An older release may omit fields. */
 interface PeerDatabaseHealth {
   instance?: unknown
   writes?: unknown
@@ -116,8 +124,8 @@ const findFirstPeer = (
   )
 
 /**
- * The name of the one of `servers` that is at this address.
- * @throws when none of them is, or it has no database that is meant, or does not answer in time
+ * Requests /health/database at `address`, and returns the name of the entry in `servers` that responded.
+ * @throws if the responder is not in `servers`, has no database, fails `matches`, or times out
  */
 function queryPeer(
   address: string,

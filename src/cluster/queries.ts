@@ -2,19 +2,22 @@ import { asc, desc, eq, gte } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { servers } from '../store/tables.ts'
 
-/** Times are milliseconds since 1970. */
+/** A web server's row in the `servers` table. Times are milliseconds since 1970. */
 export type ServerRow = typeof servers.$inferSelect
 
-/** `servers`: who serves on this database. */
+/** Queries on the `servers` table, which lists the web servers that use this database. */
 export const serverQueries = {
-  /** Updates or inserts a server's row. @throws an error with verdict `duplicate` when an earlier try inserted it */
+  /**
+   * Updates or inserts a server's row.
+   * @throws an error of class `duplicate` if an earlier attempt inserted it
+   */
   async heartbeat(db: Db, row: ServerRow): Promise<void> {
     const { id, address, seenAt } = row
     const { affectedRows } = await db.update(servers).set({ address, seenAt }).where(eq(servers.id, id))
     if (affectedRows === 0) await db.insert(servers).values(row)
   },
 
-  /** Those seen since a moment, the latest first, at most 100. */
+  /** Returns at most 100 servers with a heartbeat since the given time, the latest first. */
   findSeenSince: async (db: Db, since: number): Promise<ServerRow[]> =>
     db
       .select()

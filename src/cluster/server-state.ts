@@ -2,32 +2,37 @@ import { randomBytes } from 'node:crypto'
 import { RELEASE_VERSION } from '../shared/release.ts'
 import type { SchemaStatus } from '../store/migrations/compatibility.ts'
 
-/** Storage counts as full for at least this long, because a full disk still takes a small write now and then. */
+/** Storage is reported as full for at least this long, because a full disk still accepts a small write now and then. */
 const MIN_STORAGE_FULL_MS = 3000
 
-/** How long a request waits for a database that has been silent for longer than a request may wait. */
+/** The shortened timeout of a request, once a database outage has lasted longer than the normal one. */
 const OUTAGE_REQUEST_TIMEOUT_MS = 1000
 
 interface Readiness {
   ready: boolean
-  /** `ready`, `starting` or `draining`, or `unavailable` for want of a database, or of room in it. */
+  /** `unavailable` means that this server has no usable database, or that its storage is full. */
   status: 'ready' | 'starting' | 'draining' | 'unavailable'
   reasons: string[]
 }
 
 /**
- * `heard`: the database answered a moment ago. `unclear`: it is silent, and the peers have not said yet whether they reach it. `lost`:
- * no peer reaches it either. `elsewhere`: a peer reaches it and this server does not.
+ * `reachable`: the database responded a moment ago.
+ * `unknown`: it is unresponsive, and the peers have not reported yet whether they reach it.
+ * `down`: no peer reaches it either.
+ * `peerOnly`: a peer reaches it and this server does not.
  */
 type DatabaseReachability = 'reachable' | 'unknown' | 'down' | 'peerOnly'
 
-/** Who this web server is and in what state: made by server.ts, passed to whoever asks. */
+/**
+ * This web server's identity, lifecycle phase and view of the database, from which its readiness is derived. Created by
+ * server.ts.
+ */
 export class ServerState {
   readonly serverName: string
   readonly version = RELEASE_VERSION
   /** Identifies this process, as two servers may have the same name. */
   readonly instance = randomBytes(16).toString('base64url')
-  /** How many other servers can be asked whether they reach the database, as of the last heartbeat. */
+  /** The number of peers that can be queried about the database, as of the last heartbeat. */
   peerCount = 0
   readonly #readyGraceMs: number
   #phase: 'starting' | 'serving' | 'draining' = 'starting'
@@ -41,8 +46,8 @@ export class ServerState {
   #reachability: DatabaseReachability = 'reachable'
   #peerWithDatabase: string | undefined
   /**
-   * True from when all servers lost the database until it answers a query here. A connection is not enough: pgpool accepts one without
-   * a database.
+   * True from when all servers lost the database until a query succeeds here. A connection is not enough: pgpool
+   * accepts one without a database.
    */
   #wasDown = false
   readonly #peerOnlyListeners: ((server: string, wasDown: boolean) => void)[] = []
@@ -57,7 +62,7 @@ export class ServerState {
     return this.#phase === 'draining'
   }
 
-  /** True once the database answered with a schema that this release can serve on. */
+  /** True once the database has reported a schema that is compatible with this release. */
   get isSchemaCompatible(): boolean {
     return this.#schema !== undefined && this.#schema.problem === undefined
   }
@@ -76,46 +81,51 @@ export class ServerState {
     this.#schema = schema
   }
 
-  /** @param failure a code, never a message: those may name users and hosts */
+  /**
+   * Records why a database poll failed. `failure` is an error code, never a message, which may name users and hosts.
+   */
   recordDatabaseFailure(failure: string): void {
     this.#failure = failure
   }
 
-  /** True from a write that found no room until a trial write succeeds. */
+  /** True from a write that failed for lack of disk space until a write probe succeeds. */
   get isStorageFull(): boolean {
     return this.#storageFull !== undefined
   }
 
-  /** A write found no room. @param cause a code, as in `databaseFailed` */
+  /** Records that a write failed for lack of disk space. `cause` is an error code, never a message. */
   markStorageFull(cause: string): void {
     this.#storageFull = { cause, lastAt: performance.now() }
   }
 
-  /** A trial found room. */
+  /** Records a successful write probe. Has no effect within `MIN_STORAGE_FULL_MS` of the last failure. */
   clearStorageFull(): void {
     if (this.#storageFull && performance.now() - this.#storageFull.lastAt >= MIN_STORAGE_FULL_MS)
       this.#storageFull = undefined
   }
 
-  /** True from a write that no node took until a trial write succeeds. */
+  /** True from a write that no database node accepted until a write probe succeeds. */
   get isReadOnly(): boolean {
     return this.#readOnly !== undefined
   }
 
-  /** A write was given up, as no node took it. True when that is news. @param cause a code, as in `databaseFailed` */
+  /**
+   * Records that no database node accepted a write, and returns true if that state is new. `cause` is an error code,
+   * never a message.
+   */
   markReadOnly(cause: string): boolean {
     if (this.#readOnly) return false
     this.#readOnly = { cause, sinceAt: performance.now() }
     return true
   }
 
-  /** A trial was written. */
+  /** Ends the read-only state after a successful write probe. */
   markWritable(): void {
     this.#readOnly = undefined
     this.#writablePeer = undefined
   }
 
-  /** @param server the peer that can write, while this one cannot; undefined when none is known to */
+  /** Records the peer that can write while this server cannot; undefined if none is known. */
   setWritablePeer(server: string | undefined): void {
     this.#writablePeer = this.#readOnly && server
   }
@@ -124,7 +134,7 @@ export class ServerState {
     return this.#reachability
   }
 
-  /** The server that has a database while this one has none. */
+  /** The name of the peer that reaches the database while this server does not. */
   get peerWithDatabase(): string | undefined {
     return this.#peerWithDatabase
   }
@@ -148,8 +158,8 @@ export class ServerState {
   }
 
   /**
-   * Calls back whenever a peer turns out to reach the database while this server does not. `wasLost`: all had lost it before, so the
-   * peer is only the first to have it back.
+   * Adds a listener that is called whenever a peer turns out to reach the database while this server does not.
+   * `wasDown` means that all servers had lost it before, so the peer is merely the first to reconnect.
    */
   onPeerOnly(listener: (server: string, wasDown: boolean) => void): void {
     this.#peerOnlyListeners.push(listener)
@@ -160,12 +170,12 @@ export class ServerState {
     this.#peerWithDatabase = undefined
   }
 
-  /** Nothing was heard of it for a moment. */
+  /** Records that the database has not responded for a moment. */
   markDatabaseUnresponsive(): void {
     if (this.#reachability === 'reachable') this.#reachability = this.peerCount > 0 ? 'unknown' : 'down'
   }
 
-  /** @param server the peer that has a database, while this one has none; undefined when none is known to */
+  /** Records the peer that reaches the database while this server does not; undefined if none is known. */
   recordPeerCheck(server: string | undefined): void {
     const isNew = server !== undefined && this.#reachability !== 'peerOnly'
     this.#wasDown ||= server === undefined || this.#reachability === 'down'
@@ -175,21 +185,27 @@ export class ServerState {
   }
 
   /**
-   * How long a request may spend on the database, of at most `limitMs`: little once it has been away for longer than that,
-   * so that pages say so at once. Until then a request waits as long as it may: an outage under its deadline fails nobody.
+   * Returns how long a request may spend on the database. This is the full `limitMs` at first, so that a shorter outage
+   * fails no request. Once an outage has lasted longer, the timeout is short, so that pages report it at once.
    */
   getRequestTimeoutMs(limitMs: number): number {
     const silentMs = performance.now() - (this.#respondedAt ?? Number.NEGATIVE_INFINITY)
     return silentMs > limitMs ? Math.min(limitMs, OUTAGE_REQUEST_TIMEOUT_MS) : limitMs
   }
 
-  /** How long a request looks for a node that takes writes: briefly, once there has been none for longer than `limitMs`. */
+  /**
+   * Returns how long a request may wait for a writable node: only briefly, once there has been none for longer than
+   * `limitMs`.
+   */
   getWritableNodeTimeoutMs(limitMs: number): number {
     const isProlonged = this.#readOnly !== undefined && performance.now() - this.#readOnly.sinceAt > limitMs
     return isProlonged ? Math.min(limitMs, OUTAGE_REQUEST_TIMEOUT_MS) : limitMs
   }
 
-  /** Whether balancers should send requests here. A short database outage does not change it: it would take every server out at once. */
+  /**
+   * Reports whether load balancers should send requests here. A short database outage does not change this, because it
+   * would take every server out at once.
+   */
   getReadiness(): Readiness {
     if (this.#phase === 'draining') return { ready: false, status: 'draining', reasons: ['shutting down'] }
     if (this.#phase === 'starting') return { ready: false, status: 'starting', reasons: ['not listening yet'] }
@@ -210,7 +226,7 @@ export class ServerState {
     }
     if (this.#readOnly) {
       const reason = `the database takes no writes, only reading works: ${this.#readOnly.cause}`
-      // If no server can write, all stay ready, so that people can still read.
+      // If no server can write, all stay ready, so that users can still read.
       if (this.#writablePeer === undefined) return { ready: true, status: 'ready', reasons: [reason] }
       return { ready: false, status: 'unavailable', reasons: [`${reason}; ${this.#writablePeer} can write`] }
     }

@@ -1,10 +1,13 @@
 import type { Store } from '../open-store.ts'
 
-/** Looking opens connections to all nodes. */
+/** Refreshes are rate-limited, because each opens connections to all database nodes. */
 const REFRESH_INTERVAL_MS = 5000
 const MAX_AGE_MS = 15_000
 
-/** Returns a function that names the nodes that slowed all writes a moment ago. A call refreshes them in the background. */
+/**
+ * Returns a function that lists the database nodes that recently slowed down all writes. The result is cached, and a
+ * call refreshes it in the background.
+ */
 export function createSlowNodeFinder({ dialect }: Store): () => string[] {
   let slowNodes: string[] = []
   let refreshedAt = Number.NEGATIVE_INFINITY

@@ -63,7 +63,10 @@ export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean
 
 const DUMP_COMMANDS = { mysql: 'mariadb-dump --single-transaction', postgres: 'pg_dump --format=custom' }
 
-/** Does not migrate first: a backup made before an upgrade has to keep the old schema. */
+/**
+ * Copies the embedded database to a new file. Does not migrate first: a backup made before an upgrade has to keep the
+ * old schema.
+ */
 export async function backUpDatabase(target: string): Promise<void> {
   const { database } = readAdminCommandConfig()
   if (database.engine !== 'sqlite') {
@@ -98,7 +101,7 @@ export const setUserPassword = (email: string, password: string) =>
     if (length > 0) warn(`${length} API token(s) of that account are still valid (carrinho token revoke EMAIL)`)
   })
 
-/** Prints nothing but the link on standard output, for scripts. */
+/** Creates a password reset link. Prints nothing else on standard output, so that scripts can capture it. */
 export const printResetLink = (email: string) =>
   withCompatibleSchema(async store => {
     const token = await buildAccountService(store).createResetToken(store.createSession(), email)
@@ -108,7 +111,7 @@ export const printResetLink = (email: string) =>
     print(`${publicUrl ?? ''}/recuperar/${token}`)
   })
 
-/** Prints nothing but the token, for scripts. */
+/** Creates an API token for an account. Prints nothing but the token, so that scripts can capture it. */
 export const createApiToken = (email: string, { scope, name, days }: { scope: string; name: string; days: string }) =>
   withCompatibleSchema(async store => {
     const validDays = parseTokenLifetimeDays(days)
@@ -149,7 +152,7 @@ export const showStatus = () =>
     print(`node: ${info.node}`)
     print(`role: ${info.role}`)
     print(`cluster size: ${info.clusterSize}`)
-    // A database user who may not see replication waits still gets the rest of the status.
+    // A database user without the privilege to see replication waits still gets the rest of the status.
     const slowNodes = await store.dialect.findSlowNodes().catch(() => [])
     if (slowNodes.length > 0) print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see docs/operating.md)`)
     const { blockers } = await inspectSchema(store.dialect)
@@ -180,7 +183,7 @@ export const showStatus = () =>
     }
   })
 
-/** The servers with a recent heartbeat, sorted by name; none where the schema has no such table yet. */
+/** Returns the servers with a recent heartbeat, sorted by name; none if the `servers` table does not exist yet. */
 const findServers = async (store: Store, now: number) => {
   const servers = await store.servers
     .findSeenSince(store.createSession(), now - getHeartbeatTimeoutMs(store.dialect.engine))
@@ -191,7 +194,9 @@ const findServers = async (store: Store, now: number) => {
   return servers.toSorted((a, b) => a.name.localeCompare(b.name))
 }
 
-/** Where pictures are kept: which servers have a folder for them, and which of them not the same one. */
+/**
+ * Returns status lines about picture storage: which servers have a picture folder, and which of them do not share it.
+ */
 async function describePictureFolders(store: Store): Promise<string[]> {
   const { files, database } = readAdminCommandConfig()
   if (database.engine === 'sqlite') return [`pictures: in ${files?.path}`]
@@ -207,7 +212,7 @@ async function describePictureFolders(store: Store): Promise<string[]> {
   )
 }
 
-/** For commands that need the tables of this release, and leave it to `migrate` and `serve` to bring them up to date. */
+/** Runs a command that needs this release's tables. Upgrading an existing schema is left to `migrate` and `serve`. */
 const withCompatibleSchema = (work: (store: Store) => Promise<void>) =>
   withStore(async store => {
     await migrateIfEmptySqlite(store.dialect)

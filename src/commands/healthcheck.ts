@@ -4,7 +4,10 @@ import { CliError } from '../shared/errors.ts'
 
 const TIMEOUT_MS = 3000
 
-/** Prints what the server says of itself. @throws Refusal when it does not answer, or not with 200 */
+/**
+ * Requests a health endpoint and prints the status that it reports.
+ * @throws CliError if the server does not respond with 200
+ */
 export async function checkHealth(url: string): Promise<void> {
   const response = await fetchHealth(url).catch(error => {
     throw new CliError(`no response from ${url}: ${error.code ?? error.message}`)

@@ -7,24 +7,26 @@ import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
 import { MIN_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
 
-/** Every wait for the database, in milliseconds. */
+/** The connection pool size and the database timeouts, in milliseconds. */
 export interface DatabaseLimits {
-  /** Connections a web server opens at most. */
+  /** The maximum number of connections per web server. */
   poolSize: number
   connectMs: number
-  /** One statement; also the longest wait on a node that no longer answers before another is tried. */
+  /** The timeout of one statement. Also the longest wait on an unresponsive node before another is tried. */
   statementMs: number
-  /** One request, with all its retries. Balancers must wait longer than this. */
+  /** The deadline for the database work of one request, retries included. Load balancers need a longer timeout. */
   requestMs: number
 }
 
-/** How long a client may take, in milliseconds: balancers have limits of their own, but not everybody has a balancer. */
+/**
+ * Timeouts for slow HTTP clients, in milliseconds. Load balancers have their own, but not every installation has one.
+ */
 interface ClientLimits {
-  /** To send a request's headers. */
+  /** The time allowed for sending a request's headers. */
   headersMs: number
-  /** To send all of a request. */
+  /** The time allowed for sending the whole request. */
   requestMs: number
-  /** To read anything of its answer. */
+  /** The longest time that a client may read nothing of the response. */
   readMs: number
 }
 
@@ -34,58 +36,63 @@ export interface Config {
   database: DatabaseConfig
   limits: DatabaseLimits
   clientLimits: ClientLimits
-  /** False only to measure what stale reads would cost: a list may then lack what was just added on another node. */
+  /**
+   * Set to false only to measure what stale reads would cost: a list may then lack an item just added on another node.
+   */
   causalReads: boolean
   dataDir: string
-  /** Where pictures are kept; undefined: the site goes without. `isOwn`: in DATA_DIR, made where it is not there. */
+  /** The picture folder; undefined disables pictures. With `isOwn` it is inside DATA_DIR, and is created if missing. */
   files: { path: string; isOwn: boolean; limitMs: number } | undefined
-  /** The first signs, all verify. */
+  /** The first secret signs new cookies; all are accepted when verifying. */
   sessionSecrets: string[]
-  /** How much history an account may write in a day; 0: no limit. */
+  /** The amount of change history that an account may write per day; 0 means no limit. */
   historyLimitBytes: number
   sessionMaxAgeMs: number
   sessionIdleMs: number
   serverName: string
   serverRoute: string | undefined
-  /** Where people reach the site, as in https://lista.example: for links that leave it. */
+  /** The site's public origin, such as https://lista.example. Used for absolute links. */
   publicUrl: string | undefined
-  /** Undefined: people sign in with a password only. */
+  /** The OpenID Connect provider; undefined if users sign in with a password only. */
   openId: OpenIdConfig | undefined
-  /** How mail is sent; undefined: the site goes without. */
+  /** The SMTP settings; undefined disables mail. */
   mail: MailConfig | undefined
   trustProxy: string[]
   /** Whether to send Strict-Transport-Security over TLS, and whether it covers subdomains. */
   hsts: 'on' | 'off' | 'subdomains'
   signup: 'open' | 'closed'
-  /** Sign-ups from one address within an hour; after them it has to wait. */
+  /** Sign-ups per hour from one IP address before it is throttled. */
   signupLimit: number
-  /** Failed logins from one address within an hour; after them it has to wait. */
+  /** Failed logins per hour from one IP address before it is throttled. */
   loginLimit: number
-  /** Requests that a token may make of this server within a minute. */
+  /** Requests per minute that this server accepts from one API token. */
   apiLimit: number
   /** Writes per minute that this server accepts from an account, by pages and tokens together. */
   writeLimit: number
-  /** Whether there is `/cluster`, the page for demonstrations. */
+  /** Whether to serve `/cluster`, the demonstration page. */
   clusterPage: boolean
-  /** Whether the end of each page names the web server and the database node that answered. */
+  /** Whether the footer of each page names the web server and the database node that served it. */
   serverLine: boolean
   drainMs: number
-  /** How long a database that no longer answers leaves this server ready: a short outage must not take all servers out of the balancer. */
+  /**
+   * How long this server stays ready while the database is unresponsive, so that a short outage does not take all
+   * servers out of the load balancer.
+   */
   readyGraceMs: number
   logLevel: string
-  /** What `/metrics` asks for; undefined where anybody may see it. */
+  /** The bearer token that `/metrics` requires; undefined makes it public. */
   metricsToken: string | undefined
 }
 
-/** How many passwords are hashed at a time: all processors but the one that answers requests. */
+/** The number of passwords hashed in parallel: one per CPU, leaving one CPU for serving requests. */
 export const PASSWORD_HASH_CONCURRENCY = Math.max(1, availableParallelism() - 1)
 
 const LOG_LEVELS = ['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']
 const DAY_MS = 86_400_000
 
 /**
- * The configuration that `env` describes. Creates nothing.
- * @throws ConfigError with one line per mistake; no line holds a secret
+ * Reads and validates the configuration from environment variables. Creates no files.
+ * @throws ConfigError with one line per problem; no line contains a secret
  */
 export function readConfig(env: EnvVariables = process.env): Config {
   const reader = new EnvReader(env)
@@ -139,12 +146,12 @@ export function readConfig(env: EnvVariables = process.env): Config {
   return config
 }
 
-/** As `readConfig`, for commands that serve nothing and so need no SESSION_SECRET. */
+/** Reads the configuration like `readConfig`, for commands that serve no requests and so need no SESSION_SECRET. */
 export function readAdminCommandConfig(env: EnvVariables = process.env): Config {
   return readConfig({ ...env, SESSION_SECRET: env.SESSION_SECRET || 'x'.repeat(MIN_SECRET_LENGTH) })
 }
 
-/** Where `carrinho healthcheck` asks; not `HOST` when that means every address. */
+/** Returns the base URL that `carrinho healthcheck` requests. A wildcard `HOST` is replaced by the loopback address. */
 export function readLocalServerUrl(env: EnvVariables = process.env): string {
   const reader = new EnvReader(env)
   const port = reader.integer('PORT', 5000, 0, 65_535)
@@ -209,7 +216,7 @@ function readServerRoute(reader: EnvReader): string | undefined {
 
 function readMetricsToken(reader: EnvReader): string | undefined {
   const token = reader.text('METRICS_TOKEN')
-  // As RFC 6750 writes bearer tokens.
+  // The bearer token syntax of RFC 6750.
   if (token !== undefined && !(token.length >= MIN_SECRET_LENGTH && /^[\w.~+/-]+=*$/.test(token))) {
     reader.fail(
       `METRICS_TOKEN: got one of ${token.length} characters, expects at least ${MIN_SECRET_LENGTH}, of letters, digits and -._~+/=`

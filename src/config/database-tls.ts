@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
 import type { EnvReader } from './env-reader.ts'
 
-/** Paths of PEM files. Without a `caFile`, Node's own authorities are trusted. */
+/** Paths of PEM files. Without a `caFile`, Node's built-in certificate authorities are trusted. */
 interface TlsFiles {
   caFile: string | undefined
   certFile: string | undefined
@@ -11,15 +11,15 @@ interface TlsFiles {
 }
 
 export interface DatabaseTlsConfig extends TlsFiles {
-  /** The connection goes on in plain text where the server has no TLS. */
+  /** Whether to fall back to plain text if the server does not support TLS. */
   isOptional: boolean
-  /** False: encrypted, but any certificate will do. */
+  /** If false, the connection is encrypted but any certificate is accepted. */
   verify: boolean
-  /** False with `verify`: the authority is checked, the host that the certificate names is not. */
+  /** If false while `verify` is true, the certificate chain is verified but the host name is not. */
   verifyHost: boolean
 }
 
-/** The modes of libpq, or of MySQL in its words, for either engine. */
+/** Maps the SSL modes of libpq and MySQL to libpq's names. Both spellings work for either engine. */
 const SSL_MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca' | 'verify-full'>([
   ['disable', 'disable'],
   ['disabled', 'disable'],
@@ -39,7 +39,10 @@ const SSL_MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca'
 
 const toKebabCase = (text: string) => text.toLowerCase().replaceAll('_', '-')
 
-/** What a URL's parameters ask for; undefined for plain text. Mistakes are told to the reader, without a value. */
+/**
+ * Parses the TLS parameters of a database URL; undefined means plain text. Errors go to `reader`, without the
+ * parameter's value.
+ */
 export function readDatabaseTls(reader: EnvReader, params: URLSearchParams): DatabaseTlsConfig | undefined {
   let mode: ReturnType<typeof SSL_MODES.get>
   const files: TlsFiles = { caFile: undefined, certFile: undefined, keyFile: undefined }
@@ -70,7 +73,7 @@ export function readDatabaseTls(reader: EnvReader, params: URLSearchParams): Dat
   if (mode === 'disable') return undefined
   return {
     isOptional: mode === 'prefer',
-    // As in libpq, naming an authority turns verification on.
+    // Naming a CA file turns verification on, as it does in libpq.
     verify: mode.startsWith('verify') || files.caFile !== undefined,
     verifyHost: mode === 'verify-full',
     ...files
@@ -98,13 +101,17 @@ function checkTlsFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): vo
   }
 }
 
-/** What is in the files, as Node's TLS takes it. @throws Error when one cannot be read or used */
+/**
+ * Loads the CA, certificate and key files as options for Node's TLS.
+ * @throws Error if a file is unreadable or invalid
+ */
 export function readTlsFiles({ caFile, certFile, keyFile }: TlsFiles) {
   const read = (file: string | undefined) => (file === undefined ? undefined : readFileSync(file))
   const files = { ca: read(caFile), cert: read(certFile), key: read(keyFile) }
   // Fails here rather than in a driver's socket listener, where the error would end the process.
   createSecureContext(files)
-  // Node silently accepts a CA file without a certificate, and then trusts nobody. Passed as text, so that DER is refused too.
+  // Node silently accepts a CA file without a certificate, and then trusts no server. Passed as text, so that DER is
+  // rejected too.
   if (files.ca) new X509Certificate(files.ca.toString())
   return files
 }

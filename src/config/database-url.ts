@@ -29,14 +29,19 @@ const DEFAULT_PORTS = { mysql: 3306, postgres: 5432 }
 const EXPECTED_FORMAT =
   'mysql://user:password@host:3306/database or postgres://…, or a host name with DB_USER, DB_PW, DB_NAME'
 
-/** The database that `DB_HOST` names, the embedded one when it names none. Mistakes are told to the reader. */
+/**
+ * Parses `DB_HOST`, a URL or a host name. If it is unset, the embedded SQLite database is used. Errors go to `reader`.
+ */
 export function readDatabaseConfig(reader: EnvReader, dataDir: string): DatabaseConfig {
   const raw = reader.text('DB_HOST')
   if (raw === undefined) return { engine: 'sqlite', file: join(dataDir, 'carrinho.db') }
   return raw.includes('://') ? readDatabaseUrl(reader, raw) : readBareHost(reader, raw)
 }
 
-/** No message repeats what stands after the scheme: where the value is malformed, any part of it may be the password's. */
+/**
+ * Parses a database URL. Error messages quote nothing after the scheme: in a malformed URL, any part may belong to the
+ * password.
+ */
 function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabaseConfig {
   const placeholder: ServerDatabaseConfig = {
     engine: 'mysql',
@@ -100,7 +105,7 @@ function readBareHost(reader: EnvReader, host: string): ServerDatabaseConfig {
   const hostname = host.replace(/^\[|\]$/g, '')
   const user = reader.text('DB_USER') ?? ''
   const password = reader.password('DB_PW')
-  // Kubernetes sets it by itself where a service is called db: tcp://10.96.0.10:3306.
+  // Kubernetes sets DB_PORT itself if a service is named db, in the form tcp://10.96.0.10:3306.
   const [, servicePort] = /^tcp:\/\/.+:(\d+)$/.exec(reader.text('DB_PORT') ?? '') ?? []
   if (!isValidHost(hostname))
     reader.fail(`DB_HOST: is neither a URL nor a host name or address, expects ${EXPECTED_FORMAT}`)

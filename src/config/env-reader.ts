@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 
 export type EnvVariables = Record<string, string | undefined>
 
-/** Collects mistakes, so that all of them are told at once. */
+/** Reads typed values from environment variables and collects the problems, so that all are reported at once. */
 export class EnvReader {
   readonly problems: string[] = []
   readonly env: EnvVariables
@@ -12,7 +12,7 @@ export class EnvReader {
     this.env = env
   }
 
-  /** @param line begins with the variable's name and a colon */
+  /** Records a problem. `message` must begin with the variable's name and a colon. */
   fail(message: string): void {
     const [name = ''] = message.split(':')
     this.problems.push(
@@ -27,12 +27,15 @@ export class EnvReader {
     return value === '' ? undefined : value
   }
 
-  /** Not trimmed, except for the final line break of a value that was read from a file. */
+  /** Reads a password. It is not trimmed, except for the final line break of a value that came from a file. */
   password(name: string): string | undefined {
     return this.env[name]?.replace(/\r?\n$/, '')
   }
 
-  /** Refuses a path that begins with ~ or a quote, unless it exists: an earlier release may have made that folder and kept data in it. */
+  /**
+   * Reads a path. Rejects one that begins with ~ or a quote, unless it exists: an earlier release may have created that
+   * folder and stored data in it.
+   */
   path(name: string): string | undefined {
     const value = this.text(name)
     if (value !== undefined && /^["'~]/.test(value) && !existsSync(value)) {
@@ -61,7 +64,7 @@ export class EnvReader {
 
 export const quoteValue = (value: string) => JSON.stringify(value.length > 80 ? `${value.slice(0, 80)}…` : value)
 
-/** As `quote`, but hides a URL that may hold a password. */
+/** Quotes a URL for an error message, but hides one that may contain a password. */
 export const quoteUrlSafely = (value: string) => (value.includes('@') ? 'one with a user name' : quoteValue(value))
 
 export const isIpAddress = (text: string) => isIP(text) !== 0

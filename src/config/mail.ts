@@ -5,19 +5,19 @@ export interface MailConfig {
   server: {
     host: string
     port: number
-    /** TLS from the start; otherwise from when the server offers it. */
+    /** True for implicit TLS. Otherwise STARTTLS is used if the server offers it. */
     secure: boolean
     login: { user: string; pass: string } | undefined
   }
   from: { name: string; address: string }
-  /** Where people reach the site: mails have links. */
+  /** The site's public URL, for the links in mails. */
   siteUrl: string
 }
 
 const SMTP_URL_EXAMPLE = 'smtps://user:password@mail.example or smtp://mail.example:25'
 const MAIL_FROM_EXAMPLE = 'as in carrinho <lista@example.org>'
 
-/** How mail is sent; undefined: the site goes without. Mistakes are told to the reader. */
+/** Reads SMTP_URL and MAIL_FROM; undefined disables mail. Errors go to `reader`. */
 export function readMailConfig(reader: EnvReader, siteUrl: string | undefined): MailConfig | undefined {
   const url = reader.text('SMTP_URL')
   const sender = reader.text('MAIL_FROM')
@@ -35,7 +35,7 @@ export function readMailConfig(reader: EnvReader, siteUrl: string | undefined): 
   return server && from && siteUrl !== undefined ? { server, from, siteUrl } : undefined
 }
 
-/** No message repeats what stands after the scheme: any part of it may be the password's. */
+/** Parses SMTP_URL. Error messages quote nothing after the scheme, because any part may belong to the password. */
 function readSmtpUrl(reader: EnvReader, raw: string): MailConfig['server'] | undefined {
   const fail = (problem: string) => {
     reader.fail(`SMTP_URL: ${problem}`)

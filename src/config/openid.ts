@@ -1,20 +1,23 @@
 import { type EnvReader, quoteUrlSafely, quoteValue } from './env-reader.ts'
 
-/** The OpenID Connect provider that people may sign in with. */
+/** The settings of the OpenID Connect provider that users may sign in with. */
 export interface OpenIdConfig {
   /** The provider's URL, from which its configuration is discovered. */
   issuer: string
   clientId: string
   clientSecret: string
-  /** What the button calls it. */
+  /** The provider's name on the sign-in button. */
   name: string
-  /** Where people reach this site: the provider sends them back there. */
+  /** This site's public URL, to which the provider redirects users back. */
   siteUrl: string
 }
 
 const MAX_PROVIDER_NAME_LENGTH = 40
 
-/** Undefined where none is set up. @param siteUrl PUBLIC_URL; undefined where it is missing, or wrong and told already */
+/**
+ * Reads the OIDC_* variables. Returns undefined if no provider is configured.
+ * @param siteUrl PUBLIC_URL; undefined if it is missing, or invalid and already reported
+ */
 export function readOpenIdConfig(reader: EnvReader, siteUrl: string | undefined): OpenIdConfig | undefined {
   const name = reader.text('OIDC_NAME')
   if (name !== undefined && (name.length > MAX_PROVIDER_NAME_LENGTH || /\p{C}/u.test(name))) {

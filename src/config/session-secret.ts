@@ -7,7 +7,10 @@ import type { EnvReader } from './env-reader.ts'
 
 export const MIN_SECRET_LENGTH = 16
 
-/** The first signs, all verify; none for an embedded database that is to make its own. */
+/**
+ * Parses SESSION_SECRET. The first secret signs, and all verify. Returns none if it is unset: an installation with the
+ * embedded database then generates its own.
+ */
 export function readSessionSecrets(reader: EnvReader, database: DatabaseConfig): string[] {
   const raw = reader.text('SESSION_SECRET')
   if (raw === undefined) {
@@ -28,8 +31,8 @@ export function readSessionSecrets(reader: EnvReader, database: DatabaseConfig):
 }
 
 /**
- * The secret of an embedded installation, made at its first start. Two servers that start on one folder at the same
- * moment get the same one: whoever links the file first wins.
+ * Returns the session secret of an embedded installation, generating it at the first start. Two servers that start on
+ * one folder at the same moment get the same secret: the first to link the file wins.
  */
 export function loadOrCreateSessionSecret(dataDir: string): string {
   mkdirSync(dataDir, { recursive: true, mode: 0o700 })

@@ -1,12 +1,16 @@
 /**
- * Why something was not done with files. `off`: there is no folder. `away`: it did not answer in time, or failed. `foreign`:
- * it is not the folder that the other servers have. `full`: there is no room. `busy`: too much to do at once.
+ * The reason why a file operation failed:
+ * - `off`: no folder is configured.
+ * - `away`: the folder timed out or returned an error.
+ * - `foreign`: the folder is not shared with the other servers.
+ * - `full`: the disk is full.
+ * - `busy`: too many jobs are waiting.
  */
 export type FileStoreProblem = 'off' | 'away' | 'foreign' | 'full' | 'busy'
 
 export class FileStoreError extends Error {
   readonly problem: FileStoreProblem
-  /** The system's own code, for the log. */
+  /** The system error code, for the log. */
   readonly code: string | undefined
 
   constructor(problem: FileStoreProblem, code?: string) {

@@ -2,10 +2,10 @@ import { FileStoreError, type FileStoreProblem } from './errors.ts'
 import type { FileJobName, JobInput, JobResult, PictureRejection, ScaledPicture } from './jobs.ts'
 import { createFileWorkerPool, type FileWorkerPool } from './worker-pool.ts'
 
-/** Writing and listing may take this many times as long as reading a file. */
+/** Writing and listing may take this many times the read timeout. */
 const SLOW_JOB_TIMEOUT_FACTOR = 3
 const SCALE_TIMEOUT_MS = 30_000
-/** While the folder is away, one job tries it this often. All others fail at once. */
+/** While the folder is unavailable, one job probes it at this interval. All other jobs fail immediately. */
 const OUTAGE_RETRY_INTERVAL_MS = 2000
 const WORKER_IDLE_MS = 30_000
 
@@ -13,16 +13,16 @@ const DISK_FULL_CODES = new Set(['ENOSPC', 'EDQUOT', 'EFBIG'])
 
 interface FileStoreFolder {
   path: string
-  /** It is this program's own, and made where it is not there. */
+  /** Whether the folder is private to this server. A private folder is created if it is missing. */
   isOwn: boolean
-  /** Longest that it may take to read a file. */
+  /** The timeout for reading a file. */
   limitMs: number
 }
 
 interface FileStoreEvents {
-  /** The folder went away, or is back. */
+  /** Called when the folder becomes unusable, and with `problem` undefined when it recovers. */
   onStatusChange(problem: FileStoreProblem | undefined, code: string | undefined): void
-  /** A file is not what was put there. */
+  /** Called when a file's content does not match its hash. */
   onCorruptFile(hash: string): void
 }
 
@@ -30,9 +30,12 @@ export type FileStore = ReturnType<typeof openFileStore>
 
 type FolderJobInput<J extends FileJobName> = Omit<JobInput<J>, 'folder'>
 
-/** Files in a folder that may be on another machine: whatever happens to it, an answer comes by its deadline. */
+/**
+ * Opens the picture file store. Its folder may be on another machine, so every operation has a timeout, even if the
+ * folder hangs.
+ */
 export function openFileStore(folder: FileStoreFolder | undefined, { onStatusChange, onCorruptFile }: FileStoreEvents) {
-  // Two kinds, so that nobody waits to see a picture until another one is scaled down.
+  // Separate pools, so that reading a picture never waits for another one to be scaled.
   const scalePool: FileWorkerPool = createFileWorkerPool({ count: 1, idleMs: WORKER_IDLE_MS })
   const ioPool: FileWorkerPool = createFileWorkerPool({ count: 2, idleMs: WORKER_IDLE_MS })
   let outage: { code: string | undefined; retryAt: number; isProbing: boolean } | undefined
@@ -72,7 +75,7 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
         else if (outage) outage.isProbing = false
         throw error
       }
-      // One file's trouble, not the folder's.
+      // Only this file is corrupt. The folder itself works.
       if (code === 'EDAMAGED') {
         markAvailable()
         throw error
@@ -89,12 +92,15 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
   return {
     folder,
 
-    /** Why no file can be had just now; undefined where they can, as far as is known. Asks nobody. */
+    /** The last known reason why files are unavailable, or undefined if there is none. Does no I/O. */
     get problem(): FileStoreProblem | undefined {
       return !folder ? 'off' : isUnshared ? 'foreign' : outage ? 'away' : undefined
     },
 
-    /** Makes the picture and its thumbnail from an upload. Needs no folder. @throws FilesError */
+    /**
+     * Creates the picture and its thumbnail from an upload. Needs no folder.
+     * @throws FileStoreError
+     */
     scale: (upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejection }> =>
       scalePool.run('scale', { upload }, SCALE_TIMEOUT_MS).catch(error => {
         // An upload that crashes the worker counts as broken.
@@ -102,11 +108,17 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
         throw error instanceof FileStoreError ? new FileStoreError('busy', error.code) : error
       }),
 
-    /** Whole and on the disk when it returns their hashes. @throws FilesError */
+    /**
+     * Writes files atomically, flushes them to disk and returns their hashes.
+     * @throws FileStoreError
+     */
     write: (contents: Uint8Array[]): Promise<string[]> =>
       runFolderJob('write', { contents, createFolder: folder?.isOwn === true }, slowJobTimeoutMs),
 
-    /** Undefined where there is no such file, or it is damaged. @throws FilesError */
+    /**
+     * Returns undefined if the file is missing or corrupt.
+     * @throws FileStoreError
+     */
     read: (hash: string): Promise<Uint8Array | undefined> =>
       runFolderJob('read', { hash, isShared: folder?.isOwn === false }, readTimeoutMs).catch(error => {
         if ((error as NodeJS.ErrnoException).code !== 'EDAMAGED') throw error
@@ -114,7 +126,10 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
         return undefined
       }),
 
-    /** @see Jobs.old @throws FilesError */
+    /**
+     * Lists the hashes of old files in one of the 256 subfolders.
+     * @throws FileStoreError
+     */
     listOld: (shard: number, olderThanMs: number, limit: number) =>
       runFolderJob('listOld', { shard, olderThanMs, limit }, slowJobTimeoutMs),
     setAside: (hashes: string[], olderThanMs: number) =>
@@ -122,11 +137,15 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
     finishSweep: (hashes: string[], toRestore: string[], olderThanMs: number) =>
       runFolderJob('finishSweep', { hashes, toRestore, olderThanMs }, slowJobTimeoutMs),
 
-    /** Leaves a mark, and says whose it does not find. `isNew`: also where none was ever left. @throws FilesError */
+    /**
+     * Writes this server's marker file, and returns the peers whose markers are missing. With `isNew`, it also creates
+     * the marker folder.
+     * @throws FileStoreError
+     */
     writeMarker: (ownId: string, peerIds: string[], isNew: boolean): Promise<string[]> =>
       runFolderJob('writeMarker', { ownId, peerIds, isNew }, slowJobTimeoutMs),
 
-    /** Notes whether this folder turned out to be a different one from the other servers'. */
+    /** Records whether this folder was found to differ from the one that the other servers use. */
     setUnshared(value: boolean): void {
       if (value !== isUnshared) onStatusChange(value ? 'foreign' : undefined, undefined)
       isUnshared = value

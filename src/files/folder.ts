@@ -15,12 +15,12 @@ import {
 import { dirname, join } from 'node:path'
 
 /**
- * Files under the hash of what is in them, in 256 folders by its first two digits. All of it waits for the disk: it runs in a
- * process of its own, which may wait for ever.
+ * Stores files under the hash of their content, in 256 subfolders named after its first two digits. All calls are
+ * synchronous and may hang forever, so this module runs in a worker process.
  */
 
 const HASH_PATTERN = /^[0-9a-f]{64}$/
-/** A file that is being swept, and is put back where somebody turns out to need it. */
+/** Marks a file that is being swept. The file is restored if it turns out to be in use. */
 const ASIDE_SUFFIX = '.aside'
 const TEMP_SUFFIX = '.draft'
 const MARKER_FOLDER = '.servers'
@@ -31,7 +31,7 @@ export const hashContent = (content: Uint8Array): string => createHash('sha256')
 const getErrorCode = (error: unknown) => (error as NodeJS.ErrnoException).code
 
 function getFilePath(folder: string, hash: string): string {
-  // Never a path: what comes from outside is a hash or nothing.
+  // Accept only a hash, so that outside input can never be a path.
   if (!HASH_PATTERN.test(hash)) throw new Error('invalid file hash')
   return join(folder, hash.slice(0, 2), hash)
 }
@@ -66,7 +66,10 @@ function ensureFolder(path: string): void {
 
 const createTempPath = (path: string): string => `${path}.${randomBytes(6).toString('hex')}${TEMP_SUFFIX}`
 
-/** Whole and on the disk, or not there: written beside, flushed, renamed, and the name flushed, too. */
+/**
+ * Writes a temporary file, flushes it, renames it and flushes the folder, so that the file is either complete on disk
+ * or absent.
+ */
 function writeAtomically(path: string, content: Uint8Array): void {
   const tempPath = createTempPath(path)
   try {
@@ -85,12 +88,15 @@ function writeAtomically(path: string, content: Uint8Array): void {
   flushFolder(dirname(path))
 }
 
-/** A volume that is no longer mounted leaves an empty folder in its place, whose files nobody would see again. */
+/**
+ * Throws if the marker folder is missing. An unmounted volume leaves an empty folder, and files written there would be
+ * lost.
+ */
 const assertMounted = (folder: string): void => void statSync(join(folder, MARKER_FOLDER))
 
 /**
- * Stores files and returns their hashes. An existing file is written again, which repairs it and keeps the sweep from taking it for
- * old.
+ * Stores files and returns their hashes. An existing file is rewritten, which repairs it and stops the sweep from
+ * treating it as old.
  */
 export function storeFiles(folder: string, contents: readonly Uint8Array[], createFolder: boolean): string[] {
   if (createFolder) ensureFolder(folder)
@@ -109,18 +115,21 @@ export function readStoredFile(folder: string, hash: string, isShared: boolean):
   const content =
     ignoreMissing(() => readFileSync(path)) ??
     ignoreMissing(() => readFileSync(path + ASIDE_SUFFIX)) ??
-    // Put back in between.
+    // The sweep may have restored the file between the two reads.
     ignoreMissing(() => readFileSync(path))
   if (content === undefined) {
     if (isShared) assertMounted(folder)
     return undefined
   }
-  // A disk that gives back something else must not pass for the picture.
+  // Corrupt content must not be served as the picture.
   if (hashContent(content) !== hash) throw Object.assign(new Error('file checksum mismatch'), { code: 'EDAMAGED' })
   return content
 }
 
-/** The hashes of old files in one of the 256 subfolders, so that no call takes long. Deletes old drafts on the way. */
+/**
+ * Lists the hashes of old files in one of the 256 subfolders, so that each call is short. Also deletes old temporary
+ * files.
+ */
 export function listOldFiles(folder: string, shard: number, olderThanMs: number, limit: number): string[] {
   const hashes = new Set<string>()
   const shardPath = join(folder, shard.toString(16).padStart(2, '0'))
@@ -139,8 +148,8 @@ export function listOldFiles(folder: string, shard: number, olderThanMs: number,
 }
 
 /**
- * The first half of a sweep: renames old files so that they can still be put back, and returns their hashes. A file that somebody
- * writes again meanwhile stays.
+ * Starts a sweep: renames old files so that they can still be restored, and returns their hashes. A file that is
+ * rewritten meanwhile stays in place.
  */
 export function setFilesAside(folder: string, hashes: readonly string[], olderThanMs: number): string[] {
   return hashes.filter(hash => {
@@ -149,7 +158,7 @@ export function setFilesAside(folder: string, hashes: readonly string[], olderTh
       renameSync(path, path + ASIDE_SUFFIX)
       return true
     })
-    // The file may be aside already, left by a server that died while sweeping.
+    // The file may already be set aside, by a server that crashed during a sweep.
     const stats = ignoreMissing(() => statSync(path + ASIDE_SUFFIX))
     if (!stats) return false
     if (moved && Date.now() - stats.mtimeMs < olderThanMs) {
@@ -160,7 +169,9 @@ export function setFilesAside(folder: string, hashes: readonly string[], olderTh
   })
 }
 
-/** The second half of a sweep: restores `putBack`, and deletes the files of `hashes` that are set aside and still old. */
+/**
+ * Finishes a sweep: restores the files in `toRestore`, and deletes those in `hashes` that are set aside and still old.
+ */
 export function finishFileSweep(
   folder: string,
   hashes: readonly string[],
@@ -172,8 +183,8 @@ export function finishFileSweep(
     ignoreMissing(() => renameSync(path + ASIDE_SUFFIX, path))
   }
   for (const hash of hashes) {
-    // Another server's sweep may have just set a new upload aside under the same name. Under a name of its own, the file that is
-    // checked is the one that is deleted.
+    // Another server's sweep may have just set a new upload aside under the same name. Renaming to a unique name
+    // ensures that the file that is checked is the one that is deleted.
     const path = getFilePath(folder, hash)
     const claimed = createTempPath(path)
     ignoreMissing(() => {
@@ -189,12 +200,15 @@ const getMarkerPath = (folder: string, id: string): string => {
   return join(folder, MARKER_FOLDER, id)
 }
 
-/** Leaves this server's mark, and returns those of `others` that are missing. `isNew`: the folder of marks may have to be made. */
+/**
+ * Writes this server's marker file, and returns the `peerIds` whose markers are missing. With `isNew`, it also creates
+ * the marker folder.
+ */
 export function writeServerMarker(folder: string, ownId: string, peerIds: readonly string[], isNew: boolean): string[] {
   if (isNew) ensureFolder(join(folder, MARKER_FOLDER))
   else assertMounted(folder)
   const path = getMarkerPath(folder, ownId)
-  // Touched each time, as old marks are deleted below.
+  // Update the modification time on every call, because old markers are deleted below.
   if (ignoreMissing(() => statSync(path))) utimesSync(path, new Date(), new Date())
   else writeAtomically(path, new Uint8Array())
   for (const name of readdirSync(join(folder, MARKER_FOLDER))) {

@@ -1,35 +1,37 @@
-/** What a worker is asked to do, and what it answers. Both processes read this; it holds no code. */
+/** The types of the messages between a web server and its file workers. This module holds no code. */
 
-/** Why an upload is refused. */
+/**
+ * The reason why an uploaded picture is rejected. `kind` is an unsupported format, and `pixels` too high a resolution.
+ */
 export type PictureRejection = 'empty' | 'kind' | 'heic' | 'broken' | 'pixels'
 
 export interface ScaledPicture {
-  /** Both are upright JPEGs without metadata. */
+  /** The picture and its thumbnail are both upright JPEGs without metadata. */
   picture: Uint8Array
   thumbnail: Uint8Array
   width: number
   height: number
-  /** The hash of what was sent. */
+  /** The hash of the original upload. */
   uploadHash: string
 }
 
 interface Jobs {
-  /** Makes the picture and its thumbnail from an upload. */
+  /** Creates the picture and its thumbnail from an upload. */
   scale: { input: { upload: Uint8Array }; result: ScaledPicture | { refused: PictureRejection } }
-  /** Keeps files under the hashes of what is in them; on the disk when it answers. */
+  /** Stores files under the hashes of their content, and flushes them to disk before it returns. */
   write: { input: { folder: string; contents: Uint8Array[]; createFolder: boolean }; result: string[] }
-  /** A file; undefined where there is none. */
+  /** Reads a file. Returns undefined if it does not exist. */
   read: { input: { folder: string; hash: string; isShared: boolean }; result: Uint8Array | undefined }
-  /** Hashes of files that nobody touched for `olderThanMs`, at most `limit` of one of the folder's 256 parts. */
+  /** Lists up to `limit` hashes of files not modified for `olderThanMs`, in one of the 256 subfolders. */
   listOld: { input: { folder: string; shard: number; olderThanMs: number; limit: number }; result: string[] }
-  /** Renames the files that nobody touched for so long, and answers with their hashes. */
+  /** Renames the files not modified for `olderThanMs`, and returns their hashes. */
   setAside: { input: { folder: string; hashes: string[]; olderThanMs: number }; result: string[] }
-  /** Deletes the files `hashes` that were set aside and are still old, and restores `putBack`. */
+  /** Deletes the files in `hashes` that were set aside and are still old, and restores those in `toRestore`. */
   finishSweep: {
     input: { folder: string; hashes: string[]; toRestore: string[]; olderThanMs: number }
     result: undefined
   }
-  /** Leaves this server's mark, tells which of the others' it does not find, and forgets those of long ago. */
+  /** Writes this server's marker, deletes expired markers, and returns the peers whose markers are missing. */
   writeMarker: { input: { folder: string; ownId: string; peerIds: string[]; isNew: boolean }; result: string[] }
 }
 
@@ -43,7 +45,10 @@ export interface JobMessage {
   input: unknown
 }
 
-/** A worker first reports that it has begun, so that its start does not count against the job's deadline. */
+/**
+ * A message from a file worker. It first reports that the job has started, so that process start-up does not count
+ * against the job's timeout.
+ */
 export type WorkerMessage =
   | { id: number; started: true }
   | { id: number; result: unknown }

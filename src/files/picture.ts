@@ -2,7 +2,10 @@ import sharp from 'sharp'
 import { hashContent } from './folder.ts'
 import type { PictureRejection, ScaledPicture } from './jobs.ts'
 
-/** Enough for cameras of 50 megapixels. It bounds memory, as a progressive or interlaced picture is decoded whole. */
+/**
+ * Enough for 50-megapixel cameras. The limit bounds memory use, because a progressive or interlaced picture is decoded
+ * in full.
+ */
 const MAX_PIXELS = 8192 * 6144
 const MAX_SIDE_PX = 1600
 const THUMBNAIL_SIDE_PX = 240
@@ -15,7 +18,7 @@ sharp.unblock({
 sharp.cache(false)
 sharp.concurrency(1)
 
-/** Judges by the first bytes, as the sender chooses the file's name and its content type. */
+/** Detects the format from the first bytes, because the client controls the file name and content type. */
 function checkFormat(upload: Uint8Array): 'supported' | PictureRejection {
   if (upload.length === 0) return 'empty'
   const head = Buffer.from(upload.subarray(0, 12)).toString('latin1')
@@ -24,7 +27,7 @@ function checkFormat(upload: Uint8Array): 'supported' | PictureRejection {
   return /^.{4}ftyp(hei[cmsx]|hev[cmsx]|mif1|msf1)/s.test(head) ? 'heic' : 'kind'
 }
 
-/** Makes an upright JPEG of at most 1,600 px a side, and a square thumbnail. Metadata is dropped. */
+/** Converts an upload to an upright JPEG of at most 1,600 px per side, and a square thumbnail. Metadata is dropped. */
 export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejection }> {
   const format = checkFormat(upload)
   if (format !== 'supported') return { refused: format }

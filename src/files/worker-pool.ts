@@ -6,23 +6,23 @@ import type { FileJobName, JobInput, JobResult, WorkerMessage } from './jobs.ts'
 const WORKER_SCRIPT = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './worker.js', import.meta.url)
 )
-/** The most processes that may hang on a lost disk, where even SIGKILL does not end them. */
+/** The maximum number of processes that may hang on a lost disk, where even SIGKILL does not end them. */
 const MAX_STUCK_WORKERS = 3
 const MAX_QUEUED_JOBS = 30
-/** The longest wait for a job to begin: in the queue, and for a process to start. */
+/** The maximum wait for a job to start, including the time in the queue and the process start-up. */
 const START_TIMEOUT_MS = 20_000
 
 interface WorkerPoolOptions {
-  /** Processes that work at a time. */
+  /** The maximum number of worker processes. */
   count: number
-  /** After this long without a job they end. */
+  /** A worker exits after this long without a job. */
   idleMs: number
 }
 
 interface Job {
   job: FileJobName
   input: unknown
-  /** From when it is begun. */
+  /** Measured from when the worker starts the job. */
   timeoutMs: number
   resolve: (result: never) => void
   reject: (error: Error) => void
@@ -38,9 +38,9 @@ interface Worker {
 export type FileWorkerPool = ReturnType<typeof createFileWorkerPool>
 
 /**
- * Processes that do what may take long, or for ever: reading and writing files, and reckoning with pictures. Neither the
- * event loop nor its threads wait for them. One that misses its deadline is given up and killed; where that does not end it,
- * as it waits in the kernel, it counts as stuck, and with three of those nothing is tried any more until one ends.
+ * Creates a pool of child processes for file I/O and picture scaling, so that a slow or hanging job blocks neither the
+ * event loop nor its thread pool. A worker that times out is killed. If it is blocked in the kernel and does not exit,
+ * it counts as stuck. With three stuck workers, all jobs fail until one exits.
  */
 export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
   const workers = new Set<Worker>()
@@ -71,7 +71,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
         dispatch()
       })
       child.kill('SIGKILL')
-      // A killed process usually exits at once. In case it does not, waiting jobs are refused as new ones are.
+      // A killed process usually exits immediately. In case it does not, fail the queued jobs just like new ones.
       if (stuck.size >= MAX_STUCK_WORKERS) for (const job of [...queue]) failJob(job, 'ESTUCK')
       // A stuck child must not keep the server from exiting.
       child.unref()
@@ -90,7 +90,10 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
     dispatch()
   }
 
-  /** The worker exited or could not start. The disk need not be the cause: it may have run out of memory. */
+  /**
+   * Handles a worker that exited or failed to start. The disk need not be the cause: the worker may have run out of
+   * memory.
+   */
   const handleExit = (worker: Worker) => {
     if (!workers.delete(worker)) return
     clearTimeout(worker.idleTimer)
@@ -151,7 +154,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
   function dispatch(): void {
     while (queue.length > 0 && !isClosed) {
       const idleWorker = [...workers].find(worker => worker.currentJob === undefined)
-      // Working processes count against MAX_STUCK, as each may become stuck.
+      // Running workers count against MAX_STUCK_WORKERS, because each may become stuck.
       if (!idleWorker && workers.size >= Math.min(count, MAX_STUCK_WORKERS - stuck.size)) return
       const job = queue.shift() as Job
       assignJob(idleWorker ?? spawnWorker(), job)
@@ -160,8 +163,9 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
 
   return {
     /**
-     * What a worker answers, within the limit once it has begun.
-     * @throws FilesError `away` when it does not, `busy` when too many wait; otherwise the worker's own error, with its code
+     * Runs a job in a worker and returns its result. The timeout starts when the job does.
+     * @throws FileStoreError `away` if the worker times out or exits, `busy` if too many jobs are waiting; otherwise
+     * the worker's own error, with its code
      */
     run<J extends FileJobName>(job: J, input: JobInput<J>, timeoutMs: number): Promise<JobResult<J>> {
       if (isClosed || stuck.size >= MAX_STUCK_WORKERS) return Promise.reject(new FileStoreError('away', 'ESTUCK'))
@@ -173,7 +177,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
           timeoutMs,
           resolve: resolve as (result: never) => void,
           reject,
-          // A job that never began is `busy`, not `away`: the disk may be fine.
+          // A job that never started is `busy`, not `away`: the disk may be fine.
           timer: setTimeout(() => {
             dequeue(queued)
             reject(new FileStoreError('busy'))
@@ -184,7 +188,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
       })
     },
 
-    /** Processes that could not be ended. */
+    /** The number of killed workers that have not exited. */
     get stuck(): number {
       return stuck.size
     },

@@ -8,10 +8,10 @@ import {
 } from './folder.ts'
 import type { FileJobName, JobInput, JobMessage, JobResult, WorkerMessage } from './jobs.ts'
 
-// A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process does.
+// A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process hangs.
 
 const handlers: { [J in FileJobName]: (input: JobInput<J>) => JobResult<J> | Promise<JobResult<J>> } = {
-  // Loaded where a picture is sent: its library is large.
+  // Imported on first use, because the image library is large.
   scale: async ({ upload }) => (await import('./picture.ts')).scalePicture(upload),
   write: ({ folder, contents, createFolder }) => storeFiles(folder, contents, createFolder),
   read: ({ folder, hash, isShared }) => readStoredFile(folder, hash, isShared),

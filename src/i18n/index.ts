@@ -9,7 +9,7 @@ export type { MessageDescriptor, MessageKey, MessageParams } from './catalogue.t
 export type Language = 'pt' | 'en' | 'es'
 export type Translate = (key: MessageKey, params?: MessageParams) => string
 
-/** In the order in which they are offered; the first is the default. */
+/** The interface languages, in the order in which they are offered. The first is the default. */
 export const SUPPORTED_LANGUAGES: readonly Language[] = ['pt', 'en', 'es']
 
 /** Each language's name, in that language. */
@@ -24,8 +24,8 @@ export const isMessageKey = (value: unknown): value is MessageKey =>
   typeof value === 'string' && Object.hasOwn(ptCatalogue, value)
 
 /**
- * For a page's scripts: the texts whose keys begin with one of `starts`, as JSON that is safe inside of a `<script>`. A
- * parameter that is not given stays as `{name}`, for the script to fill.
+ * Returns a function that serialises the texts with the given key prefixes for a page's scripts, as JSON that is safe
+ * inside a `<script>`. A parameter that is not given stays as `{name}`, for the script to fill in.
  */
 export function createScriptTextSerializer(t: Translate): (prefixes: string[], params?: MessageParams) => string {
   const cache = new Map<string, string>()
@@ -52,7 +52,7 @@ function serializeTexts(t: Translate, prefixes: string[], params?: MessageParams
   )
 }
 
-/** Literal text at even places, parameter names at odd ones; a plain string when there is no parameter. */
+/** Literal text at even indexes and parameter names at odd ones; a plain string if there is no parameter. */
 type Pattern = string | readonly string[]
 type Compiled = Pattern | { one: Pattern; other: Pattern }
 
@@ -86,7 +86,7 @@ function createTranslator(language: Language): Translate {
 
   return (key, params = {}) => {
     const message = messages.get(key)
-    // Templates are not type-checked, so a misspelt key has to be loud here.
+    // Templates are not type-checked, so a misspelt key has to throw here.
     if (message === undefined) throw new Error(`Unknown message key: ${key}`)
     if (typeof message === 'string') return message
     if (isPattern(message)) return fill(message, params)
@@ -100,16 +100,16 @@ const translators: Readonly<Record<Language, Translate>> = {
   es: createTranslator('es')
 }
 
-/** Always the same function for a language. It throws on a key that does not exist. */
+/** Returns the translate function of a language, always the same instance. That function throws on an unknown key. */
 export const getTranslatorForLanguage = (language: Language): Translate => translators[language]
 
 export const translateMessage = (t: Translate, { key, params, also = [] }: MessageDescriptor): string =>
   [t(key, params), ...also.map(message => translateMessage(t, message))].join(' ')
 
-/** No browser sends a longer header, so the rest of one is ignored. */
+/** No browser sends a longer Accept-Language header, so anything beyond this length is ignored. */
 const MAX_HEADER_LENGTH = 512
 
-/** The offered language a person prefers most, by the `Accept-Language` header; Portuguese when none matches. */
+/** Returns the supported language that an `Accept-Language` header prefers most; Portuguese if none matches. */
 export function negotiateLanguage(acceptLanguage: string | undefined): Language {
   let best: Language = 'pt'
   let bestQuality = 0
@@ -140,20 +140,23 @@ const hourFormats = createFormats({ ...TIME_FORMATS.hour, timeZoneName: 'short' 
 const dateFormats = createFormats(TIME_FORMATS.day)
 const timeFormats = createFormats({ timeStyle: 'long' })
 
-/** `20/11/2025, 23:01 UTC`. All times here are in the server's time zone. */
+/** Formats a date and time as `20/11/2025, 23:01 UTC`. All formatters here use the server's time zone. */
 export const formatDateTime = (language: Language, date: Date): string => dateTimeFormats[language].format(date)
 
-/** `quinta-feira, 20 de novembro de 2025`. */
+/** Formats a date in full, as `quinta-feira, 20 de novembro de 2025`. */
 export const formatDate = (language: Language, date: Date): string => dateFormats[language].format(date)
 
-/** With seconds and the time zone: `23:01:05 UTC`. */
+/** Formats a time with seconds and the time zone, as `23:01:05 UTC`. */
 export const formatTime = (language: Language, date: Date): string => timeFormats[language].format(date)
 
-/** The zone of a server's times on that day, as `formatDateTime` names it. */
+/** Returns the name of the server's time zone on that date, as `formatDateTime` writes it. */
 const getTimeZoneName = (language: Language, date: Date): string =>
   dateTimeFormats[language].formatToParts(date).find(({ type }) => type === 'timeZoneName')?.value ?? ''
 
-/** For templates: a time as an element, which scripts turn into the reader's own (web/shared/times.ts). */
+/**
+ * Returns the template helper that renders a `<time>` element. Scripts convert it to the reader's time zone
+ * (web/shared/times.ts).
+ */
 export const createTimeElementFormatter =
   (language: Language) =>
   (at: number | string, format: TimeFormatName = 'moment'): string => {
@@ -174,7 +177,10 @@ const DURATION_UNITS = [
   ['second', 1]
 ] as const
 
-/** The two largest units that are not zero, rounded up so that a person told to wait does not come too early. */
+/**
+ * Formats a duration in its two largest non-zero units, rounded up so that a user who has to wait does not retry too
+ * early.
+ */
 export function formatDuration(language: Language, seconds: number): string {
   let remaining = Math.max(1, Math.ceil(seconds))
   const largest = DURATION_UNITS.findIndex(([, size]) => remaining >= size)

@@ -4,33 +4,39 @@ import { invitations, type ListRole, lists, members } from '../store/tables.ts'
 
 export type { ListRole, MemberRole } from '../store/tables.ts'
 
-/** A list by its number, or the account's first one, which also has the number 0 as it may not be there yet. */
+/**
+ * A list's id, or `first` for the account's first list. The id 0 also means the first list, which may not have a row
+ * yet.
+ */
 export type ListId = 'first' | number
 
-/** A list as somebody asks for it: whose it is, and which of that account's lists. */
+/** Identifies a list in a request by its owner and its id. */
 export interface ListRef {
   ownerId: number
   id: ListId
-  /** The account that changes it: its owner, or a member who is a writer. */
+  /** The account that changes the list: its owner, or a member with the writer role. */
   actorId?: number
-  /** The id of the link by which a guest changes it, who is no member. */
+  /** The id of the guest link, when the change comes from a guest rather than a member. */
   guestLink?: string
 }
 
-/** A list and who asks for it. Queries filter by the owner; changes and idempotency keys belong to the actor. */
+/**
+ * A list with the account that accesses it and that account's role. Queries filter by the owner; changes and
+ * idempotency keys belong to the actor.
+ */
 export interface ListAccess extends ListRef {
   actorId: number
   role: ListRole
-  /** The owner's name, where that is somebody else. */
+  /** The owner's name, if the actor is not the owner. */
   owner?: string
-  /** The account has no such list, so no query will find it. */
+  /** Set if the account has no access to a list with this id, so no query will find it. */
   isForeign?: true
 }
 
-/** The actor of changes made through a guest link. No account has this id. */
+/** The actor id recorded for changes that come through a guest link. No account has this id. */
 export const GUEST_ACTOR_ID = 0
 
-/** One of an account's own lists. */
+/** Builds the `ListAccess` of an account to one of its own lists, by default its first list. */
 export const createOwnerAccess = (accountId: number, id: ListId = 'first'): ListAccess => ({
   ownerId: accountId,
   id,
@@ -40,7 +46,7 @@ export const createOwnerAccess = (accountId: number, id: ListId = 'first'): List
 
 const ROLES_ASCENDING: readonly ListRole[] = ['reader', 'writer', 'owner']
 
-/** Whether `role` allows everything that `needed` does. */
+/** Returns whether `role` allows everything that the role `required` allows. */
 export const hasRole = (role: ListRole, required: ListRole): boolean =>
   ROLES_ASCENDING.indexOf(role) >= ROLES_ASCENDING.indexOf(required)
 
@@ -48,13 +54,13 @@ export const isFirstList = (list: ListId | Placeholder): list is 'first' | 0 => 
 
 type ListRefParams = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
 
-/** Condition: the row of `lists` is the list asked for. */
+/** Builds the SQL condition that selects the referenced list from `lists`. Deleted lists do not match. */
 export const matchesList = ({ ownerId, id }: ListRefParams): SQL | undefined =>
   isFirstList(id)
     ? eq(lists.firstOf, ownerId)
     : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
 
-/** Condition: the link can still be used. */
+/** Builds the SQL condition that an invitation or guest link is not revoked, expired or used up. */
 export const isValidLink = (now: number): SQL | undefined =>
   and(
     isNull(invitations.revokedAt),
@@ -63,8 +69,8 @@ export const isValidLink = (now: number): SQL | undefined =>
   )
 
 /**
- * Condition: the actor may write on the row of `lists`. The writing transaction checks this again, as a member may have been
- * removed or a link revoked since the request began.
+ * Builds the SQL condition that the actor may write to the current row of `lists`; undefined for the owner. The writing
+ * transaction checks this again, because a member may have been removed or a link revoked since the request began.
  */
 export function canWriteList(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
   if (actorId === ownerId) return undefined
@@ -81,12 +87,14 @@ export function canWriteList(tx: Db, { ownerId, actorId = ownerId, guestLink }: 
   return exists(tx.select({ role: members.role }).from(members).where(isWriter))
 }
 
-/** Whether anybody but its owner uses the list in `lists`, or may by a guest's link. */
+/** Builds the SQL condition that the current row of `lists` has a member or a guest link. */
 export const isListShared = (db: Db): SQL => {
   const isGuestLink = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
   const hasMember = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))
   return sql`(${hasMember} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuestLink))})`
 }
 
-/** `OpenList.place` in SQL, for the current row of `lists`. */
+/**
+ * SQL for the `listId` that the items of the current row of `lists` carry: 0 for a first list, otherwise the list's id.
+ */
 export const itemListIdSql: SQL = sql`case when ${lists.firstOf} is null then ${lists.id} else 0 end`

@@ -1,9 +1,9 @@
 import type { ListId } from './access.ts'
 
-/** The largest number that a database gives to an item. */
+/** The largest id that a database assigns to an item. */
 export const MAX_ID = 2_147_483_647
 
-/** An item's id as a form or JSON carries it; undefined for anything that cannot be one. */
+/** Parses an id from a form or JSON value. Returns undefined if the value is not a valid id. */
 export function parseId(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   if (typeof text !== 'string' || !/^[1-9]\d{0,9}$/.test(text)) return undefined
@@ -11,18 +11,18 @@ export function parseId(raw: unknown): number | undefined {
   return id <= MAX_ID ? id : undefined
 }
 
-/** The most ids that one request may name. */
+/** The maximum number of item ids in one request. */
 export const MAX_IDS_PER_REQUEST = 10_000
 
 const toArray = (raw: unknown): unknown[] => (Array.isArray(raw) ? raw : raw === undefined || raw === '' ? [] : [raw])
 
-/** Reads ids that were sent as one value or several, in a form or in JSON. */
+/** Parses one or several ids from a form or JSON value. Returns undefined if any is invalid or there are too many. */
 export function parseIds(raw: unknown): number[] | undefined {
   const ids = toArray(raw).map(parseId)
   return ids.length <= MAX_IDS_PER_REQUEST && ids.every(id => id !== undefined) ? (ids as number[]) : undefined
 }
 
-/** A change's number. */
+/** Parses a list version from a form or JSON value. Returns undefined if it is invalid. */
 export function parseVersion(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : undefined
@@ -39,9 +39,12 @@ interface ListIdentity {
   isFirst: boolean
 }
 
-/** What addresses and forms call a list: the first one has no number before it is written to. */
+/**
+ * Returns the id that URLs and forms use for a list. The first list is `first`, because it has no id before its first
+ * write.
+ */
 export const toListId = ({ id, isFirst }: ListIdentity): ListId => (isFirst ? 'first' : id)
 
-/** The list that a request names, among all that the account has. */
+/** Finds the list with this id, or the first list for `first`, among an account's lists. */
 export const findListById = <L extends ListIdentity>(lists: readonly L[], listId: ListId): L | undefined =>
   lists.find(list => (listId === 'first' ? list.isFirst : list.id === listId))

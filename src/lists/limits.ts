@@ -3,17 +3,23 @@ import { Rollback } from '../store/errors.ts'
 import { UNDO_WINDOW_MS } from './history/undo.ts'
 import { listQueries } from './queries.ts'
 
-/** Lists an account may own, archived ones included. */
+/** The maximum number of lists that an account may own, including archived ones. */
 export const MAX_LISTS = 200
-/** The same together with the deleted ones that can still be restored. Deleting is never refused, so this limits new lists. */
+/**
+ * The maximum number of an account's lists, including deleted ones that can still be restored. Deleting is always
+ * allowed, so this limits only new lists.
+ */
 export const MAX_LISTS_WITH_DELETED = 1000
-/** Lists of other people that an account may be on. */
+/** The maximum number of other users' lists that an account may be a member of. */
 export const MAX_JOINED_LISTS = 200
 
 export type ListLimitExceeded = { status: 'tooManyLists' | 'tooManyDeleted' }
 export type JoinLimitExceeded = { status: 'tooManyJoined' }
 
-/** Checks that an account may own `more` lists, and locks it. @throws CalledOff<NoRoomForLists> */
+/**
+ * Locks an account and checks that it may own `count` more lists.
+ * @throws `Rollback` with ListLimitExceeded
+ */
 export async function assertCanOwnLists(tx: Db, accountId: number, count: number, now: number): Promise<void> {
   const { present, deleted } = await listQueries.count(tx, accountId, now - UNDO_WINDOW_MS)
   if (present + count > MAX_LISTS) throw new Rollback<ListLimitExceeded>({ status: 'tooManyLists' })
@@ -21,7 +27,10 @@ export async function assertCanOwnLists(tx: Db, accountId: number, count: number
     throw new Rollback<ListLimitExceeded>({ status: 'tooManyDeleted' })
 }
 
-/** Checks that an account may be on one more list of somebody else, and locks it. @throws CalledOff<NoRoomToJoin> */
+/**
+ * Locks an account and checks that it may join one more list.
+ * @throws `Rollback` with JoinLimitExceeded
+ */
 export async function assertCanJoinList(tx: Db, accountId: number): Promise<void> {
   if ((await listQueries.countJoined(tx, accountId)) >= MAX_JOINED_LISTS) {
     throw new Rollback<JoinLimitExceeded>({ status: 'tooManyJoined' })

@@ -19,7 +19,7 @@ import { accounts, items, lists, type MemberRole, members } from '../store/table
 import { itemListIdSql, type ListRef, matchesList } from './access.ts'
 import { type ListRow, type LockedList, withItemListId } from './changes/list-writer.ts'
 
-/** A list, and how much is on it. */
+/** A list row with its numbers of unticked (`open`) and ticked (`done`) items. */
 export interface ListWithCounts extends ListRow {
   open: number
   done: number
@@ -28,9 +28,9 @@ export interface ListWithCounts extends ListRow {
 const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
 
-/** Queries of `lists`. rows.ts has those that change an open list. */
+/** Queries for the `lists` table. Writes to a locked list are in `listWriter`. */
 export const listQueries = {
-  /** An account's lists, the first one first; that one only once it was written to. */
+  /** Returns an account's own lists, starting with its first list if that has a row. */
   async findOwned(db: Db, accountId: number): Promise<ListWithCounts[]> {
     const counts = db
       .select({ place: items.listId, n: count().as('n'), done: count(items.doneAt).as('done') })
@@ -47,7 +47,7 @@ export const listQueries = {
     return rows.map(({ list, n, done }) => ({ ...list, open: (n ?? 0) - (done ?? 0), done: done ?? 0 }))
   },
 
-  /** The lists that others share with an account. */
+  /** Returns the lists that other users share with an account. */
   findShared: async (db: Db, accountId: number): Promise<(ListWithCounts & { role: MemberRole; owner: string })[]> =>
     db
       .select({ ...columnsWithCounts(db), role: members.role, owner: accounts.name })
@@ -57,7 +57,7 @@ export const listQueries = {
       .where(isNull(lists.removedAt))
       .orderBy(asc(members.joinedAt), asc(lists.id)),
 
-  /** The version of each list that one of these accounts may use. */
+  /** Returns the version of each list that one of these accounts owns or is a member of. */
   findVersions: async (
     db: Db,
     accountIds: readonly number[]
@@ -76,21 +76,21 @@ export const listQueries = {
       )
   },
 
-  /** One that was not removed; undefined for the first list, too, until it was written to. */
+  /** Returns undefined for a deleted list, and for a first list that has no row yet. */
   find: (db: Db, list: ListRef): Promise<ListWithCounts | undefined> => findWithCounts(db, matchesList(list)),
 
-  /** One by its number, removed or not. */
+  /** Finds an account's list by id, even if it is deleted. */
   findIncludingRemoved: (db: Db, accountId: number, listId: number): Promise<ListWithCounts | undefined> =>
     findWithCounts(db, and(eq(lists.id, listId), eq(lists.ownerId, accountId))),
 
-  /** Items of the first list while it has no row. */
+  /** Counts the items of an account's first list, for use while that list has no row. */
   async countFirstListItems(db: Db, accountId: number): Promise<number> {
     const isOnFirst = and(eq(items.accountId, accountId), eq(items.listId, 0))
     const [found] = await db.select({ n: count() }).from(items).where(isOnFirst)
     return found?.n ?? 0
   },
 
-  /** Those that were removed since, the latest first. */
+  /** Returns the lists deleted since a time, latest first. */
   findRemovedSince: async (db: Db, accountId: number, since: number, limit: number): Promise<ListRow[]> =>
     db
       .select()
@@ -99,7 +99,10 @@ export const listQueries = {
       .orderBy(desc(lists.removedAt))
       .limit(limit),
 
-  /** Counts an account's lists and those it deleted since a moment. Locks the account, so that the counts hold until the commit. */
+  /**
+   * Counts an account's lists and those it deleted since a time. Locks the account, so that the counts hold until the
+   * commit.
+   */
   async count(tx: Db, accountId: number, deletedSince: number): Promise<{ present: number; deleted: number }> {
     await lockAccount(tx, accountId)
     const [{ all, deleted } = { all: 0, deleted: 0 }] = await tx
@@ -109,7 +112,7 @@ export const listQueries = {
     return { present: all - deleted, deleted }
   },
 
-  /** Counts the lists of others that an account is on, and locks the account. */
+  /** Locks an account and counts the lists that it is a member of. */
   async countJoined(tx: Db, accountId: number): Promise<number> {
     await lockAccount(tx, accountId)
     const [found] = await tx
@@ -120,7 +123,7 @@ export const listQueries = {
     return found?.n ?? 0
   },
 
-  /** A new list, which begins with its first change. */
+  /** Inserts a list, and returns it ready for its first change. */
   async add(
     tx: Db,
     { isTemplate, ...list }: Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> & { isTemplate: boolean }
@@ -129,7 +132,7 @@ export const listQueries = {
     return withItemListId({ ...row, id: await tx.insertReturningId(lists, row) })
   },
 
-  /** A removed list, its version raised; undefined where there is none. */
+  /** Locks a deleted list by incrementing its version. Returns undefined if there is no such list. */
   async lockRemoved(tx: Db, accountId: number, id: number): Promise<LockedList | undefined> {
     const incremented = { version: sql`${lists.version} + 1` }
     if ((await tx.update(lists).set(incremented).where(isRemoved(accountId, id))).affectedRows === 0) return undefined

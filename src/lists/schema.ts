@@ -2,10 +2,10 @@ import Type from 'typebox'
 import { defineForm, textField } from '../shared/form-schema.ts'
 import { parseId } from './ids.ts'
 
-/** The most characters in a list's name. */
+/** The maximum number of characters in a list's name. */
 export const MAX_LIST_NAME_LENGTH = 80
 
-/** A list's name. `template`: which of two buttons was pressed. */
+/** The form for naming a list. `template` identifies which of its two buttons was pressed. */
 export const listForm = defineForm(
   Type.Object({ name: textField({ label: 'label.listName', maxLength: MAX_LIST_NAME_LENGTH }) }),
   {
@@ -13,8 +13,8 @@ export const listForm = defineForm(
   }
 )
 
-/** The buttons of a list. */
+/** The form behind a list's action buttons, which has only hidden fields. */
 export const listActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'template', 'from', 'to', 'do'] })
 
-/** A list as forms name it: `first`, or its number; undefined for anything that cannot be one. */
+/** Parses a list id from a form: `first` or a number. Returns undefined for anything else. */
 export const parseListIdField = (raw: unknown): 'first' | number | undefined => (raw === 'first' ? raw : parseId(raw))

@@ -23,33 +23,36 @@ import type { ListWithCounts } from './queries.ts'
 export type ListService = ReturnType<typeof createListService>
 
 export interface ListSummary extends ListInfo {
-  /** Items that are still to buy. */
+  /** The number of unticked items. */
   open: number
-  /** Items that were ticked off. */
+  /** The number of ticked items. */
   done: number
-  /** What whoever asks may do with it. */
+  /** The caller's role on the list. */
   role: ListRole
 }
 
 /** A list in the overview of an account's lists. */
 interface ListOverviewEntry extends ListSummary {
-  /** The names of the others who use it, its owner first. */
+  /** The names of the list's other users, starting with its owner. */
   people: string[]
 }
 
 type ChangeResult = ChangeApplied | ChangeRejected
-/** An account's first list cannot be archived or deleted. */
+/** The rejection of an attempt to archive or delete an account's first list. */
 type FirstListRejection = { status: 'firstList' }
-/** It is not at the version asked for. */
+/** The rejection when a list is not at the version that the precondition requires. */
 type StaleList = { status: 'stale' }
 
-/** An open list has the version of the change that is being made, one more than was seen. */
+/**
+ * Checks a precondition against a locked list. Locking has already incremented the version, so the previous one is
+ * compared.
+ */
 function assertNotStale({ version }: LockedList, precondition: Precondition): void {
   if (isStale(precondition, version - 1)) throw new Rollback({ status: 'stale' } satisfies StaleList)
 }
 
 export function createListService({ lists, changes, history, members }: Store) {
-  /** Changes the list itself, not its items. */
+  /** Changes a list's own settings, not its items. */
   const updateSettings = async (
     db: DbSession,
     list: ListAccess,
@@ -59,7 +62,7 @@ export function createListService({ lists, changes, history, members }: Store) {
     precondition: Precondition = {}
   ): Promise<ChangeResult | FirstListRejection | StaleList> => {
     const at = Date.now()
-    // The digest must not depend on the moment, or a repeated request would be another one.
+    // The digest must not depend on the time, or a retry would look like a different request.
     const changeRequest = createChangeRequest(
       list.actorId,
       key,
@@ -90,21 +93,24 @@ export function createListService({ lists, changes, history, members }: Store) {
     { open, done, ...list }: ListWithCounts,
     access: Pick<ListAccess, 'actorId' | 'role' | 'owner'>
   ): ListSummary => ({ ...toListInfo(list, access), open, done, role: access.role })
-  /** The first list, before it was ever written to. */
+  /** Returns the summary of a first list that has no row yet. */
   const getPlaceholderSummary = async (db: DbSession, accountId: number): Promise<ListSummary> => ({
     ...toListInfo(placeholderFirstList(accountId), { actorId: accountId }),
     ...{ open: await lists.countFirstListItems(db, accountId), done: 0, role: 'owner' }
   })
 
   return {
-    /** A list, put away or not, without what is on it. */
+    /** Finds a list, even if it is archived, without its items. */
     async find(db: DbSession, list: ListAccess): Promise<ListSummary | undefined> {
       const found = await lists.find(db, list)
       if (found) return toSummary(found, list)
       return isFirstList(list.id) ? getPlaceholderSummary(db, list.ownerId) : undefined
     },
 
-    /** A list as a change left it, whatever happened to it since; undefined where it is gone for good. */
+    /**
+     * Reconstructs a list's summary at a version, whatever happened later. Returns undefined if the list was
+     * permanently deleted.
+     */
     async findAtVersion(
       db: DbSession,
       access: ListAccess,
@@ -119,7 +125,7 @@ export function createListService({ lists, changes, history, members }: Store) {
       })) {
         Object.assign(snapshot, detail.list?.before)
         for (const { before, after } of detail.items) {
-          // A change keeps only the fields that changed, so it may not say whether the item was ticked off.
+          // A change stores only the fields that changed, so it may not show whether the item was ticked.
           const affectsCounts = before === null || after === null || 'doneAt' in after
           if (!affectsCounts) continue
           if (after !== null) snapshot[after.doneAt ? 'done' : 'open'] -= 1
@@ -129,7 +135,10 @@ export function createListService({ lists, changes, history, members }: Store) {
       return snapshot
     },
 
-    /** All lists that an account may use: its own, the first one first, also those that were put away, then those of others. */
+    /**
+     * Returns all lists that an account can access: its first list, its other lists including archived ones, then lists
+     * shared with it.
+     */
     async findAll(db: DbSession, accountId: number): Promise<ListOverviewEntry[]> {
       const ownerAccess = { actorId: accountId, role: 'owner' } as const
       const owned = (await lists.findOwned(db, accountId)).map(list => toSummary(list, ownerAccess))
@@ -150,7 +159,7 @@ export function createListService({ lists, changes, history, members }: Store) {
       ]
     },
 
-    /** A new list, at the end. */
+    /** Creates an empty list, which sorts after the account's existing ones. */
     async create(
       db: DbSession,
       accountId: number,
@@ -188,7 +197,7 @@ export function createListService({ lists, changes, history, members }: Store) {
     unarchive: (db: DbSession, list: ListAccess, key?: string, precondition?: Precondition) =>
       updateSettings(db, list, 'back', () => ({ putAwayAt: null }), key, precondition),
 
-    /** Removes a list and all that is on it; for 30 days it can be restored. */
+    /** Deletes a list with its items. It can be restored for 30 days. */
     async remove(
       db: DbSession,
       list: ListAccess,
@@ -220,7 +229,7 @@ export function createListService({ lists, changes, history, members }: Store) {
       return toChangeResult(outcome)
     },
 
-    /** Brings a removed list back, with all that was on it. This is an undo, so no limit refuses it. */
+    /** Restores a deleted list with its items. This is an undo, so no limits apply. */
     async restore(
       db: DbSession,
       { ownerId: accountId, actorId, id }: ListAccess,
@@ -235,7 +244,7 @@ export function createListService({ lists, changes, history, members }: Store) {
           if (!list?.removedAt) throw new Rollback({ status: 'noList' })
           const { removedAt, version } = list
           if (removedAt < changeRequest.at - UNDO_WINDOW_MS) throw new Rollback({ status: 'tooOld' })
-          // A removed list cannot be changed, so its latest change is its removal.
+          // A deleted list cannot be changed, so its latest change is the deletion.
           const { value: removal } = await history
             .iterateBackwards(tx, list.id, { after: 0, before: version, maxRows: 1 })
             .next()
@@ -253,7 +262,7 @@ export function createListService({ lists, changes, history, members }: Store) {
       return toChangeResult(outcome)
     },
 
-    /** Lists that can be restored, the latest first. */
+    /** Returns the deleted lists that can still be restored, latest first. */
     findRecentlyRemoved: async (db: DbSession, accountId: number): Promise<ListInfo[]> =>
       (await lists.findRemovedSince(db, accountId, Date.now() - UNDO_WINDOW_MS, MAX_LISTS_WITH_DELETED)).map(list =>
         toListInfo(list, { actorId: accountId })

@@ -4,7 +4,7 @@ import type { DbSession } from '../store/db-session.ts'
 const POLL_INTERVAL_MS = 1000
 const POLL_TIMEOUT_MS = 3000
 
-/** A list's latest change; null: the list is no longer there for whoever watches. */
+/** A list's id and current version. The version is null if the list was deleted or the watching account lost access. */
 export interface ListVersion {
   list: number
   version: number | null
@@ -12,7 +12,7 @@ export interface ListVersion {
 type Listener = (updates: ListVersion[]) => void
 
 interface WatchedAccount {
-  /** Undefined until they were read. */
+  /** The versions by list id; undefined until the first poll. */
   versions: Map<number, number> | undefined
   listeners: Set<Listener>
 }
@@ -20,8 +20,8 @@ interface WatchedAccount {
 export type ListWatcher = ReturnType<typeof createListWatcher>
 
 /**
- * Notifies listeners of each new version of their account's lists, whichever web server made it. It polls the database once a
- * second, with one query for all listeners, and not at all while there are none.
+ * Creates a watcher that notifies listeners of each new version of their account's lists, whichever server wrote it. It
+ * polls the database once a second, with one query for all listeners, and not at all while there are none.
  */
 export function createListWatcher({ lists, createJobSession }: Store, onError: (error: unknown) => void) {
   const accounts = new Map<number, WatchedAccount>()
@@ -57,12 +57,15 @@ export function createListWatcher({ lists, createJobSession }: Store, onError: (
   }
 
   return {
-    /** Where all lists of an account are now. */
+    /** Returns the current version of each list that an account can access. */
     async getVersions(db: DbSession, accountId: number): Promise<ListVersion[]> {
       return (await lists.findVersions(db, [accountId])).map(({ list, version }) => ({ list, version }))
     },
 
-    /** Calls `listener` with all lists first, then with each change. Returns a function that unsubscribes. */
+    /**
+     * Calls `listener` with the versions of all the account's lists first, then with each change. Returns a function
+     * that unsubscribes.
+     */
     watch(accountId: number, listener: Listener): () => void {
       const watched = accounts.get(accountId) ?? { versions: undefined, listeners: new Set() }
       accounts.set(accountId, watched)

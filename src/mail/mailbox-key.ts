@@ -15,8 +15,8 @@ function toCanonical(email: string): string {
 }
 
 /**
- * The key under which mail to an address is counted. All aliases of a mailbox share one key. The canonical address has another, so that
- * accounts with aliases cannot delay the mail of the account that has it.
+ * Returns the key under which mail to an address is rate-limited. All aliases of a mailbox share one key. The canonical
+ * address has a separate key, so that accounts with aliases cannot delay its mail.
  */
 export function getMailboxKey(address: string): string {
   const email = toLoginKey(address)

@@ -2,28 +2,31 @@ import { and, asc, desc, eq, inArray, lte } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { loginFailures, mails } from '../store/tables.ts'
 
-/** Times are milliseconds since 1970. */
+/** A queued mail. Times are milliseconds since the Unix epoch. */
 export type MailRow = typeof mails.$inferSelect
 
-/** One unit of a mailbox's rate limit. It is a row of `login_failures`, which outlives the mail and its account. */
+/** A unit of a mailbox's rate limit. It is stored in `login_failures`, so it outlives the mail and its account. */
 interface RateLimitSlot {
   id: string
   mailId: string
   takenAt: number
 }
 
-/** `mails`: what is still to be sent, by whichever web server comes first. */
+/** Queries on `mails`, the outgoing mail queue that all web servers work on. */
 export const mailQueries = {
-  /** The same again changes nothing. */
+  /** Queues a mail. Idempotent. */
   async add(db: Db, mail: MailRow): Promise<void> {
     await db.insertIfAbsent(mails, mail)
   },
 
-  /** Mails that wait for the same slot are due together. The oldest account comes first, so that new accounts cannot starve it. */
+  /**
+   * Lists the mails that are due. Among those due together, such as for the same slot, the oldest account comes first,
+   * so that new accounts cannot starve it.
+   */
   listDue: async (db: Db, now: number, limit: number): Promise<MailRow[]> =>
     db.select().from(mails).where(lte(mails.dueAt, now)).orderBy(asc(mails.dueAt), asc(mails.accountId)).limit(limit),
 
-  /** Lists an account's mails of one kind that no server has claimed or tried, the newest first. */
+  /** Lists an account's mails of one kind that no server has claimed or tried, newest first. */
   listUntried: async (
     db: Db,
     { accountId, kind }: Pick<MailRow, 'accountId' | 'kind'>,
@@ -36,7 +39,10 @@ export const mailQueries = {
       .orderBy(desc(mails.queuedAt))
       .limit(limit),
 
-  /** Postpones a mail unless its time has changed meanwhile, so that only one server claims it. */
+  /**
+   * Reschedules a mail unless its due time has changed meanwhile, so that only one server can claim it. Returns whether
+   * it did.
+   */
   async reschedule(db: Db, mail: MailRow, { dueAt, tries }: Pick<MailRow, 'dueAt' | 'tries'>): Promise<boolean> {
     const isUnchanged = and(eq(mails.id, mail.id), eq(mails.dueAt, mail.dueAt))
     return (await db.update(mails).set({ dueAt, tries }).where(isUnchanged)).affectedRows > 0
@@ -52,7 +58,10 @@ export const mailQueries = {
       .from(loginFailures)
       .where(inArray(loginFailures.id, ids)),
 
-  /** Takes a slot if it is still as `seen`, where undefined means that it had no row. False if another mail was faster. */
+  /**
+   * Takes a slot if it still matches `expected`, where undefined means that it had no row. Returns false if another
+   * mail took it first.
+   */
   async takeSlot(
     db: Db,
     { id, mailId, takenAt }: RateLimitSlot,
@@ -63,7 +72,7 @@ export const mailQueries = {
       const isUnchanged = and(eq(loginFailures.id, id), eq(loginFailures.failedAt, expected.takenAt))
       if ((await db.update(loginFailures).set(values).where(isUnchanged)).affectedRows > 0) return true
     }
-    // Also after a failed update, as pruning may have deleted the expired row.
+    // Insert after a failed update too, because pruning may have deleted the expired row.
     return (await db.insertIfAbsent(loginFailures, { id, ...values })).affectedRows > 0
   }
 }

@@ -11,20 +11,22 @@ import { renderMail, toSafeRecipientName } from './templates.ts'
 
 const POLL_INTERVAL_MS = 1000
 const BACKLOG_POLL_INTERVAL_MS = 100
-/** Sent at a time, by one web server. */
+/** The number of mails that one web server sends concurrently. */
 const BATCH_SIZE = 5
-/** Longest that sending one may take. */
 const SEND_TIMEOUT_MS = 60_000
-/** For so long a mail is one server's: long enough to send it, and to say so to a database that is away for a moment. */
+/** How long a server's claim on a mail lasts: enough to send it, and to record that despite a brief database outage. */
 const CLAIM_MS = 2 * SEND_TIMEOUT_MS
-/** How long a server that ends lets mails that are on their way arrive. */
+/** How long a server that is shutting down waits for mails being sent. */
 const SHUTDOWN_GRACE_MS = 5000
 
 const FIRST_RETRY_DELAY_MS = 10_000
 const MAX_RETRY_DELAY_MS = 60 * 60_000
 const MAX_MAIL_AGE_MS = 24 * 60 * 60_000
 
-/** Until the next try: longer after each, and differently long for mails that failed together. PostgreSQL takes no fraction. */
+/**
+ * Exponential backoff with jitter, so that mails that failed together are not retried together. Rounded, because
+ * PostgreSQL rejects a fraction.
+ */
 const getRetryDelayMs = (tries: number): number =>
   Math.round(Math.min(MAX_RETRY_DELAY_MS, FIRST_RETRY_DELAY_MS * 2 ** (tries - 1)) * (0.75 + Math.random() / 4))
 
@@ -43,8 +45,9 @@ interface MailWorkerDeps {
 }
 
 /**
- * Sends what is in the table `mails`, as each web server does. One at a time has a mail: it puts it off in one statement, and one that
- * dies leaves it to whoever comes by after that. Returns a function that finishes, or gives back, what this server has.
+ * Starts the worker that sends queued mails. Every web server runs one. A server claims a mail by postponing it in one
+ * statement, so if it crashes, another sends the mail once the claim expires. Returns a stop function that finishes or
+ * releases the claimed mails.
  */
 export function startMailWorker({ store, serverState, mail: config, log }: MailWorkerDeps): () => Promise<void> {
   const send = createSmtpSender(config)
@@ -66,11 +69,12 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
     }
   }
 
-  /** Claims a mail and counts it against the rate limit. Undefined if this server is not to send it now. */
+  /** Claims a mail and counts it against the rate limit. Returns undefined if this server should not send it now. */
   const claim = async (queued: MailRow): Promise<ClaimedMail | undefined> => {
     const row = { ...queued, dueAt: Date.now() + CLAIM_MS, tries: queued.tries + 1 }
     const db = store.createJobSession('mail')
-    // Where an answer was lost it may be this server's all the same: then it waits until that is over, and is not sent twice.
+    // If the update's response was lost, this server may hold the claim after all. The mail then waits until the claim
+    // expires, and is not sent twice.
     if (!(await db.withRetry(() => store.mails.reschedule(db, queued, row)))) return undefined
     const account = await store.accounts.findIdentity(db, row.accountId)
     if (!account) return void (await db.withRetry(() => store.mails.remove(db, row.id)))
@@ -81,7 +85,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
     return undefined
   }
 
-  /** Keeps a mail that is over the rate limit until `dueAt`. That does not count as a try. */
+  /** Postpones a rate-limited mail until `dueAt`, which does not count as an attempt. Drops it if it is too old. */
   const postpone = async (db: DbSession, row: MailRow, dueAt: number): Promise<void> => {
     const fields = { mail: row.id, kind: row.kind, account: row.accountId }
     if (Date.now() - row.queuedAt >= MAX_MAIL_AGE_MS) {
@@ -131,21 +135,21 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
         isUndeliverable ? 'mail rejected, recipient undeliverable' : 'mail dropped after the retry period'
       )
     }
-    // Retried until the claim ends, as another server would then send the mail again.
+    // Retried until the claim expires, because another server would then send the mail again.
     const db = store.createJobSession('mail', row.dueAt - Date.now())
     await db.withRetry(() => store.mails.remove(db, row.id))
   }
 
-  // An outage (an AppError) has its own lines in the log.
+  // An outage (an AppError) is logged elsewhere.
   const logQueueError = (error: unknown) =>
     log(error instanceof AppError ? 'debug' : 'warn', { err: error }, 'failed to access the mail queue')
 
-  /** Whether there may be more. */
+  /** Sends one batch of due mails, and returns whether there may be more. */
   const sendDue = async (): Promise<boolean> => {
     if (!serverState.isSchemaCompatible) return false
     const due = await store.mails.listDue(store.createJobSession('mail'), Date.now(), BATCH_SIZE)
     const sending: Promise<void>[] = []
-    // One claim at a time, so that free slots are taken in the order of the queue.
+    // Claim one mail at a time, so that free slots are taken in queue order.
     for (const mail of due) {
       if (stopped) break
       const claimed = await claim(mail).catch(logQueueError)

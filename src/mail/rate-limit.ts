@@ -7,7 +7,10 @@ import type { MailKind } from '../store/tables.ts'
 import { getMailboxKey } from './mailbox-key.ts'
 import type { MailRow } from './queries.ts'
 
-/** Mails to one mailbox. Twelve is the most that the throttle of `/recuperar` allows for one address, so it delays only aliases. */
+/**
+ * The limit per mailbox. Twelve is the most that the `/recuperar` throttle allows for one address, so only aliases are
+ * delayed.
+ */
 const MAILS_PER_HOUR: Readonly<Record<MailKind, number>> = { reset: 12, password: 3, email: 3, formerEmail: 3 }
 /** Slots are pruned with the login failures, so they cannot last longer. */
 const SLOT_MS = LOGIN_FAILURE_WINDOW_MS
@@ -16,8 +19,8 @@ const SLOT_ID_LENGTH = 22
 const MAX_MERGED = 100
 
 /**
- * Counts a mail against the limit of its mailbox and kind. The limit is a fixed set of slots, and a mail holds one for an hour. Taking
- * one is atomic across web servers, and a retried mail renews the one that it holds.
+ * Counts a mail against the rate limit of its mailbox and kind. The limit is a fixed set of slots, and a mail holds one
+ * for an hour. Taking a slot is atomic across web servers, and a retried mail renews the slot that it holds.
  * @returns `reserved`, or the time at which the next slot is free
  */
 export async function reserveMailSlot(
@@ -47,7 +50,10 @@ export async function reserveMailSlot(
   })
 }
 
-/** Of `mail` and the untried mails with the same account, kind and address, removes all but the newest, which reports the latest change. */
+/**
+ * Keeps only the newest of `mail` and the untried mails with the same account, kind and address, because it reports the
+ * latest change.
+ */
 export async function mergeDuplicateMails({ mails }: Store, db: DbSession, mail: MailRow): Promise<void> {
   const untried = await mails.listUntried(db, mail, MAX_MERGED)
   const duplicates = untried.filter(

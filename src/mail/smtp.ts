@@ -3,21 +3,24 @@ import { createTransport } from 'nodemailer'
 import type { MailConfig } from '../config/mail.ts'
 import type { RenderedMail } from './templates.ts'
 
-/** Longest that a mail server may be silent. */
+/** How long the mail server may be unresponsive. */
 const SMTP_TIMEOUT_MS = 20_000
 
 interface Envelope {
-  /** Of the mail: the same however often it is sent, so that mailboxes keep one. */
+  /** The mail's id. It is the same on every attempt, so that mailboxes can drop duplicates. */
   id: string
   to: { name: string; address: string }
 }
 
-/** Hands a mail to the mail server. @throws what `explain` explains */
+/**
+ * Submits a mail to the SMTP server.
+ * @throws an error that `classifySmtpError` can classify
+ */
 export type MailSender = (mail: RenderedMail, envelope: Envelope, signal: AbortSignal) => Promise<void>
 
 /**
- * The EHLO argument: a fully qualified name or an address literal (RFC 5321, 4.1.3). For a host without a domain, which strict servers
- * reject, it is undefined and nodemailer uses its default.
+ * Returns the EHLO argument: a fully qualified name or an address literal (RFC 5321, 4.1.3). For a host without a
+ * domain, which strict servers reject, it returns undefined and nodemailer uses its default.
  */
 function getEhloName(site: string): string | undefined {
   const host = new URL(site).hostname.replace(/\.$/, '')
@@ -32,7 +35,8 @@ export function createSmtpSender({ server, from, siteUrl }: MailConfig): MailSen
     ...connection,
     name: getEhloName(siteUrl),
     ...(login && { auth: login }),
-    // A password goes to nobody but whom a certificate names. Without one, TLS with anybody is better than none.
+    // Send a password only to a server with a valid certificate. Without a password, unverified TLS is better than
+    // none.
     requireTLS: login !== undefined,
     tls: { rejectUnauthorized: server.secure || login !== undefined },
     connectionTimeout: SMTP_TIMEOUT_MS,
@@ -49,7 +53,7 @@ export function createSmtpSender({ server, from, siteUrl }: MailConfig): MailSen
       from,
       to,
       messageId: `<${id}@${domain}>`,
-      // Nobody's "I am on holiday" answers it.
+      // Suppresses out-of-office replies.
       headers: { 'Auto-Submitted': 'auto-generated' },
       signal
     })
@@ -65,14 +69,15 @@ interface SmtpError {
 }
 
 /**
- * Enhanced status codes (RFC 3463, RFC 7505) for a recipient that is unknown, malformed, ambiguous, moved, disabled or full. The command
- * does not tell: Postfix also rejects a wrong sender (5.1.0) or a missing login (5.7.1) at RCPT TO.
+ * Enhanced status codes (RFC 3463, RFC 7505) for a recipient that is unknown, malformed, ambiguous, moved, disabled or
+ * full. The command alone is not enough: Postfix also rejects a wrong sender (5.1.0) or a missing login (5.7.1) at RCPT
+ * TO.
  */
 const RECIPIENT_STATUSES = new Set(['5.1.1', '5.1.2', '5.1.3', '5.1.4', '5.1.6', '5.1.10', '5.2.1', '5.2.2'])
 
 /**
- * Classifies a failure. `refused` means that the recipient is permanently undeliverable; the operator may be able to fix anything else.
- * `why` is safe to log: it omits the reply's text, which names the recipient.
+ * Classifies a delivery failure. `isUndeliverable` means that the recipient is permanently unreachable; the operator
+ * may be able to fix anything else. `logFields` omits the reply's text, which names the recipient.
  */
 export function classifySmtpError(error: unknown): {
   isUndeliverable: boolean

@@ -8,21 +8,21 @@ export interface RenderedMail {
 }
 
 interface MailContext {
-  /** Whom it is for, as they call themselves. */
+  /** The recipient's name. */
   name: string
-  /** Where people reach the site. */
+  /** The site's public URL. */
   site: string
-  /** Where its button leads; undefined: it has none. */
+  /** The URL of the mail's button, or undefined for no button. */
   link: string | undefined
 }
 
 /**
- * The name as a mail may have it: none that mail programs would make a link of, as whoever signs up with another's e-mail chooses
- * what is written there.
+ * Returns the name, or an empty string if a mail client could turn it into a link. An attacker who signs up with
+ * another person's e-mail address controls this name.
  */
 export const toSafeRecipientName = (name: string): string => (/[/@]|\.\S/.test(name) ? '' : name)
 
-/** A mail in words, as plain text and as HTML. */
+/** Renders a mail's subject, plain text and HTML in the recipient's language. */
 export function renderMail(
   { kind, language, accountId, queuedAt }: Pick<MailRow, 'kind' | 'language' | 'accountId' | 'queuedAt'>,
   { name, site, link }: MailContext

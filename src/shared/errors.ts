@@ -1,6 +1,6 @@
 import type { MessageKey, MessageParams } from '../i18n/index.ts'
 
-/** What an error's page says: catalogue keys `<page>.title` and `<page>.text`. */
+/** Selects the texts of an error page: the message keys `<page>.title` and `<page>.text`. */
 type ErrorPage =
   | 'csrf.expired'
   | 'csrf.origin'
@@ -28,16 +28,16 @@ type ErrorPage =
   | 'notUtf8'
   | 'internal'
 
-/** An error meant for the person at the other end: a stable code for programs, a catalogue key for people. */
+/** An error that is shown to the client: a stable code for API clients, and message keys for the error page. */
 export class AppError extends Error {
   readonly code: string
   readonly statusCode: number
   readonly page: ErrorPage
-  /** Whole seconds after which trying again makes sense. */
+  /** The value of the Retry-After header, in whole seconds. */
   readonly retryAfterSeconds: number | undefined
-  /** Extra headers of the response. */
+  /** Additional headers for the error response. */
   readonly headers: Readonly<Record<string, string>>
-  /** Values for the placeholders in its page's text. */
+  /** Values for the placeholders in the error page's text. */
   readonly params: MessageParams
 
   constructor(
@@ -69,28 +69,39 @@ export class AppError extends Error {
   }
 }
 
-/** The database did not answer within the request's deadline. Nothing that was acknowledged is affected. */
+/**
+ * Creates the 503 for a database that did not respond within the request's deadline. Acknowledged writes are
+ * unaffected.
+ */
 export const databaseUnavailableError = (cause?: unknown) =>
   new AppError('database_unavailable', 503, 'unavailable', { cause, retryAfterSeconds: 2 })
 
-/** No database node has room for what was to be written. What was acknowledged is there, and can be read. */
+/**
+ * Creates the 503 for a write that no database node has disk space for. Acknowledged writes are intact and can be read.
+ */
 export const storageFullError = (cause?: unknown) =>
   new AppError('storage_full', 503, 'full', { cause, retryAfterSeconds: 10 })
 
-/** The account has written as much history as it may in a day. Nothing was done, and the request may be repeated. */
+/**
+ * Creates the 429 for an account that has used up its daily history quota. Nothing was written, and the request may be
+ * retried.
+ */
 export const historyLimitError = (retryAfterSeconds: number) =>
   new AppError('history_limit', 429, 'historyFull', {
     retryAfterSeconds,
     params: { count: Math.ceil(retryAfterSeconds / 3600) }
   })
 
-/** No database node takes writes. What was acknowledged is there, and can be read. */
+/**
+ * Creates the 503 for a write while all database nodes are read-only. Acknowledged writes are intact and can be read.
+ */
 export const databaseReadOnlyError = (cause?: unknown) =>
   new AppError('database_read_only', 503, 'readOnly', { cause, retryAfterSeconds: 5 })
 
 /**
- * This server has lost the database and a sibling has not, so the balancer should repeat the request there. The status is 504 because a
- * balancer that repeated every 503 would also do so when all servers have lost the database.
+ * Creates the error for a server that cannot reach the database while a peer can, so that the load balancer retries the
+ * request there. The status is 504 because a balancer that retried every 503 would also do so when no server reaches
+ * the database.
  */
 export const retryOnPeerError = (server: string) =>
   new AppError('database_elsewhere', 504, 'unavailable', {
@@ -98,45 +109,53 @@ export const retryOnPeerError = (server: string) =>
     headers: { 'x-carrinho-elsewhere': server }
   })
 
-/** Whoever asked has hung up: nobody reads this. */
+/** Creates the 499 for a client that has disconnected, and so never receives it. */
 export const clientDisconnectedError = () => new AppError('client_left', 499, 'badRequest')
 
-/** The folder of pictures does not answer, or is not there. Nothing else waits for it. */
+/**
+ * Creates the 503 for a picture folder that is unresponsive or missing. Other features do not depend on that folder.
+ */
 export const picturesUnavailableError = (cause?: unknown) =>
   new AppError('pictures_away', 503, 'picturesAway', { cause, retryAfterSeconds: 5 })
 
-/** This site keeps no pictures. */
+/** Creates the 503 for a site that has no picture folder configured. */
 export const picturesDisabledError = () =>
   new AppError('pictures_off', 503, 'picturesAway', { retryAfterSeconds: 3600 })
 
-/** More password checks are waiting than the deadline lets us finish. */
+/** Creates the 503 for when more password checks are queued than can finish within the deadline. */
 export const serverBusyError = () => new AppError('busy', 503, 'busy', { retryAfterSeconds: 5 })
 
 export const csrfExpiredError = () => new AppError('csrf', 403, 'csrf.expired')
-/** No cookie came at all: the browser keeps none, or has forgotten them since the form was made. One request does not tell which. */
+/**
+ * Creates the 403 for a form posted without any cookie. The browser either blocks cookies or has deleted them since the
+ * form was rendered; a single request does not show which.
+ */
 export const cookiesRequiredError = () => new AppError('csrf', 403, 'csrf.cookies')
 export const crossSiteRequestError = () => new AppError('csrf', 403, 'csrf.origin')
 export const badRequestError = (code = 'bad_request') => new AppError(code, 400, 'badRequest')
 export const unsupportedMediaTypeError = () => new AppError('unsupported_media_type', 415, 'unsupportedMedia')
-/** What was sent is text in another encoding, or none at all. */
+/** Creates the 400 for a body that is in another encoding than UTF-8, or is not text. */
 export const invalidUtf8Error = () => new AppError('not_utf8', 400, 'notUtf8')
 export const notFoundError = () => new AppError('not_found', 404, 'notFound')
-/** For the owner of a list, who can restore it if it was deleted. */
+/** Creates the 404 shown to the owner of a missing list, who can restore it if it was deleted. */
 export const ownListNotFoundError = () => new AppError('not_found', 404, 'listGone')
-/** For everybody else. It does not reveal whether the list exists. */
+/** Creates the 404 for a list that the user does not own. It does not reveal whether the list exists. */
 export const listNotAccessibleError = () => new AppError('not_found', 404, 'listClosed')
 export const itemNotFoundError = () => new AppError('not_found', 404, 'itemGone')
 export const nothingToUndoError = () => new AppError('not_found', 404, 'nothingToUndo')
-/** A member's role does not allow this. The page names the list's `owner`, who can change that. */
+/**
+ * Creates the 403 for an action that a member's role does not allow. The page names the list's `owner`, who can change
+ * the role.
+ */
 export const insufficientRoleError = (owner: string) =>
   new AppError('not_allowed', 403, 'notAllowed', { params: { owner } })
-/** The same to a guest, who is told nobody's name. */
+/** Creates the 403 for a write through a read-only guest link. The page shows guests no names. */
 export const guestLinkReadOnlyError = () => new AppError('not_allowed', 403, 'linkReads')
-/** A guest's link that was revoked, or is past its end. */
+/** Creates the 410 for a guest link that was revoked or has expired. */
 export const guestLinkExpiredError = () => new AppError('link_closed', 410, 'linkClosed')
 export const methodNotAllowedError = () => new AppError('method_not_allowed', 405, 'methodNotAllowed')
 
-/** All that is wrong with the configuration, a line a mistake. */
+/** Reports every problem in the configuration, one per line. */
 export class ConfigError extends Error {
   readonly problems: string[]
 
@@ -147,7 +166,7 @@ export class ConfigError extends Error {
   }
 }
 
-/** A command's refusal with its exit code: 1 for what did not work, 2 for what was asked wrongly. */
+/** A command failure with its exit code: 1 if the operation failed, 2 for invalid usage. */
 export class CliError extends Error {
   readonly exitCode: number
 

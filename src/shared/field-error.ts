@@ -1,6 +1,6 @@
 import type { MessageKey, MessageParams } from '../i18n/catalogue.ts'
 
-/** What is wrong with a field: a catalogue key and its parameters. */
+/** A form field's validation error: a message key and its parameters. */
 export interface FieldError {
   key: MessageKey
   params?: MessageParams

@@ -18,7 +18,10 @@ export type ValidationResult<V, F extends string = string> =
   | { ok: true; value: V }
   | { ok: false; errors: FieldErrors<F> }
 
-/** A form's fields as they arrived: absent, a text, a number from JSON, a list where one was sent twice, … */
+/**
+ * A form's unvalidated fields. A value may be absent, a string, a number from JSON, or an array if the field was sent
+ * twice.
+ */
 export type RawForm = Record<string, unknown>
 
 export function combineFieldResults<V, F extends string>(
@@ -36,99 +39,103 @@ export function combineFieldResults<V, F extends string>(
   return ok ? { ok: true, value: value() } : { ok: false, errors }
 }
 
-/** A field as it was typed, to be shown again. */
+/** Returns a field's submitted value as a string, without validation; empty if it is neither a string nor a number. */
 export const rawValue = (form: RawForm, name: string): string => {
   const value = form[name]
   return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
 }
 
-/** What a property carries besides the keywords of JSON Schema. */
+/** The metadata that a property carries besides the JSON Schema keywords. */
 interface FieldMetadata {
   label: MessageKey
-  /** Its name in forms, where that is not the property's. */
+  /** The field's name in HTML forms, if it differs from the property's. */
   field?: string
-  /** Its name in the older JSON, where that is not the property's. */
+  /** The field's name in the legacy JSON, if it differs from the property's. */
   json?: string
 }
 
-/** Adds the notes to a schema and keeps them in its type, which TypeBox's own options would not. */
+/** Adds metadata to a schema and keeps it in the schema's type, which TypeBox's own options would not. */
 const withMetadata = <S extends TSchema, N extends FieldMetadata>(schema: S, metadata: N): S & N =>
   Object.assign(schema, metadata)
 
-/** One line that has to be filled in. */
+/** Defines a required single-line text field. */
 export const textField = (metadata: FieldMetadata & { maxLength?: number }) =>
   withMetadata(Type.String({ minLength: 1, pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$` }), {
     maxLength: MAX_TEXT_LENGTH,
     ...metadata
   })
 
-/** One line that may be left empty. */
+/** Defines a single-line text field that may be left empty. */
 export const optionalTextField = (metadata: FieldMetadata & { maxLength?: number }) =>
   withMetadata(Type.String({ pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$`, default: '' }), {
     maxLength: MAX_TEXT_LENGTH,
     ...metadata
   })
 
-/** Lines that may be left empty. */
+/** Defines a multi-line text field that may be left empty. */
 export const multilineField = (metadata: FieldMetadata & { maxLength: number }) =>
   withMetadata(Type.String({ pattern: `^(?:[^${CONTROL_CHARACTER_CLASS}]|\\n)*$`, default: '' }), {
     multiline: true,
     ...metadata
   })
 
-/** A whole number. `wrong` is the message for any other value, and gets `min` and `max`. */
+/**
+ * Defines an integer field. `errorKey` is the message for an invalid value, and gets the parameters `min` and `max`.
+ */
 export const integerField = (metadata: FieldMetadata & { minimum: number; maximum: number; errorKey: MessageKey }) =>
   withMetadata(Type.Integer(), metadata)
 
-/** Text with rules of its own, which the schema's owner checks. */
+/** Defines a text field whose validator is supplied by the form. */
 export const customTextField = (metadata: FieldMetadata & { maxLength?: number; multiline?: boolean }) =>
   withMetadata(Type.String(), metadata)
 
-/** A whole number with rules of its own, which the schema's owner checks. */
+/** Defines an integer field whose validator is supplied by the form. */
 export const customIntegerField = (metadata: FieldMetadata) => withMetadata(Type.Integer(), metadata)
 
-/** Text with rules of its own that is never shown again. */
+/** Defines a field, such as a password, that has a custom validator and is never rendered back to the user. */
 export const secretField = (metadata: FieldMetadata & { minLength?: number; maxLength?: number }) =>
   withMetadata(Type.String(), { secret: true, ...metadata })
 
-/** A field of a form, as pages show it. */
+/** The description of a form field that templates render it from. */
 export interface FormField {
   name: string
   label: MessageKey
   isSecret: boolean
   hasLines: boolean
-  /** Its limits as HTML attributes, as in `required maxlength="140"`. */
+  /** The constraints as HTML attributes, as in `required maxlength="140"`. */
   limits: string
   min: number | null
 }
 
-/** What is known of any form. */
+/** The names and descriptions of a form's fields, without their value types. */
 export interface AnyForm {
-  /** By the names of the properties, in the schema's order. */
+  /** The visible fields, keyed by property name, in the schema's order. */
   readonly fields: Readonly<Record<string, FormField>>
-  /** The names of its hidden inputs. */
+  /** The names of the form's hidden inputs. */
   readonly hidden: readonly string[]
-  /** The names that may be sent any number of times, as checkboxes are. */
+  /** The names of the fields that may be submitted any number of times, such as checkboxes. */
   readonly repeated?: readonly string[]
-  /** For a form sent after its session ended: what to keep through the login, besides its fields. */
+  /**
+   * Returns the state to carry through the login, besides the fields, if the form is submitted after its session ended.
+   */
   readonly afterLogin?: (raw: RawForm) => CarriedFormState
 }
 
 export interface CarriedFormState {
   /** Further inputs to fill in again after the login. */
   inputs?: readonly { name: string; value: string }[]
-  /** The page, below the form's own, that asks whether to save the ticks that were sent. */
+  /** The page, relative to the form's own, that offers to save the submitted ticks. */
   ticks?: { path: string; query: Record<string, string> } | undefined
 }
 
 export interface FormDefinition<P extends TProperties> extends AnyForm {
   readonly fields: Readonly<Record<keyof P & string, FormField>>
-  /** Its fields as they were typed, by their names. */
+  /** Returns the submitted values without validation, keyed by field name. */
   rawValues(raw: RawForm): Record<string, string>
   check(raw: RawForm): ValidationResult<Static<TObject<P>>>
-  /** A hash of all values, which tells a repeated request from a different one under the same key. */
+  /** Hashes all values, to distinguish a retry from a different request with the same idempotency key. */
   digest(value: Static<TObject<P>>): string
-  /** The same values under the names that the older JSON has for them. */
+  /** Returns the values under their names in the legacy JSON. */
   toJson(value: Static<TObject<P>>): Record<string, unknown>
 }
 
@@ -145,7 +152,7 @@ interface FieldProperty extends FieldMetadata {
   errorKey?: MessageKey
 }
 
-/** A schema with notes, as `line`, `whole` and the other functions above make it. */
+/** A field's JSON Schema with its form metadata, as built by `textField`, `integerField` and the like. */
 export type FieldSchema = TSchema & FieldProperty
 
 type FieldValidator = (raw: unknown, form: RawForm) => FieldResult<unknown>
@@ -154,11 +161,11 @@ const ajv = new Ajv({ allErrors: true, strict: false })
 
 interface FormOptions<V> {
   hidden?: readonly string[]
-  /** Fields with rules of their own, which may look at the others. */
+  /** Custom validators by field. Each also gets the whole form, so it can check other fields. */
   validators?: { [K in keyof V]?: (raw: unknown, form: RawForm) => FieldResult<V[K]> }
 }
 
-/** Derives a form from a schema: the fields' names, limits and error messages. */
+/** Defines a form from a TypeBox schema, deriving its field names, constraints and error messages. */
 export function defineForm<P extends Record<string, FieldSchema>>(
   schema: TObject<P>,
   { hidden = [], validators = {} }: FormOptions<Static<TObject<P>>> = {}
@@ -191,7 +198,7 @@ export function defineForm<P extends Record<string, FieldSchema>>(
       return Object.keys(errors).length > 0 ? { ok: false, errors } : { ok: true, value: value as Value }
     },
 
-    // What was left empty is left out: the digest of a form stays what it was when a release adds a field.
+    // Empty optional fields are left out, so that a form's digest does not change when a release adds a field.
     digest(value) {
       const values = value as Record<string, string | number>
       const filled = optional.filter(({ key, property }) => values[key] !== property.default)
@@ -231,7 +238,7 @@ const withLengthGuard =
       ? failField('field.tooLong', { max: maxLength })
       : check(raw, form)
 
-/** Reads a field as it arrives and holds it against its schema. */
+/** Returns a function that parses a submitted value and validates it against its schema. */
 function createValidator(property: FieldProperty, validate: ValidateFunction): FieldValidator {
   const parse = property.type === 'integer' ? parseInteger : property.multiline ? parseMultiline : parseLine
   return raw => {
@@ -260,7 +267,7 @@ function toFieldError(
 
 function parseLine(raw: unknown): string | undefined {
   if (typeof raw !== 'string') return undefined
-  // Left as it is, control characters around it included: they are refused.
+  // Not trimmed, so that control characters at either end are rejected too.
   if (hasControlCharacters(raw)) return raw
   return hasVisibleCharacters(raw) ? stripInvisible(raw).trim() : ''
 }

@@ -1,17 +1,23 @@
-/** Zero widths, direction marks, soft hyphens, …: what comes along when an e-mail is pasted from a chat, and nobody can type. */
+/**
+ * Zero-width characters, direction marks, soft hyphens and the like, which come along when an e-mail address is pasted
+ * from a chat and cannot be typed.
+ */
 const INVISIBLE = /[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu
 const SURROUNDING_SPACE = /^[\s\p{Cc}]+|[\s\p{Cc}]+$/gu
 
 export const MAX_EMAIL_LENGTH = 255
 
-/** The e-mail as a person means it: without what is around it and what cannot be seen, composed (NFC). */
+/** Removes invisible characters and surrounding white space from an e-mail address, and normalises it to NFC. */
 export const cleanEmailAddress = (email: string): string =>
   email.replace(INVISIBLE, '').replace(SURROUNDING_SPACE, '').normalize('NFC')
 
-/** What an account is found by, byte for byte: the e-mail without the differences that people do not mean. */
+/** Returns the key by which an account is looked up, byte for byte: its cleaned e-mail address in lower case. */
 export const toLoginKey = (email: string): string => cleanEmailAddress(email).toLowerCase().normalize('NFC')
 
-/** The key as earlier releases made it. An account keeps it where another account already has its `emailKey`. */
+/**
+ * Returns the login key as earlier releases computed it. An account keeps that key if another account already has its
+ * current one.
+ */
 export const toLegacyLoginKey = (email: string): string => email.trim().toLowerCase()
 
 export const isValidLoginKeyLength = (key: string): boolean =>

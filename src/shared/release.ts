@@ -6,16 +6,22 @@ import valid from 'semver/functions/valid.js'
 // The build puts every module directly into dist/, which is one level less deep than this source file.
 const RELEASE_ROOT = new URL(import.meta.url.endsWith('.ts') ? '../../' : '../', import.meta.url)
 
-/** A file or folder that comes with this release, by its path from the top. src/ and the programs in dist/ are each one below. */
+/**
+ * Resolves the path of a file or folder shipped with this release, relative to the package root. Both src/ and the
+ * bundles in dist/ are one level below it.
+ */
 export const resolveReleasePath = (path: string): string => fileURLToPath(new URL(path, RELEASE_ROOT))
 
-/** This release, as in `0.2.0`. */
+/** The version of this release from package.json, such as `0.2.0`. */
 export const { version: RELEASE_VERSION } = JSON.parse(readFileSync(resolveReleasePath('package.json'), 'utf8')) as {
   version: string
 }
 
 export const isValidReleaseVersion = (text: string): boolean => valid(text) !== null
 
-/** Whether a release is `oldest` or newer; a pre-release is older than what it leads to. False for what is no release. */
+/**
+ * Whether the version `release` is `oldest` or newer. A pre-release is older than its final version. Returns false for
+ * an invalid version.
+ */
 export const isReleaseAtLeast = (release: string, oldest: string): boolean =>
   isValidReleaseVersion(release) && isValidReleaseVersion(oldest) && compare(release, oldest) >= 0

@@ -1,10 +1,12 @@
-/** Measuring, cleaning and comparing text. It also runs in browsers, the oldest supported ones included. */
+/** Measures, cleans and compares text. This module also runs in browsers, the oldest supported ones included. */
 
 export const MAX_TEXT_LENGTH = 140
 
-/** Characters are counted as people see them in a form: code points, as the databases do. */
+/** Returns a text's length in code points, which is how the databases count and close to what users see. */
 export const countCodePoints = (text: string): number => [...text].length
-/** Counts code points only where the cheaper count of UTF-16 units is over the limit. */
+/**
+ * Whether a text has more than `max` code points. They are counted only if the cheaper UTF-16 length is over the limit.
+ */
 export const isLongerThan = (text: string, max: number): boolean => text.length > max && countCodePoints(text) > max
 
 /** Allowance for spaces and invisible characters, which are removed before a text is measured. */
@@ -15,11 +17,11 @@ const CLEANUP_ALLOWANCE = 1000
  */
 export const isFarLongerThan = (text: string, max: number): boolean => text.length > 2 * max + CLEANUP_ALLOWANCE
 
-/** Something to see: not only spaces, marks without a letter and invisible formatting. */
+/** Whether a text contains more than spaces, marks without a letter and invisible formatting. */
 export const hasVisibleCharacters = (text: string): boolean =>
   /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}]/u.test(text)
 
-/** What a line may not hold, as the inside of a character class. */
+/** The characters that a single-line text must not contain, as the inside of a regular expression's character class. */
 export const CONTROL_CHARACTER_CLASS = String.raw`\p{Cc}\p{Cs}\u2028\u2029`
 const CONTROL_PATTERN = new RegExp(`[${CONTROL_CHARACTER_CLASS}]`, 'u')
 export const hasControlCharacters = (text: string): boolean => CONTROL_PATTERN.test(text)
@@ -28,12 +30,15 @@ const BIDI_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g
 /** Removes the bidirectional controls. No name needs them, as each is shown isolated, in the direction of its own letters. */
 const stripBidiControls = (text: string): string => text.replace(BIDI_CONTROLS, '')
 
-/** Of no width, and part of no word: they say where a line may break. */
+/** Zero-width characters that belong to no word and only control line breaking. */
 const ZERO_WIDTH = /[\u200b\u2060-\u2064\ufeff]/g
 const INVISIBLE_MARKS = String.raw`\u00ad\u061c\u180e\u200c-\u200f`
 const LEADING_MARKS = new RegExp(`(^|\\s)[${INVISIBLE_MARKS}]+`, 'g')
 const MARK_RUNS = new RegExp(`(\\p{M}?)([${INVISIBLE_MARKS}]+)`, 'gu')
-/** Removes invisible marks at the end of a word. A joiner after a combining mark stays: words of Malayalam and Sinhala end so. */
+/**
+ * Removes invisible marks at the end of a word. A joiner after a combining mark stays, because Malayalam and Sinhala
+ * words end that way.
+ */
 const stripTrailingMarks = (text: string): string =>
   text.replace(MARK_RUNS, (match: string, combiningMark: string, [first = '']: string, offset: number) => {
     if (/\S/.test(text.charAt(offset + match.length))) return match
@@ -51,7 +56,10 @@ export const stripInvisible = (text: string): string =>
     : stripTrailingMarks(stripBidiControls(text).replace(ZERO_WIDTH, '').replace(LEADING_MARKS, '$1'))
 const PLAIN_LATIN = /^[\n -~\u00c0-\u017f]*$/
 
-/** Removes all bidirectional controls, which older rows may hold, unless they are only the pairs that `isolated` adds. */
+/**
+ * Removes all bidirectional controls, which older rows may hold, unless they are only the pairs that `isolateBidi`
+ * adds.
+ */
 const stripUnbalancedBidi = (text: string): string => {
   let depth = 0
   for (const [mark] of text.matchAll(/[\u2068\u2069]/g)) {
@@ -67,8 +75,8 @@ export const isolateBidi = (text: string): string =>
   RIGHT_TO_LEFT.test(text) || text.search(BIDI_CONTROLS) >= 0 ? `\u2068${stripUnbalancedBidi(text)}\u2069` : text
 
 /**
- * The form in which names are compared: without accents, capitals and invisible characters, with single spaces, and one sign for those
- * that look alike. Marks of other scripts stay, as they make different words. Folding twice changes nothing more.
+ * Normalises a name for comparison: removes accents, case and invisible characters, collapses spaces, and unifies
+ * look-alike characters. Marks of other scripts stay, because they distinguish words. Idempotent.
  */
 export function foldText(text: string): string {
   // Most names are ASCII, and normalizing would cost ten times as much.
@@ -78,7 +86,7 @@ export function foldText(text: string): string {
 
 const PRINTABLE_ASCII = /^[ -~]*$/
 
-/** What Unicode takes for other characters, and people write for one another: `ß` and `ss`, `’` and `'`. */
+/** Characters that Unicode treats as distinct but users write interchangeably: `ß` and `ss`, `’` and `'`. */
 const LOOKALIKES: Readonly<Record<string, string>> = {
   ...{ ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i', ς: 'σ' },
   ...Object.fromEntries([...'’‘ʼ′`'].map(character => [character, "'"])),
@@ -88,7 +96,7 @@ const LOOKALIKES: Readonly<Record<string, string>> = {
 const LOOKALIKE_PATTERN = new RegExp(`[${Object.keys(LOOKALIKES).join('')}]`, 'g')
 
 const foldLetters = (text: string): string =>
-  // An accent that stands alone is an apostrophe; taken apart it would be a space.
+  // A lone acute accent is meant as an apostrophe; NFKD would turn it into a space.
   stripAccents(stripAccents(text.replace(/´/g, "'").normalize('NFKD')).toLowerCase().normalize('NFKD'))
     .replace(LOOKALIKE_PATTERN, character => LOOKALIKES[character] ?? character)
     .normalize('NFKC')

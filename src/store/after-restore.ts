@@ -7,20 +7,21 @@ const ID_COLUMNS = { clientes: 'id_cliente', lists: 'id', compras: 'id_compras' 
 export interface RestoreReport {
   /** How many ids and versions were skipped. */
   gap: number
-  /** The counters that could not skip so many, each with the reason. */
+  /** One message, with the reason, for each id counter that could not skip the full gap. */
   warnings: string[]
 }
 
 /**
- * The gap must exceed what was issued since the backup. It grows with the backup's age, so that a second restore of the same
- * backup also skips what was issued after the first, and it grows slowly, because ids have 32 bits.
+ * Returns how many ids and versions to skip after restoring a backup of this age. The gap must exceed the number issued
+ * since the backup. It grows with age, so that a second restore of the same backup also skips those issued after the
+ * first, and it grows slowly, because ids have 32 bits.
  */
 export const computeRestoreGap = (ageMs: number): number =>
   1_000_000 + Math.ceil(10_000 * Math.sqrt(Math.max(0, ageMs) / 1000))
 
 /**
- * Skips the ids and versions that a restored database may have issued after its backup, because browsers and API clients still
- * hold them. It can be repeated, and run again after an interruption. The schema must be up to date.
+ * Skips the ids and versions that a restored database may have issued after its backup, because browsers and API
+ * clients still hold them. Safe to repeat, also after an interruption. The schema must be up to date.
  */
 export function advanceCountersAfterRestore(
   { engine, migrator }: Dialect,
@@ -35,7 +36,7 @@ export function advanceCountersAfterRestore(
         warnings.push(`${table}.${column} has no AUTOINCREMENT, so its ids may be issued again`)
         continue
       }
-      // Half of the remaining ids stay, apart from those without which `migrate` refuses a table.
+      // Leaves half of the remaining ids, not counting the reserve without which `migrate` rejects a table.
       const skipped = Math.min(gap, Math.floor((MAX_ROW_ID - MIN_FREE_IDS - counter.last) / 2))
       if (skipped < gap)
         warnings.push(`${table}.${column} is close to its limit of ${MAX_ROW_ID}, and skipped only ${skipped} ids`)
@@ -48,7 +49,10 @@ export function advanceCountersAfterRestore(
   })
 }
 
-/** Estimates the time of the backup. The first migration stands in where there is no change; later ones may be of this run. */
+/**
+ * Estimates when the backup was taken from its latest change. Without changes it uses the first migration, as later
+ * ones may have run after the restore.
+ */
 async function findLatestWrite(run: RawQueryRunner): Promise<number> {
   const [row] = await run(
     'select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))'
@@ -56,7 +60,10 @@ async function findLatestWrite(run: RawQueryRunner): Promise<number> {
   return Number(row?.[0])
 }
 
-/** A first list gets its row with its first change, and would then count its versions from the start again. */
+/**
+ * Creates the missing rows of first lists. A first list gets its row with its first change, and would otherwise restart
+ * its versions from zero.
+ */
 const createMissingFirstLists = (run: RawQueryRunner): Promise<unknown> =>
   run(
     `insert into lists (owner_id, first_of, name, version, created_at)

@@ -1,13 +1,13 @@
 import { type SQL, sql } from 'drizzle-orm'
 import type { PgColumn } from 'drizzle-orm/pg-core'
 
-/** The most bytes that one statement reads, updates or deletes, unless a single row is larger. */
+/** The maximum number of bytes that one statement reads, updates or deletes, unless a single row is larger. */
 export const MAX_BATCH_BYTES = 2 * 1024 * 1024
 
 const FIRST_PROBE_ROWS = 8
 const PROBE_GROWTH = 4
 
-/** The size of a text column in bytes; 0 for null. */
+/** Builds the SQL expression for a text column's size in bytes; 0 for null. */
 export const byteLengthSql = (column: PgColumn): SQL<number> =>
   sql`coalesce(octet_length(${column}), 0)`.mapWith(Number)
 
@@ -18,8 +18,8 @@ export interface RowBatch<Row> {
 }
 
 /**
- * Finds the leading rows of a query that fit into BATCH_BYTES: at least one, and at most `maxRows`. `probe` selects keys and sizes
- * only. It starts with a few rows, because MariaDB reads a whole value to measure it.
+ * Returns the leading rows of a query that fit into MAX_BATCH_BYTES: at least one, and at most `maxRows`. `probe`
+ * selects keys and sizes only. Probing starts with a few rows, because MariaDB reads a whole value to measure it.
  */
 export async function selectSizeLimitedBatch<Row extends { bytes: number }>(
   probe: (limit: number) => PromiseLike<Row[]>,

@@ -1,38 +1,44 @@
 import type { PoolConnection as Pooled } from './pool/types.ts'
 
-/** A connection to a database node, in the pool's keeping. */
+/** A pooled connection to a database node that can run statements. */
 export interface DbConnection extends Pooled {
   readonly role: string
-  /** Its reads see what was acknowledged before, on whichever node: they wait for that, or stay on the primary. */
+  /**
+   * Whether reads see every write already acknowledged by any node, either by waiting for it or by staying on the
+   * primary.
+   */
   readonly hasCausalReads: boolean
-  /** @throws the driver's error, or StatementTimeout after `timeoutMs`; the connection is then destroyed */
+  /**
+   * Runs one statement.
+   * @throws the driver's error, or StatementTimeout after `timeoutMs`; the connection is then destroyed
+   */
   run(sql: string, params: unknown[], timeoutMs: number, options?: StatementOptions): Promise<QueryResult>
-  /** Asks the node who it is. @throws like `run` */
+  /** Queries the node's name, role, version and cluster size. Throws the same errors as `run`. */
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
 }
 
-/** What is known of the connection as a statement is run. */
+/** The state of the connection at the time a statement runs. */
 export interface StatementOptions {
-  /** The node has caught up with what was acknowledged before: a read need not wait for it. */
+  /** The node has already applied all acknowledged writes, so a read need not wait for them. */
   isCaughtUp?: boolean
-  /** A transaction is open on it, or begins with this statement. */
+  /** A transaction is open on the connection, or begins with this statement. */
   inTransaction?: boolean
 }
 
-/** Rows as arrays in the order of the columns; for a write, how many rows it touched. */
+/** The result of a SQL statement: rows as arrays in column order and, for a write, the number of affected rows. */
 export interface QueryResult {
   rows: unknown[][]
   affectedRows: number
-  /** MariaDB's alone: the number that it gave to a new row. */
+  /** The id generated for an inserted row. MariaDB only. */
   insertId?: number
 }
 
-/** The node that answered, as `status` shows it. */
+/** Details of the database node behind a connection, as printed by `carrinho status`. */
 export interface DbNodeInfo {
   node: string
-  /** `primary` takes writes (every Galera node does), `standby` does not. */
+  /** `primary` accepts writes (every Galera node does); `standby` does not. */
   role: string
   version: string
-  /** Members of the Galera cluster, or 1. */
+  /** The number of nodes in the Galera cluster; 1 for any other database. */
   clusterSize: number
 }

@@ -11,13 +11,16 @@ export type { Db } from './db.ts'
 
 const INITIAL_BACKOFF_MS = 15
 const MAX_BACKOFF_MS = 100
-/** How long a node with room is looked for: some ten tries, each of which a balancer may lead to another node. */
+/**
+ * How long to retry when a node's storage is full: about ten attempts, each of which a load balancer may send to
+ * another node.
+ */
 const STORAGE_FULL_RETRY_MS = 1500
 const LAST_ATTEMPT_MARGIN_MS = 250
 
 /**
- * What one request, command or job does in the database: its deadline, what it has cost, and the ways to run statements under them. It is
- * passed along, so that a statement deep inside knows the one deadline.
+ * Runs the database statements of one request, command or job under a single deadline, with retries, and records their
+ * time and round trips. The session is passed down, so that even deeply nested statements share that deadline.
  */
 export class DbSession extends Db implements QueryContext {
   readonly requestId: string | undefined
@@ -32,12 +35,12 @@ export class DbSession extends Db implements QueryContext {
   readonly #timeoutMs: number
   readonly #readOnlyRetryMs: number
   #deadline: number
-  /** Why nobody waits for it any more. */
+  /** Set once the session has been aborted. */
   #abortReason: Error | undefined
-  /** The `reject` of each call in flight, for `giveUp`. */
+  /** The `reject` of each call in flight, for `abort`. */
   readonly #pendingRejects = new Set<(reason: Error) => void>()
 
-  /** @param writableWithinMs how long a node that takes writes is looked for, where one said that it does not */
+  /** @param readOnlyRetryMs how long to keep retrying a write after a node reports that it is read-only */
   constructor(
     dialect: Dialect,
     events: StoreEvents,
@@ -56,7 +59,10 @@ export class DbSession extends Db implements QueryContext {
     this.job = job
   }
 
-  /** A new session for the same request, with a deadline of its own: for the next part of a download to a slow client. */
+  /**
+   * Creates a new session for the same request with its own deadline, such as for the next part of a download to a slow
+   * client.
+   */
   withNewDeadline(timeoutMs: number): DbSession {
     return new DbSession(this.#dialect, this.#events, timeoutMs, this.requestId, this.job, this.#readOnlyRetryMs)
   }
@@ -71,8 +77,8 @@ export class DbSession extends Db implements QueryContext {
   }
 
   /**
-   * Nobody waits for it any more: whatever it is doing on the database fails with `reason` now. What was sent already may
-   * still take effect there.
+   * Aborts the session: its pending and future database calls fail with `reason` immediately. Statements that were
+   * already sent may still take effect.
    */
   abort(reason: Error): void {
     this.#abortReason ??= reason
@@ -85,23 +91,26 @@ export class DbSession extends Db implements QueryContext {
     this.caughtUpNode = undefined
   }
 
-  /** Runs one statement. A SELECT is retried until the deadline; a write only within `repeatable` or `once`. */
+  /**
+   * Runs one statement. A SELECT is retried until the deadline; a write only within `withRetry` or `retryIfNotApplied`.
+   */
   protected async run(sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult> {
     const operation = () => this.#abortable(() => this.#dialect.run(this, sql, params, isSelect))
     if (!isSelect) return operation()
     try {
       return await operation()
     } catch (error) {
-      // Fast path above: no state of retries is allocated until something failed.
+      // The first attempt above is a fast path: no retry state is allocated until it fails.
       return this.#retry(error, true, false, operation)
     }
   }
 
   /**
-   * Runs a unit again where that helps, until the deadline. The unit must be repeatable: carry a key, or set what does
-   * not depend on what was there. It is told whether an earlier try may have taken effect.
-   * @throws AppError database_unavailable when the deadline comes first, storage_full when no node has room,
-   * database_read_only when none takes writes; otherwise the unit's own error
+   * Runs an operation, and retries it after transient errors until the deadline. The operation must be idempotent: it
+   * uses an idempotency key, or writes values that do not depend on the old ones. `maybeApplied` is true if an earlier
+   * attempt may have taken effect.
+   * @throws AppError database_unavailable at the deadline, storage_full when no node has disk space, database_read_only
+   * when no node accepts writes; otherwise the operation's own error
    */
   async withRetry<R>(operation: (maybeApplied: boolean) => Promise<R>): Promise<R> {
     try {
@@ -111,7 +120,10 @@ export class DbSession extends Db implements QueryContext {
     }
   }
 
-  /** As `repeatable`, for a unit that is not: it is run again only when it certainly did nothing. */
+  /**
+   * Like `withRetry`, but for an operation that is not idempotent: retries only if the failed attempt certainly had no
+   * effect.
+   */
   async retryIfNotApplied<R>(operation: () => Promise<R>): Promise<R> {
     try {
       return await operation()
@@ -120,14 +132,18 @@ export class DbSession extends Db implements QueryContext {
     }
   }
 
-  /** @see Dialect.transaction */
+  /** Runs an operation in a database transaction, without retrying it. @see Dialect.transaction */
   transaction<R>(operation: (tx: Db) => Promise<R>): Promise<R> {
     return this.#abortable(() =>
       this.#dialect.transaction(this, run => operation(new Transaction(this.#dialect.flavor, run)))
     )
   }
 
-  /** @see Dialect.awaitDurability. `repeatable` settles its own retries. @throws AppError database_unavailable */
+  /**
+   * Waits until commits by other requests are durable (see Dialect.awaitDurability). `withRetry` does this itself after
+   * an attempt with an unknown outcome.
+   * @throws AppError database_unavailable
+   */
   async awaitDurability(): Promise<void> {
     const operation = () => this.#abortable(() => this.#dialect.awaitDurability(this))
     try {
@@ -137,7 +153,7 @@ export class DbSession extends Db implements QueryContext {
     }
   }
 
-  /** The node that answers right now. @see Dialect.ping */
+  /** Checks that the database responds now, and returns the responding node and its role. @see Dialect.ping */
   ping(timeoutMs: number): Promise<{ node: string; role: string }> {
     return this.#abortable(() => this.#dialect.ping(this, timeoutMs))
   }
@@ -183,7 +199,7 @@ export class DbSession extends Db implements QueryContext {
       if (errorClass === 'permanent' || errorClass === 'duplicate') throw error
       if (errorClass === 'unknown' && !isIdempotent) throw databaseUnavailableError(error)
       maybeApplied ||= errorClass === 'unknown'
-      // Jitter, so that servers which failed together do not come back together.
+      // Jitter, so that servers which failed together do not retry together.
       const delayMs = backoffMs * (0.5 + Math.random() / 2)
       if (errorClass === 'full') {
         storageFullDeadline ??= Math.min(this.deadline, performance.now() + STORAGE_FULL_RETRY_MS)
@@ -195,10 +211,11 @@ export class DbSession extends Db implements QueryContext {
       }
       if (errorClass === 'readOnly') {
         readOnlyError = error
-        // Leaves the last try time for its answer: one that is cut short would count as maybe done.
+        // Leaves time for the last attempt to finish: the outcome of one that timed out would be unknown.
         readOnlyDeadline ??= Math.min(this.deadline - LAST_ATTEMPT_MARGIN_MS, performance.now() + this.#readOnlyRetryMs)
       }
-      // Once a try may have taken effect, "nothing was done" cannot be said.
+      // The read-only error promises that nothing was written, so it cannot be used once an attempt may have taken
+      // effect.
       if (readOnlyDeadline !== undefined && !maybeApplied) {
         if (this.#dialect.engine === 'sqlite' || performance.now() + delayMs >= readOnlyDeadline) {
           this.#events.readOnly(getErrorLabel(readOnlyError), this)

@@ -2,7 +2,6 @@ import { fillPlaceholders, type Query, type SQL, type SQLWrapper } from 'drizzle
 import type { PgDatabase, PgInsertValue, PgQueryResultHKT, PgTable, PgUpdateSetSource } from 'drizzle-orm/pg-core'
 import type { QueryResult } from './connection.ts'
 
-/** What a write did. */
 interface WriteOutcome {
   affectedRows: number
 }
@@ -11,18 +10,21 @@ export type QueryRunner = (sql: string, params: unknown[], isSelect: boolean) =>
 
 /** The SQL that differs between the databases. Tables and rows are typed `never`, so that each query builder accepts them. */
 export interface SqlFlavor<Builder = object> {
-  /** drizzle's query builder over what runs statements. */
+  /** Creates a drizzle query builder that executes its statements through `run`. */
   createBuilder(run: QueryRunner): Builder
   insertIfAbsent(db: Builder, table: never, row: never): unknown
   insertReturningId(db: Builder, table: never, row: never): Promise<number | undefined>
   deleteWithLimit(db: Builder, table: never, condition: SQL, limit: number): unknown
   forUpdate(select: never): unknown
-  /** A text column for comparisons by its bytes, where the collation takes different characters for the same. */
+  /**
+   * Wraps a text column so that it is compared byte by byte. Only needed where the collation treats different
+   * characters as equal.
+   */
   castToBinary?(column: SQLWrapper): SQL
   toQuery(query: SQL): Query
 }
 
-/** What the three query builders have alike. */
+/** The methods that drizzle's query builders for all three engines have in common. */
 interface Builder {
   select: PgDatabase<PgQueryResultHKT>['select']
   insert<T extends PgTable>(
@@ -34,7 +36,7 @@ interface Builder {
   delete(table: PgTable): { where(condition: SQL | undefined): PromiseLike<WriteOutcome> }
 }
 
-/** What queries are made and run with: a request's session, or a transaction in it. */
+/** The base class for building and running queries on any engine: a request's session, or a transaction within it. */
 export abstract class Db {
   readonly flavor: SqlFlavor
   #cachedBuilder: Builder | undefined
@@ -45,7 +47,7 @@ export abstract class Db {
 
   protected abstract run(sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult>
 
-  /** Made when first needed: it takes 12 µs, and a page needs none. */
+  /** Created lazily: it takes 12 µs, and a page needs none. */
   get #builder(): Builder {
     this.#cachedBuilder ??= this.flavor.createBuilder((...statement) => this.run(...statement)) as Builder
     return this.#cachedBuilder
@@ -73,7 +75,7 @@ export abstract class Db {
     return this.flavor.insertIfAbsent(this.#builder, table as never, row as never) as PromiseLike<WriteOutcome>
   }
 
-  /** Only for use in a transaction. @returns the id that the database gave to the row */
+  /** Inserts a row and returns its generated id. Must be called in a transaction. */
   insertReturningId<T extends PgTable>(table: T, row: PgInsertValue<T>): Promise<number> {
     return this.flavor.insertReturningId(this.#builder, table as never, row as never) as Promise<number>
   }
@@ -83,7 +85,7 @@ export abstract class Db {
     return this.flavor.deleteWithLimit(this.#builder, table as never, condition, limit) as PromiseLike<WriteOutcome>
   }
 
-  /** Until the transaction ends nobody else writes what the query reads. */
+  /** Adds FOR UPDATE to a SELECT, which locks its rows against other writers until the transaction ends. */
   forUpdate<Q extends PromiseLike<unknown>>(query: Q): Q {
     return this.flavor.forUpdate(query as never) as Q
   }
@@ -92,7 +94,7 @@ export abstract class Db {
     return this.flavor.toQuery(query.getSQL())
   }
 
-  /** A SELECT that is text already. @returns the columns' values of each row */
+  /** Runs a SELECT that is already compiled to SQL, and returns each row as an array of column values. */
   async selectRaw({ sql, params }: Query): Promise<unknown[][]> {
     return (await this.run(sql, params, true)).rows
   }
@@ -108,8 +110,9 @@ export class Transaction extends Db {
 }
 
 /**
- * A query that is built once: to build and read one anew takes drizzle 30 µs and more, a tenth of a page's time. Its values are
- * placeholders, and its rows come as they are.
+ * Returns a function that runs a query whose SQL is built only once. Drizzle takes 30 µs or more to build a query and
+ * map its result, a tenth of the time for a page. The query must use placeholders for its values, and returns raw row
+ * arrays.
  */
 export function defineCachedQuery(build: (db: Db) => SQLWrapper) {
   /** Tests have several databases in one process. */
@@ -122,18 +125,20 @@ export function defineCachedQuery(build: (db: Db) => SQLWrapper) {
 }
 
 /**
- * Pads the values of an `inArray` to the next power of two by repeating the last. Servers keep every statement that they prepare, and
- * one for each length would be too many.
+ * Pads the values of an `inArray` to the next power of two by repeating the last. Database servers cache every prepared
+ * statement, and one for each length would be too many.
  */
 export function padToPowerOfTwo<T>(values: readonly T[]): T[] {
   const length = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length))
   return Array.from({ length }, (_, n) => values[Math.min(n, values.length - 1)] as T)
 }
 
-/** Values in one `inArray`: SQLite takes 32,766 parameters, and an undo can leave more items than that on a list. */
+/**
+ * The limit for one `inArray`: SQLite accepts 32,766 parameters, and an undo can leave more items than that on a list.
+ */
 const MAX_VALUES_PER_STATEMENT = 16_384
 
-/** Splits values into parts that each fit into one statement; none for no values. */
+/** Splits values into chunks that each fit into one SQL statement. Returns no chunks for an empty array. */
 export function splitIntoChunks<T>(values: readonly T[], size: number = MAX_VALUES_PER_STATEMENT): T[][] {
   return Array.from({ length: Math.ceil(values.length / size) }, (_, n) => values.slice(n * size, (n + 1) * size))
 }

@@ -17,7 +17,7 @@ import {
   tokens
 } from './tables.ts'
 
-/** The tables whose rows expire, each with the column that dates a row. */
+/** The tables whose rows expire, each with the timestamp column that decides when. */
 const PRUNABLE_TABLES = {
   sessions: { table: sessions, column: sessions.expiresAt },
   changes: { table: changes, column: changes.at },
@@ -36,7 +36,7 @@ export type PrunableTable = keyof typeof PRUNABLE_TABLES
 
 interface DeleteResult {
   count: number
-  /** Whether overdue rows may be left. */
+  /** Whether expired rows may remain. */
   hasMore: boolean
 }
 
@@ -57,7 +57,7 @@ export async function deleteExpiredRows(
   return { count, hasMore: count === limit }
 }
 
-/** Large changes go in smaller batches: a cluster replicates every deleted byte. */
+/** Deletes expired changes in a batch limited by size, because a cluster replicates every deleted byte. */
 async function deleteChanges(db: Db, isExpired: SQL, maxRows: number): Promise<DeleteResult> {
   const sizes = { at: changes.at, bytes: byteLengthSql(changes.detail) }
   const { rows, hasMore } = await selectSizeLimitedBatch(
@@ -69,7 +69,10 @@ async function deleteChanges(db: Db, isExpired: SQL, maxRows: number): Promise<D
   return { count: (await db.deleteWithLimit(changes, lte(changes.at, last.at), rows.length)).affectedRows, hasMore }
 }
 
-/** Members and links go first: SQLite may give a deleted list's id to the next new list, which would inherit them. */
+/**
+ * Deletes members and invitations first: SQLite may give a deleted list's id to the next new list, which would inherit
+ * them.
+ */
 async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<number> {
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0

@@ -13,45 +13,66 @@ export interface CausalReadStats {
   ms: number
 }
 
-/** Everything the three databases do differently, and nothing else. */
+/**
+ * The interface to one database engine. It covers everything that differs between MariaDB, PostgreSQL and SQLite, and
+ * nothing else.
+ */
 export interface Dialect {
   readonly engine: 'mysql' | 'postgres' | 'sqlite'
-  /** One statement, once, by the deadline of its context. */
+  /** Runs one statement within the context's deadline, without retries. */
   run(context: QueryContext, sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult>
-  /** @throws what `unit` threw, or the error of BEGIN or COMMIT; but for CalledOff, the connection is then destroyed, never reused */
+  /**
+   * Runs `operation` in a transaction. After an error that may have affected the connection, it is destroyed rather
+   * than reused; a Rollback keeps it.
+   * @throws the error of `operation`, BEGIN or COMMIT
+   */
   transaction<R>(context: QueryContext, operation: (run: QueryRunner) => Promise<R>): Promise<R>
   readonly flavor: SqlFlavor
-  /** Waits until what another request committed is as safe as a commit of one's own: on disk, and on the standbys that must have it. */
+  /**
+   * Waits until another request's commit is as durable as one's own would be: on disk, and on the synchronous standbys.
+   */
   awaitDurability(context: QueryContext): Promise<void>
   classifyError(error: unknown): ErrorClass
-  /** Whether a duplicate is one of this key, and not of another that the table has. */
+  /** Whether a duplicate-key error concerns this unique key, rather than another one of the table. */
   violatesKey(error: unknown, key: UniqueKey): boolean
-  /** The node at the other end of a connection that answers right now; never waits for causality. One round trip. */
+  /**
+   * Checks in one round trip that a node responds now, and returns its name and role. Never waits for causal
+   * consistency.
+   */
   ping(context: QueryContext, timeoutMs: number): Promise<{ node: string; role: string }>
-  /** The same and more, for operators. */
+  /** Like `ping`, but also returns the version and cluster size, for operators. */
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
-  /** The nodes that all writes wait for right now, as they are slow; `?` for one that could not be asked. Takes a second or more. */
+  /**
+   * Returns the names of the slow nodes that currently delay all writes; `?` stands for one that could not be
+   * identified. Takes a second or more.
+   */
   findSlowNodes(): Promise<string[]>
   readonly migrator: Migrator
   gauges(): PoolGauges
-  /** Milliseconds since anything was last heard of the database, signs of life included; infinite before the first. */
+  /**
+   * Returns the milliseconds since the database last responded, heartbeats included; Infinity before the first
+   * response.
+   */
   msSinceLastResponse(): number
-  /** Reads so far that were sure to see what was acknowledged before, on another node too. */
+  /** The count and total time of causal reads: those guaranteed to see all writes already acknowledged by any node. */
   readonly causalReads: CausalReadStats
   close(waitMs: number): Promise<void>
 }
 
-/** What migrate.ts needs of a database. */
+/** The engine-specific operations that schema migrations need. */
 export interface Migrator {
-  /** Folder below migrations/. */
+  /** The name of this engine's folder in `migrations/`. */
   readonly folder: string
-  /** What is there and does not fit; reads only. */
+  /** Checks the existing tables for incompatibilities. Read-only. */
   inspectSchema(run: RawQueryRunner): Promise<SchemaInspection>
-  /** The names of a table's columns; none when there is no such table. */
+  /** Returns the names of a table's columns, or an empty array if the table does not exist. */
   listColumns(run: RawQueryRunner, table: string): Promise<string[]>
-  /** Runs `work` on a connection of its own. */
+  /** Runs `work` on a dedicated connection, without the migration lock. */
   withConnection<R>(work: (run: RawQueryRunner) => Promise<R>): Promise<R>
-  /** Runs `work` while no other migration runs, as far as this database can promise that. `say` is told what it waits for. */
+  /**
+   * Runs `work` while no other migration runs, as far as the engine can guarantee that. `report` receives a message if
+   * it has to wait.
+   */
   withMigrationLock<R>(report: (line: string) => void, work: (run: RawQueryRunner) => Promise<R>): Promise<R>
 }
 

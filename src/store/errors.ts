@@ -1,17 +1,20 @@
 import { ConnectionLost, NoConnection, StatementTimeout } from './pool/errors.ts'
 
 /**
- * What is known about a statement, or a transaction, that failed:
- * - `again`: it certainly did not take effect, and may succeed if the whole unit is run again;
+ * The classification of a failed statement or transaction, which decides whether it is retried:
+ * - `retryable`: it certainly had no effect, and may succeed if the whole operation is retried;
  * - `unknown`: it may have taken effect (the connection was lost after it was sent);
- * - `full`: it certainly did not take effect, as this node's storage has no room; another node's may;
- * - `readOnly`: it certainly did not take effect, as this node takes no writes; another may, or this one in a moment;
- * - `duplicate`: a unique key was there already;
- * - `final`: running it again changes nothing.
+ * - `full`: it certainly had no effect, as this node is out of disk space; another node may not be;
+ * - `readOnly`: it certainly had no effect, as this node is read-only; another node, or this one later, may accept it;
+ * - `duplicate`: it violated a unique key;
+ * - `permanent`: a retry would fail in the same way.
  */
 export type ErrorClass = 'retryable' | 'unknown' | 'full' | 'readOnly' | 'duplicate' | 'permanent'
 
-/** The account cannot log in as it is; trying again helps only once somebody has changed it. */
+/**
+ * The database account uses an authentication method that the driver lacks. Retrying helps only after an administrator
+ * has changed it.
+ */
 export class UnsupportedAuthError extends Error {
   constructor(message: string) {
     super(message)
@@ -29,7 +32,7 @@ export class Rollback<R = unknown> extends Error {
   }
 }
 
-/** The driver's error code, which drizzle hides under one or more causes. */
+/** Returns the driver's error code, which drizzle hides under one or more causes. */
 export function findDriverCode(error: unknown): string | number | undefined {
   for (let e = error; e instanceof Error; e = e.cause) {
     if ('errno' in e && typeof e.errno === 'number' && e.errno > 0) return e.errno
@@ -38,21 +41,24 @@ export function findDriverCode(error: unknown): string | number | undefined {
   return undefined
 }
 
-/** A text that the driver hangs on its error, below any wrapping; empty where there is none. */
+/** Returns a string property of the error's root cause, such as `constraint`, or an empty string if there is none. */
 export function readDriverErrorField(error: unknown, field: string): string {
   const root = getRootCause(error)
   const value: unknown = root instanceof Error ? Reflect.get(root, field) : undefined
   return typeof value === 'string' ? value : ''
 }
 
-/** The error below all wrapping. */
+/** Follows the chain of `cause` to the innermost error. */
 export function getRootCause(error: unknown): unknown {
   let e = error
   while (e instanceof Error && e.cause instanceof Error) e = e.cause
   return e
 }
 
-/** The part of the verdict that is the same for both servers: what became of the connection, and of the transaction on it. */
+/**
+ * Classifies connection failures and timeouts, which are the same for MariaDB and PostgreSQL. Returns undefined for any
+ * other error.
+ */
 export function classifyConnectionError(error: unknown): ErrorClass | undefined {
   for (let e = error; e instanceof Error; e = e.cause) {
     if (e instanceof NoConnection) return 'retryable'
@@ -61,20 +67,22 @@ export function classifyConnectionError(error: unknown): ErrorClass | undefined 
   return undefined
 }
 
-/** A short name of what went wrong, for metrics, the log and readiness: a driver's code, or the error's name. */
+/**
+ * Returns a short label for an error, for metrics, the log and readiness: the driver's code, or else the error's name.
+ */
 export function getErrorLabel(error: unknown): string {
   const code = findDriverCode(error)
   if (code !== undefined) return String(code)
   return error instanceof Error ? error.name : 'unknown'
 }
 
-/** The codes of MariaDB and PostgreSQL; SQLite says it in words. */
+/** MariaDB and PostgreSQL are matched by code, SQLite by message. */
 const MISSING_OBJECT_ERRORS = {
   table: { codes: [1146, '42P01'], messagePattern: /no such table/ },
   column: { codes: [1054, '42703'], messagePattern: /no such column/ }
 } satisfies Record<string, { codes: unknown[]; messagePattern: RegExp }>
 
-/** Whether a statement failed because the schema lacks what it names. */
+/** Whether a statement failed because a table or column that it names does not exist. */
 export function isMissingSchemaObject(kind: keyof typeof MISSING_OBJECT_ERRORS, error: unknown): boolean {
   const { codes, messagePattern } = MISSING_OBJECT_ERRORS[kind] as { codes: unknown[]; messagePattern: RegExp }
   for (let e = error; e instanceof Error; e = e.cause) {

@@ -1,19 +1,22 @@
 import type { AcquireOrigin, PoolEvents } from './pool/types.ts'
 
-/** The request or background job in which an event happened. A command has neither. */
+/** The request or background job in which a database event happened. A CLI command has neither. */
 export type EventOrigin = AcquireOrigin
 
-/** What the store tells of its own doing, for metrics and the log. */
+/** The events that the database layer emits, for metrics and the log. */
 export interface StoreEvents extends PoolEvents {
-  /** A unit of work, or a read, is run again. `cause` is a driver's code or an error's name. */
+  /** An operation or a read is being retried. `cause` is a driver's code or an error's name. */
   retried(cause: string, origin: EventOrigin): void
-  /** A write whose outcome was unknown was settled by running it again under its key. */
+  /** A write whose outcome was unknown was resolved by retrying it with its idempotency key. */
   unknownOutcomeResolved(origin: EventOrigin): void
-  /** The node had not caught up in time with what others acknowledged before. */
+  /** A read timed out waiting for the node to apply writes that other nodes had acknowledged. */
   causalReadTimedOut(node: string, origin: EventOrigin): void
-  /** A write was given up: no node that was tried has room for it. `cause` as above. */
+  /**
+   * A write failed because every node that was tried is out of disk space. `cause` is a driver's code or an error's
+   * name.
+   */
   storageFull(cause: string, origin: EventOrigin): void
-  /** The same, as no node that was tried takes writes. */
+  /** A write failed because every node that was tried is read-only. */
   readOnly(cause: string, origin: EventOrigin): void
 }
 

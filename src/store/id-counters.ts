@@ -1,6 +1,6 @@
 import type { Dialect, RawQueryRunner } from './dialect.ts'
 
-/** The counter from which a table's ids are generated. */
+/** The sequence or auto-increment counter from which a table's ids are generated. */
 export interface IdCounter {
   /** No id above this has been issued. */
   last: number
@@ -12,7 +12,10 @@ type IdCounterFinder = (run: RawQueryRunner, table: string, column: string) => P
 const readNumber = async (run: RawQueryRunner, query: string): Promise<number> =>
   Number((await run(query))[0]?.[0] ?? 0)
 
-/** The sequence of an identity or serial column, or the one that the column's default names. */
+/**
+ * Builds the query for the name of a column's sequence: that of an identity or serial column, or the one in its
+ * default.
+ */
 const buildSequenceNameQuery = (table: string, column: string): string =>
   `select coalesce(pg_get_serial_sequence('${table}', '${column}'), (
      select d.refobjid::regclass::text from pg_depend d
@@ -22,8 +25,8 @@ const buildSequenceNameQuery = (table: string, column: string): string =>
      where ad.adrelid = '${table}'::regclass and a.attname = '${column}' limit 1))`
 
 /**
- * Finds a table's counter, on each engine. Table and column names must be constants. Undefined for an adopted SQLite table
- * without AUTOINCREMENT.
+ * For each engine, a function that finds a table's id counter. It returns undefined for an adopted SQLite table without
+ * AUTOINCREMENT. Table and column names must be constants.
  */
 export const ID_COUNTER_FINDERS: Record<Dialect['engine'], IdCounterFinder> = {
   mysql: async (run, table) => ({

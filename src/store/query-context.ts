@@ -1,19 +1,19 @@
 import type { EventOrigin } from './events.ts'
 
-/** A session as the drivers see it: they obey its deadline and add to its counters. */
+/** The drivers' view of a database session: they obey its deadline and add to its counters. */
 export interface QueryContext extends EventOrigin {
-  /** `performance.now()` at which the session gives up. */
+  /** The value of `performance.now()` at which the session times out. */
   readonly deadline: number
-  /** Milliseconds spent waiting for the database, connections included. */
+  /** Milliseconds spent waiting for the database, including waits for a connection. */
   databaseMs: number
   roundTrips: number
-  /** The database node that answered last. */
+  /** The database node that responded last. */
   node: string | undefined
   /**
-   * The node on which this session waited to see all that was acknowledged before it began: no read there waits again. Undefined
-   * after each write of its own, which may have gone to another node.
+   * The node on which this session has already waited for all writes acknowledged before it began, so that further
+   * reads there need not wait. Cleared after each of the session's own writes, which may have gone to another node.
    */
   caughtUpNode: string | undefined
-  /** It may read what is a moment old, and waits for no node to catch up. */
+  /** Whether reads may return slightly stale data instead of waiting for a node to catch up. */
   allowStaleReads?: boolean
 }

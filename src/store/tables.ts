@@ -2,52 +2,56 @@ import { bigint, bigserial, type PgColumn, type PgTable, pgTable as table, text 
 import type { Language } from '../i18n/index.ts'
 
 /**
- * Every table of the application; migrations/ makes them. The lab guide's tables and columns keep their Portuguese names here and
- * nowhere else. Moments are milliseconds since 1970. The tables are declared once, with drizzle's types for PostgreSQL. The query
- * builders for MariaDB and SQLite accept them, as they only need a column's name and read numbers and texts in the same way.
+ * The application's tables, which the files in `migrations/` create. The legacy tables and columns (from the lab guide)
+ * have their Portuguese names here and nowhere else. Timestamps are milliseconds since 1970. The tables are declared
+ * once, with drizzle's types for PostgreSQL. The query builders for MariaDB and SQLite accept them, as they only need a
+ * column's name and read numbers and texts in the same way.
  */
 
-/** Whole numbers up to 2^53. */
+/** An integer column, for values up to 2^53. */
 const number = (name: string) => bigint(name, { mode: 'number' })
 /** A primary key that the database generates. */
 const id = (name: string) => bigserial(name, { mode: 'number' }).primaryKey()
 
-/** The guide's `clientes`. */
+/** User accounts, stored in the legacy table `clientes`. */
 export const accounts = table('clientes', {
   id: id('id_cliente'),
   name: text('nome').notNull(),
   email: text('email').notNull(),
-  /** A hash. The guide's own INSERTs leave plaintexts here, with which nobody can log in. */
+  /** The password hash. Rows inserted by the lab guide's SQL hold plain text here, which never works for a login. */
   password: text('password').notNull(),
-  /** What the account is found by at login; null for rows that `migrate` has not seen, or whose e-mail an older row has. */
+  /**
+   * The normalised e-mail address that a login looks up; null for rows that `migrate` has not seen, or whose address an
+   * older row has.
+   */
   emailKey: text('email_key')
 })
 
 /** Stored as the password of an account that is being deleted. No password matches it. */
 export const DELETED_ACCOUNT_MARKER = '*deleted: carrinho takes away what is left'
 
-/** The guide's `compras`. */
+/** The items of all shopping lists, stored in the legacy table `compras`. */
 export const items = table('compras', {
   id: id('id_compras'),
-  /** Whose list the item is on. */
+  /** The owner of the list that the item is on. */
   accountId: number('id_cliente'),
-  /** Which of the account's lists; 0, as in rows of the guide's application, is the first one. */
+  /** The item's list; 0 means the account's first list, as in rows of the legacy application. */
   listId: number('list_id').notNull(),
-  /** The number of the list's change that last touched it; 0 for what no change has. */
+  /** The list version at which the item last changed; 0 if no recorded change has touched it. */
   version: number('version').notNull(),
-  /** The id that a client chose for it; null: the API uses `id`. */
+  /** The id that a client chose for the item; if null, the API uses `id`. */
   uid: text('uid'),
   type: text('tipo').notNull(),
   unit: text('unit').notNull(),
   shop: text('local').notNull(),
   note: text('note').notNull(),
-  /** When it was ticked off; null: it is still to buy. */
+  /** When the item was ticked; null if it is still to buy. */
   doneAt: number('done_at'),
-  /** The hashes of its pictures, with a space between; null: it has none. */
+  /** The hashes of the item's pictures, separated by spaces; null if it has none. */
   pictures: text('pictures'),
-  /** The guide's whole number: the quantity, rounded up. */
+  /** The legacy integer quantity: the real quantity, rounded up. */
   quantity: number('quantidade').notNull(),
-  /** The quantity in thousandths; null in rows of the guide's application. @see quantityIn */
+  /** The quantity in thousandths; null in rows of the legacy application. See `resolveThousandths`. */
   thousandths: number('thousandths')
 })
 
@@ -65,24 +69,27 @@ export const ITEM_CONTENT_COLUMNS = {
 export const lists = table('lists', {
   id: id('id'),
   ownerId: number('owner_id').notNull(),
-  /** The account whose first list this is, which needs no id to be found; null for any other list. */
+  /** For a first list, its account, by which it can be found without a list id; null for any other list. */
   firstOf: number('first_of'),
   name: text('name').notNull(),
-  /** The number of the list's latest change. */
+  /** The version of the list's latest change. */
   version: number('version').notNull(),
   createdAt: number('created_at').notNull(),
-  /** When it was archived; its items stay. */
+  /** When the list was archived; its items remain. */
   putAwayAt: number('put_away_at'),
-  /** When it was deleted; its items are then kept only in the change that deleted it. */
+  /** When the list was deleted; its items then exist only in the change that deleted it. */
   removedAt: number('removed_at'),
-  /** 1: it is there to fill other lists. */
+  /** 1 if the list is a template, used to fill other lists. */
   isTemplate: number('is_template').notNull()
 })
 
-/** What somebody may do with a list: read it, write on it, or, as its owner, also share and remove it. */
+/**
+ * A user's level of access to a list: a reader views it, a writer also edits it, and the owner can also share and
+ * delete it.
+ */
 export type ListRole = 'owner' | 'writer' | 'reader'
 
-/** Who uses a list beside its owner. */
+/** The accounts that a list is shared with. The owner has no row here. */
 export const members = table('list_members', {
   listId: number('list_id').notNull(),
   accountId: number('account_id').notNull(),
@@ -92,20 +99,20 @@ export const members = table('list_members', {
 
 export type MemberRole = Exclude<ListRole, 'owner'>
 
-/** Links to a list: by which people are invited, or which show it to whoever has them. */
+/** Links that share a list: invitations to become a member, and guest links that work without an account. */
 export const invitations = table('invitations', {
   id: text('id').notNull(),
-  /** Only the token's hash is stored, so the table gives no link away. */
+  /** Only the token's hash is stored, so a database leak exposes no usable link. */
   hash: text('token_hash').notNull(),
   listId: number('list_id').notNull(),
   role: text('role').$type<MemberRole>().notNull(),
   createdAt: number('created_at').notNull(),
   expiresAt: number('expires_at').notNull(),
-  /** 1: several may accept it. */
+  /** 1 if several users may accept the invitation. */
   isReusable: number('is_reusable').notNull(),
-  /** 1: it invites nobody, and whoever has it may do as `role` says, without an account. */
+  /** 1 for a guest link: it adds no member, and grants `role` to any holder, without an account. */
   isGuest: number('is_guest').notNull(),
-  /** When it was accepted last; a guest's link never is. */
+  /** When the invitation was last accepted; always null for a guest link. */
   usedAt: number('used_at'),
   revokedAt: number('revoked_at')
 })
@@ -130,131 +137,140 @@ export type ChangeKind =
   | 'picture'
   | 'member'
 
-/** What happened to each list, one row a change. Versions are consecutive, except across a restore. */
+/** The change log: one row for each change to a list. A list's versions are consecutive, except across a restore. */
 export const changes = table('changes', {
   listId: number('list_id').notNull(),
   version: number('version').notNull(),
-  /** Who made it. Unique together with `key`, the idempotency key. */
+  /** The author of the change. Unique together with `key`, the idempotency key. */
   accountId: number('account_id').notNull(),
   key: text('change_key').notNull(),
-  /** A hash of what was asked for, to tell a repetition from another use of the key. */
+  /** A hash of the request, to distinguish a retry from a different request with the same idempotency key. */
   digest: text('digest').notNull(),
   kind: text('kind').$type<ChangeKind>().notNull(),
-  /** The item that it was about, where it is about one. */
+  /** The affected item, if the change concerns a single one. */
   itemId: number('item_id'),
-  /** What it did, as JSON; null when nothing was there to do it to. @see Detail */
+  /** The effect of the change, as JSON (see `ChangeDetail`); null if its target did not exist. */
   detail: text('detail'),
-  /** The number of the change that took it back. */
+  /** The version of the change that undid this one. */
   undoneBy: number('undone_by'),
   at: number('at').notNull()
 })
 
-/** How much history each account wrote. Rows are only added, so that servers never collide on a counter. @see historyLimit */
+/**
+ * The bytes of history that each account has written. Rows are only inserted, so that servers never conflict on a
+ * counter. See `createHistoryLimiter`.
+ */
 export const historyUsage = table('history_usage', {
   accountId: number('account_id').notNull(),
   id: text('id').notNull(),
-  /** 1: written by guests of the account's lists. */
+  /** 1 if the history was written by guests of the account's lists. */
   isGuest: number('is_guest').notNull(),
   bytes: number('bytes').notNull(),
   at: number('at').notNull()
 })
 
-/** What each account bought, by its name folded: what is suggested to it. */
+/** The items that each account has bought, keyed by folded name. Suggestions are drawn from them. */
 export const rememberedItems = table('remembered', {
   accountId: number('account_id').notNull(),
   folded: text('folded').notNull(),
-  /** As it was last written. */
+  /** The item's name as it was last spelled. */
   name: text('name').notNull(),
   shop: text('shop').notNull(),
   unit: text('unit').notNull(),
   thousandths: number('thousandths').notNull(),
-  /** How often and how lately. @see scoreOf */
+  /** Ranks the item by how often and how recently it was bought. See `getPurchaseScore`. */
   score: number('score').notNull(),
   boughtAt: number('bought_at').notNull()
 })
 
-/** In which order each account goes through a shop, by its name folded. The row without a shop orders the shops. */
+/**
+ * The order in which each account walks through a shop, keyed by the shop's folded name. The row without a shop holds
+ * the order of the shops.
+ */
 export const shopOrders = table('shop_orders', {
   accountId: number('account_id').notNull(),
   shop: text('shop').notNull(),
-  /** As it was last written. */
+  /** The shop's name as it was last spelled. */
   name: text('name').notNull(),
   /** JSON with the shop and its items' names in order, so that a page reads only this column. */
   ordered: text('ordered').notNull(),
-  /** 1: a person set it, so that it takes more to move it. */
+  /** 1 if the user set the order manually, so that learning needs more evidence to change it. */
   byHand: number('by_hand').notNull(),
-  /** The latest trips since, as JSON. @see Trip */
+  /** The latest shopping trips since the order was last set manually, as JSON. See `ShoppingTrip`. */
   trips: text('trips').notNull(),
-  /** Only in the row without a shop. 0: the account has turned learning off. */
+  /** 0 if the account has turned learning off. Used only in the row without a shop. */
   learns: number('learns').notNull(),
-  /** Raised by each write, for optimistic locking. */
+  /** Incremented by each write, for optimistic locking. */
   version: number('version').notNull()
 })
 
-/** Each account's pictures: those on its items, and those taken off lately. */
+/** Each account's pictures: those on its items, and those recently removed from them. */
 export const pictures = table('pictures', {
-  /** Whose lists they are on. */
+  /** The owner of the lists that use the picture. */
   accountId: number('account_id').notNull(),
-  /** The SHA-256 of its file in hexadecimal, which is also the file's name. */
+  /** The SHA-256 of the picture's file in hexadecimal, which is also the file's name. */
   hash: text('hash').notNull(),
-  /** The hash of its thumbnail. */
+  /** The hash of the thumbnail. */
   smallHash: text('small_hash').notNull(),
-  /** The size of both files together. */
+  /** The combined size of the picture and its thumbnail. */
   bytes: number('bytes').notNull(),
   width: number('width').notNull(),
   height: number('height').notNull(),
   addedAt: number('added_at').notNull(),
-  /** Who added it, if not the account itself; 0 for a deleted account. @see addPictures */
+  /** The uploader, if that is not the owner; 0 for a deleted account. See `addPicturesToAccount`. */
   addedBy: number('added_by'),
-  /** When the sweep first found it on no item. */
+  /** When the sweep first found that no item refers to the picture. */
   unnamedSince: number('unnamed_since')
 })
 
 export const sessions = table('sessions', {
-  /** A hash: whoever reads the table cannot sign in with it. */
+  /** Session ids are stored hashed, so a database leak exposes no usable session. */
   idHash: text('id_hash').notNull(),
   accountId: number('customer_id').notNull(),
   createdAt: number('created_at').notNull(),
   lastSeenAt: number('last_seen_at').notNull(),
-  /** The earlier of its idle and its absolute end, as of the last time it was seen. */
+  /** The earlier of the session's idle and absolute expiry, as of its last use. */
   expiresAt: number('expires_at').notNull(),
-  /** The web server that made it. */
+  /** The web server that created the session. */
   madeOn: text('made_on').notNull(),
   userAgent: text('user_agent').notNull(),
   address: text('address').notNull()
 })
 
 /**
- * One row a failed login and subject: rows are only added, so that servers never collide on a counter. The table also holds the slots of
- * the mail limit (mail/rate-limit.ts), which are updated in place.
+ * Failed logins, one row for each failure and subject. Rows are only inserted, so that servers never conflict on a
+ * counter. The table also holds the slots of the mail rate limit (mail/rate-limit.ts), which are updated in place.
  */
 export const loginFailures = table('login_failures', {
   id: text('id').notNull(),
-  /** Digest of an account's e-mail or of an address. */
+  /** A digest of an account's e-mail address or of an IP address. */
   subject: text('subject').notNull(),
   failedAt: number('failed_at').notNull()
 })
 
-/** Which web servers serve on this database. */
+/** The web servers that use this database. */
 export const servers = table('servers', {
   /** Identifies the process, as two servers may have the same name. */
   id: text('id').notNull(),
   name: text('name').notNull(),
-  /** Where the others reach it, as in 172.30.1.180:5000; empty while it does not know. */
+  /** The host and port at which peers reach the server, as in 172.30.1.180:5000; empty until it is known. */
   address: text('address').notNull(),
   release: text('release_version').notNull(),
-  /** By that server's own clock. */
+  /** The time of the last heartbeat, by that server's own clock. */
   seenAt: number('seen_at').notNull()
 })
 
-/** Which web servers keep files, each in a folder that has to be the same for all: each finds the marks of the others in it. */
+/**
+ * The web servers that store files. They must all share one folder, which each verifies by finding the others' marker
+ * files in it.
+ */
 export const fileFolders = table('file_folders', {
-  /** Identifies the process, and is the file name of its mark. */
+  /** Identifies the process, and is the name of its marker file. */
   id: text('id').notNull(),
   name: text('name').notNull(),
-  /** The servers whose marks it does not find, with a comma between. */
+  /** The servers whose marker files this one cannot find, separated by commas. */
   unseen: text('unseen').notNull(),
-  /** By that server's own clock. */
+  /** The time of the last heartbeat, by that server's own clock. */
   seenAt: number('seen_at').notNull()
 })
 
@@ -262,57 +278,57 @@ export const fileFolders = table('file_folders', {
 export const tokens = table('tokens', {
   id: text('id').notNull(),
   accountId: number('account_id').notNull(),
-  /** Only the hash is stored, so the table gives no token away. */
+  /** Only the hash is stored, so a database leak exposes no usable token. */
   hash: text('token_hash').notNull(),
-  /** What its owner calls it. */
+  /** The name that the owner gave the token. */
   name: text('name').notNull(),
   scope: text('scope').$type<'read' | 'write'>().notNull(),
   createdAt: number('created_at').notNull(),
-  /** Null for one that does not end by itself. */
+  /** Null if the token never expires. */
   expiresAt: number('expires_at'),
   revokedAt: number('revoked_at'),
   /** Written at most once an hour. */
   lastUsedAt: number('last_used_at'),
-  /** When the row is deleted. Until then a program is told why its token no longer works. */
+  /** When the row is deleted. Until then an API client gets the reason why its token no longer works. */
   forgetAt: number('forget_at').notNull()
 })
 
-/** Who signs in to which account by OpenID Connect. */
+/** The OpenID Connect identities that are linked to accounts. */
 export const openIdLogins = table('openid_logins', {
-  /** A hash of the issuer and the subject: databases differ in which texts are the same. */
+  /** A hash of the issuer and the subject, because the engines differ in which strings they treat as equal. */
   id: text('id').notNull(),
   accountId: number('account_id').notNull(),
-  /** The provider, and its id for the person. */
+  /** The provider; `subject` is its id for the user. */
   issuer: text('issuer').notNull(),
   subject: text('subject').notNull(),
   joinedAt: number('joined_at').notNull()
 })
 
-/** Links with which somebody who has forgotten the password sets a new one. */
+/** Password reset links. */
 export const passwordResets = table('password_resets', {
-  /** Only the token's hash is stored, so the table gives no link away. */
+  /** Only the token's hash is stored, so a database leak exposes no usable link. */
   hash: text('token_hash').notNull(),
   accountId: number('account_id').notNull(),
   createdAt: number('created_at').notNull(),
   expiresAt: number('expires_at').notNull(),
-  /** When it was used, or a new password was set in another way. */
+  /** When the link was used, or was invalidated by a password change. */
   closedAt: number('closed_at')
 })
 
 export type MailKind = 'reset' | 'password' | 'email' | 'formerEmail'
 
-/** Mails that are still to be sent. None has a link in it: that is made when it is sent. */
+/** The queue of outgoing mail. No row contains a link: links are generated at sending time. */
 export const mails = table('mails', {
-  /** The Message-ID is made from it. */
+  /** The Message-ID header is derived from this id. */
   id: text('id').notNull(),
-  /** Whom it is for. 0: nobody, and so it is not sent. */
+  /** The recipient's account; 0 means no account, and the mail is not sent. */
   accountId: number('account_id').notNull(),
   kind: text('kind').$type<MailKind>().notNull(),
   language: text('language').$type<Language>().notNull(),
-  /** Null: the account's e-mail at the time of sending. */
+  /** The recipient's e-mail address; null means the account's address at sending time. */
   address: text('address'),
   queuedAt: number('queued_at').notNull(),
-  /** When to send it. A server claims a mail by moving this past the time that sending takes. */
+  /** When to send the mail. A server claims it by moving this time past the expected end of sending. */
   dueAt: number('due_at').notNull(),
   tries: number('tries').notNull()
 })
@@ -321,11 +337,11 @@ export const migrations = table('schema_migrations', {
   version: number('version').notNull(),
   name: text('name').notNull(),
   appliedAt: number('applied_at').notNull(),
-  /** The oldest release that can serve after it; null: only releases that have this migration. */
+  /** The oldest release that can run on the schema after this migration; null means only releases that include it. */
   serves: text('serves')
 })
 
-/** What this application makes beside the guide's tables. */
+/** The tables that this application creates in addition to the legacy ones. */
 export const APP_TABLES: readonly PgTable[] = [
   lists,
   members,
@@ -346,22 +362,25 @@ export const APP_TABLES: readonly PgTable[] = [
   migrations
 ]
 
-/** A table whose rows belong to an account or a list: `of` names the owner, `key` the row. An index begins with these two columns. */
+/**
+ * Describes a table whose rows belong to an account or a list, for data export and deletion. An index must begin with
+ * `ownerColumn` and `keyColumn`, which identifies a row of that owner.
+ */
 export interface OwnedTable {
-  /** What they are called in the copy that people take of their data. */
+  /** The name of the table's section in the account's data export. */
   name: string
   table: PgTable
   ownerColumn: PgColumn
   keyColumn: PgColumn
-  /** Columns left out of that copy: secrets and internals. */
+  /** The columns that hold secrets and internals. */
   excludedFromExport: readonly string[]
-  /** A column that can have megabytes, so that rows are batched by its size. */
+  /** A column that can hold megabytes, so that rows are batched by its size. */
   largeColumn?: PgColumn
-  /** The rows give access to an account or a list. */
+  /** Set if the rows give access to an account or a list. */
   grantsAccess?: true
 }
 
-/** The tables that are copied and deleted with an account. A new table with an account's rows belongs here. */
+/** The tables that are exported and deleted with an account. Add any new table that holds an account's rows. */
 export const ACCOUNT_TABLES: readonly OwnedTable[] = [
   { name: 'lists', table: lists, ownerColumn: lists.ownerId, keyColumn: lists.id, excludedFromExport: ['ownerId'] },
   {
@@ -444,7 +463,7 @@ export const ACCOUNT_TABLES: readonly OwnedTable[] = [
   }
 ]
 
-/** What each list has. */
+/** The tables whose rows belong to a list, and are exported and deleted with the list owner's account. */
 export const LIST_TABLES: readonly OwnedTable[] = [
   {
     name: 'members',
@@ -470,7 +489,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
   }
 ]
 
-/** Rows that an account left on lists that are gone, or not its own. */
+/** The tables with rows that an account wrote on other owners' lists or on deleted lists. */
 export const AUTHORED_ROW_TABLES: readonly OwnedTable[] = [
   {
     name: 'changes',

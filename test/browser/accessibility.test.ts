@@ -20,7 +20,7 @@ const longWord = 'Rindfleischetikettierungsüberwachungsaufgabenübertragungsges
 
 interface PageCase {
   name: string
-  /** The page's own script is empty: axe needs a browser that runs its. */
+  /** Serves an empty page script instead of disabling JavaScript, because axe needs JavaScript to run. */
   withoutScript?: boolean
   open(page: Page, account: Account): Promise<unknown>
 }
@@ -276,28 +276,28 @@ async function checkPage(page: Page, account: Account, { withoutScript = false, 
   if (withoutScript) await page.unrouteAll()
 }
 
-describe('every page', BROWSER_SUITE_OPTIONS, () => {
+describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const [audience, cases] of [
     ['an anonymous user', publicPages],
     ['a signed-in user', authenticatedPages]
   ] as const) {
-    test(`${audience} has pages without errors that fit a phone`, async t => {
+    test(`the pages of ${audience} log no errors and fit a phone`, async t => {
       const client = cases === authenticatedPages ? await signUpClient(t, site.server) : undefined
-      // The widest amount there is.
+      // The widest possible quantity.
       await client?.get('/carrinho/')
       await client?.post('/carrinho/', { entry: '9999 pacotes de bolachas @Mercado' })
       const page = await openPage(t, site, { as: client })
       for (const pageCase of cases) {
-        await t.test(`${pageCase.name} is accessible in light and dark and has targets for thumbs`, () =>
+        await t.test(`${pageCase.name} is accessible in light and dark mode, and has large enough tap targets`, () =>
           checkPage(page, client?.account ?? newAccount(), pageCase)
         )
       }
     })
   }
 
-  test('a first visit transfers less than 36 KB, and what has a hashed name is kept for a year', async t => {
+  test('a first visit transfers less than 36 KB, and hashed assets are cached for a year', async t => {
     const client = await signUpClient(t, site.server)
     for (const path of ['/', '/carrinho/']) {
       const page = await openPage(t, site, { as: client })
@@ -322,7 +322,7 @@ describe('every page', BROWSER_SUITE_OPTIONS, () => {
   })
 })
 
-/** Of what lies behind everything, from 0 to 255. */
+/** Returns the brightness of the page background, from 0 to 255. */
 async function getBackgroundBrightness(page: Page): Promise<number> {
   const color = await page
     .locator('body')

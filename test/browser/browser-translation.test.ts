@@ -12,7 +12,9 @@ import {
   translate
 } from './browser.ts'
 
-/** As browsers do it: the page says that it is in another language, and each text that may be translated is in elements of theirs. */
+/**
+ * Imitates a browser's page translation: changes `lang`, and wraps each translatable text node in `<font>` elements.
+ */
 const simulateTranslation = (page: Page) =>
   page.evaluate(`{
     document.documentElement.lang = 'fr'
@@ -31,20 +33,20 @@ const simulateTranslation = (page: Page) =>
 describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('understands, suggests and counts as before, and leaves names as they were written', async t => {
+  test('still parses entries, shows suggestions and changes quantities, and leaves item names untranslated', async t => {
     const items = [{ tipo: 'Arroz', quantidade: 2 }]
     const { page, client } = await openList(t, site, { items })
     const [{ id } = { id: 0 }] = await client.items()
     await client.postJson('/carrinho/quantidade', { step: `${id}:500` })
     await client.post('/carrinho/', { entry: '1,5 kg laranjas' })
     const [orange] = await client.items()
-    // What is ticked and taken off is what one buys.
+    // An item counts as bought once it is ticked and removed.
     await client.postJson('/carrinho/marcar', { done: [orange?.id], open: [] })
     await client.postJson('/apagar_artigo', { id: orange?.id })
     await expectSuggestion(client, 'laran')
     await page.reload()
     await simulateTranslation(page)
-    // Its label is in the other language now.
+    // Locate the field by id, because its label is now translated.
     const entry = page.locator('#f-entry')
     assert.equal(await page.locator('.quick button').textContent(), `fr:${translate('quick.add')}`)
     await expectListRows(page, ['2,5 Arroz Mercado'])

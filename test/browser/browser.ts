@@ -17,10 +17,10 @@ import {
   TIMEOUTS
 } from '../helper.ts'
 
-/** The texts as the pages have them; every page here is Portuguese unless a test says otherwise. */
+/** Translates a message key into Portuguese, the language of every page in these tests unless a test sets another. */
 export const translate = getTranslatorForLanguage('pt')
 
-/** Why there is no browser to test with; undefined when there is one. */
+/** Returns a skip reason if Chromium is unavailable, otherwise undefined. */
 const skipWithoutChromium = () =>
   skipUnlessInCi(
     process.env.CARRINHO_TEST_CHROMIUM
@@ -28,10 +28,16 @@ const skipWithoutChromium = () =>
       : 'Chromium is not installed, or the tests were not started with npm test'
   )
 
-/** Most of a test is waiting for the browser: several at a time, each in a window of its own. */
+/**
+ * Options for a `describe` of browser tests. Tests mostly wait for the browser, so three run at once, each in its own
+ * context.
+ */
 export const BROWSER_SUITE_OPTIONS = { skip: skipWithoutChromium() ?? false, concurrency: 3 }
 
-/** `--no-sandbox`: it cannot be had as root or in most containers. The others: no traffic of the browser's own. */
+/**
+ * Chromium's sandbox is unavailable as root and in most containers. The other flags turn off the browser's own network
+ * traffic.
+ */
 const launchArgs = [
   '--no-sandbox',
   '--disable-background-networking',
@@ -48,7 +54,7 @@ interface BrowserSite extends Site {
   browser: Browser
 }
 
-/** In the body of a `describe`: one server and one browser for all of its tests, there once they run. */
+/** Sets up one server and one browser for all tests of a `describe`. The fields are filled in before the first test. */
 export function sharedBrowserSite(env: Env = {}): BrowserSite {
   const site = sharedSite('sqlite', env, startServer) as BrowserSite
   before(async () => {
@@ -59,19 +65,19 @@ export function sharedBrowserSite(env: Env = {}): BrowserSite {
 }
 
 interface OpenPageOptions extends BrowserContextOptions {
-  /** Whose cookies the browser has. */
+  /** The client whose cookies the browser starts with. */
   as?: Client
-  /** The way to the server is cut in this test, and the browser may say so. */
+  /** Ignores network errors in the console, for tests that cut the connection to the server. */
   allowsNetworkErrors?: boolean
-  /** Something on the way cuts the stream that tells of what others do. */
+  /** Blocks the event stream, so that the page receives no live updates. */
   blocksEventStream?: boolean
-  /** Another site that the test leads to. */
+  /** Another origin that the test may navigate to. */
   externalOrigin?: string
 }
 
 /**
- * A window of its own, nothing shared with other tests. The test fails if a page in it logs an error, asks another
- * host for something, or lacks something it asked for.
+ * Opens a page in a new, isolated browser context. The test fails if a page in it logs an error or warning, sends a
+ * request to another host, or fails to load a resource.
  */
 export async function openPage(
   t: TestContext,
@@ -96,15 +102,15 @@ export async function openPage(
   const problems: string[] = []
   context.on('console', message => {
     if (message.type() !== 'error' && message.type() !== 'warning') return
-    // Said by the browser itself of every such answer to a form, also of those that a test asks for.
+    // The browser logs this for every 4xx or 5xx response, including those that a test expects.
     if (/^Failed to load resource: the server responded with a status of [45]\d\d/.test(message.text())) return
-    // Another program on this machine added or removed a network: the browser drops its connections, and the page asks again.
+    // Another process added or removed a network interface. The browser drops its connections, and the page retries.
     if (/^Failed to load resource: net::ERR_NETWORK_CHANGED/.test(message.text())) return
-    // Said by Playwright.
+    // Logged by Playwright.
     if (message.text() === 'Service Worker registration blocked by Playwright') return
     if (allowsNetworkErrors && /^(Failed to load resource: net::|EventSource's response has)/.test(message.text()))
       return
-    // One of the page's own requests was redirected to the other host.
+    // One of the page's own requests was redirected to the external origin.
     if (externalOrigin && message.text().includes(externalOrigin) && message.text().includes('Content Security Policy'))
       return
     problems.push(`console: ${message.text()}`)
@@ -126,7 +132,7 @@ export async function openPage(
   return context.newPage()
 }
 
-/** A signed-in customer's list, opened; the account was made without the browser, which is quicker. */
+/** Signs up a user over HTTP, which is faster than in the browser, adds the given items and opens the list page. */
 export async function openList(
   t: TestContext,
   site: BrowserSite,
@@ -141,7 +147,10 @@ export async function openList(
   return { page, client }
 }
 
-/** Opens a list and waits for its stream. One that opens after the session has ended shows a notice, which moves the rows. */
+/**
+ * Opens a list and waits for its event stream. A stream that connects after the session has ended shows a notice, which
+ * moves the rows.
+ */
 export async function openWithEventStream(page: Page, path: string): Promise<void> {
   await Promise.all([page.waitForResponse('**/eventos'), page.goto(path)])
 }
@@ -152,7 +161,7 @@ interface ItemInput {
   shop: string
 }
 
-/** The field in which items are written as people write them. */
+/** Locates the quick-entry field, which takes items as free text. */
 export const quickEntryField = (page: Page) => page.getByLabel(translate('quick.label'), { exact: true })
 export const quickEntryButton = (page: Page) => page.locator('#quick .send')
 
@@ -160,17 +169,20 @@ const nameField = (page: Page) => page.getByLabel(translate('label.type'), { exa
 export const quantityField = (page: Page) => page.getByLabel(translate('label.quantity'), { exact: true })
 const shopField = (page: Page) => page.getByLabel(translate('label.shop'), { exact: true })
 export const addButton = (page: Page) => page.locator('#add button:not(.step)')
-/** The box that an item is ticked off with. */
+/** Locates the checkbox that ticks an item. */
 export const itemCheckbox = (page: Page, type: string) =>
   page.getByRole('checkbox', { name: nameWithQuantityPattern(type) })
-/** The quantity of an item, which leads to all that can be done with it beside ticking. */
+/** Locates an item's quantity button, which opens the panel with its other actions. */
 export const quantityButton = (page: Page, type: string) =>
   page.getByRole('button', { name: nameWithQuantityPattern(`${translate('list.edit')} ${type}`) })
 
 const nameWithQuantityPattern = (name: string): RegExp =>
   new RegExp(`^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?$`)
 
-/** Without scripts on the item's own page, which also opens for who taps before the scripts have run. */
+/**
+ * Opens an item's panel and clicks an action. Without JavaScript, or before the scripts have run, the item's own page
+ * opens instead.
+ */
 export async function clickItemAction(page: Page, type: string, labelKey: 'list.less' | 'list.more' | 'list.remove') {
   await page.waitForLoadState()
   if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0)
@@ -183,7 +195,7 @@ export async function clickItemAction(page: Page, type: string, labelKey: 'list.
 
 export const removeItem = (page: Page, type: string): Promise<void> => clickItemAction(page, type, 'list.remove')
 
-/** The page with a field for each thing. */
+/** Opens the page with the detailed add-item form, unless it is already open. */
 export async function openAddItemForm(page: Page): Promise<void> {
   if ((await page.locator('#add').count()) === 0) await page.goto('/carrinho/novo')
 }
@@ -195,20 +207,20 @@ async function fillItem(page: Page, { type, quantity = '1', shop }: ItemInput): 
   await shopField(page).fill(shop)
 }
 
-/** What stands in the fields. */
+/** Returns the values in the detailed add-item form. */
 export const readAddItemForm = async (page: Page): Promise<ItemInput> => ({
   type: await nameField(page).inputValue(),
   quantity: await quantityField(page).inputValue(),
   shop: await shopField(page).inputValue()
 })
 
-/** Adds it with a field for each thing. */
+/** Adds an item with the detailed form, which has a field for each property. */
 export async function addItemViaForm(page: Page, item: ItemInput): Promise<void> {
   await fillItem(page, item)
   await addButton(page).click()
 }
 
-/** As one writes it in the list's own field. */
+/** Formats an item as it is typed into the quick-entry field. */
 export const toQuickEntryLine = ({ type, quantity = '1', shop }: ItemInput): string => `${quantity} ${type} @${shop}`
 
 export async function addItem(page: Page, item: ItemInput): Promise<void> {
@@ -216,7 +228,7 @@ export async function addItem(page: Page, item: ItemInput): Promise<void> {
   await quickEntryButton(page).click()
 }
 
-/** The list as it is read, shop by shop, what is ticked last: `2 Leite Mercado`, `✓ Pão 1 · Padaria`. */
+/** Returns the rows in display order, by shop and with ticked items last: `2 Leite Mercado`, `✓ Pão 1 · Padaria`. */
 const readList = async (page: Page): Promise<string[]> => {
   const rows = await page.locator('#items li:not(.gone)').evaluateAll(elements =>
     elements.map(row => ({
@@ -233,11 +245,11 @@ const readList = async (page: Page): Promise<string[]> => {
   })
 }
 
-/** Waits for exactly these rows; those of one shop the newest first. */
+/** Waits until the page shows exactly these rows. Within a shop, the newest item comes first. */
 export const expectListRows = (page: Page, rows: string[]): Promise<void> =>
   eventually(async () => assert.deepEqual(await readList(page), rows))
 
-/** As the page does it after a change. */
+/** Makes the page refresh its list, as it does after a change. */
 export const refreshList = (page: Page): Promise<void> =>
   page.locator('item-list').evaluate(list => (list as unknown as { refresh(): Promise<void> }).refresh())
 
@@ -246,7 +258,10 @@ export const expectFocus = (element: Locator): Promise<void> =>
     assert.ok(await element.evaluate(node => node === node.ownerDocument.activeElement), `no focus on ${element}`)
   )
 
-/** All that a screen reader is told in this place from now on: the next news replaces what it says. */
+/**
+ * Records every text that a live region announces from now on, since each replaces the last. Returns a function that
+ * reads them.
+ */
 export async function recordAnnouncements(page: Page, selector: string): Promise<() => Promise<string>> {
   const recorded = await page.locator(selector).evaluateHandle(element => {
     const texts: string[] = []
@@ -258,11 +273,11 @@ export async function recordAnnouncements(page: Page, selector: string): Promise
   return async () => (await recorded.jsonValue()).join('\n')
 }
 
-/** A mark that only a reload or another page takes away. */
+/** Sets a flag on `window` that only a reload or a navigation clears. */
 export const markWindow = (page: Page) => page.evaluate(() => Object.assign(globalThis, { isMarked: true }))
 export const isWindowMarked = (page: Page) => page.evaluate(() => 'isMarked' in globalThis)
 
-/** Fills and sends the sign-up form that is open. */
+/** Fills in and submits the sign-up form on the current page. */
 export async function submitSignupForm(page: Page, { name, email, password }: Account): Promise<void> {
   await page.getByLabel(translate('label.name')).fill(name)
   await page.getByLabel(translate('label.email')).fill(email)
@@ -280,7 +295,7 @@ interface Credentials {
   password: string
 }
 
-/** Fills and sends the login form that is open. */
+/** Fills in and submits the login form on the current page. */
 export async function submitLoginForm(page: Page, { email, password }: Credentials): Promise<void> {
   await page.getByLabel(translate('label.email')).fill(email)
   await page.getByLabel(translate('label.password')).fill(password)
@@ -305,23 +320,29 @@ export async function logOut(page: Page): Promise<void> {
   await page.waitForURL('**/')
 }
 
-/** What axe finds, one line each; `colours` looks at nothing but them, which is all that is other in the dark. */
+/**
+ * Returns axe's accessibility violations, one line each. `colours` runs only the colour rules, since nothing else
+ * differs in dark mode.
+ */
 export async function findAxeViolations(
   page: Page,
   ruleSet: 'everything' | 'colours' = 'everything'
 ): Promise<string[]> {
   await page.waitForLoadState()
-  // Colours that are on their way are nobody's choice.
+  // Wait for animations to finish, so that intermediate colours are not checked.
   await page.evaluate(`Promise.all(document.getAnimations()
     .filter(({ effect }) => effect.getComputedTiming().endTime < Infinity)
     .map(({ finished }) => finished.catch(() => undefined))).then(() => undefined)`)
-  // What is right is not described, which takes a third of the time.
+  // Skip the details of passed rules, which take a third of the time.
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
   const { violations } = await (ruleSet === 'colours' ? axe.withTags('cat.color') : axe).analyze()
   return violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html} ${node.failureSummary ?? ''}`))
 }
 
-/** Buttons, fields and links that a thumb would miss. Links inside of a sentence are text, as WCAG 2.5.8 has it. */
+/**
+ * Returns the buttons, fields and links that are smaller than 44 × 44 px. Links inside a sentence are exempt, as in
+ * WCAG 2.5.8.
+ */
 export async function findSmallTapTargets(page: Page): Promise<string[]> {
   await page.waitForLoadState()
   return page.locator('a, button, select, input:not([type=hidden])').evaluateAll(elements =>
@@ -334,7 +355,10 @@ export async function findSmallTapTargets(page: Page): Promise<string[]> {
   )
 }
 
-/** What sticks out of the window: on the left, where nobody can scroll to, or so that it scrolls sideways. */
+/**
+ * Returns the elements that overflow the viewport: on the left, where they cannot be scrolled to, or on the right,
+ * causing horizontal scrolling.
+ */
 export async function findOverflowingElements(page: Page): Promise<string[]> {
   await page.waitForLoadState()
   return page.locator('html').evaluate(root => {
@@ -356,7 +380,9 @@ export async function findOverflowingElements(page: Page): Promise<string[]> {
   })
 }
 
-/** What a tap in the middle of these elements would hit in their place. Those that are out of the window are left out. */
+/**
+ * Returns the matching elements whose centre is covered by another element. Elements outside the viewport are ignored.
+ */
 export const findCoveredElements = (page: Page, selector: string): Promise<string[]> =>
   page.locator(selector).evaluateAll(elements =>
     elements.flatMap(element => {
@@ -369,18 +395,18 @@ export const findCoveredElements = (page: Page, selector: string): Promise<strin
     })
   )
 
-/** The size of text that somebody chose in the browser, in per cent. It counts for the widths in the styles, too. */
+/** Sets the browser's default font size, in per cent. It also affects the widths in the style sheets. */
 export async function setTextSize(page: Page, percent: number): Promise<void> {
   const devtools = await page.context().newCDPSession(page)
   const size = Math.round((16 * percent) / 100)
   await devtools.send('Page.setFontSizes', { fontSizes: { standard: size, fixed: size } })
 }
 
-/** Waits until the page tells how what had waited ended. */
+/** Waits until the page reports how many pending changes were sent, and how many of them were saved. */
 export const expectSentSummary = (page: Page, sent: number, saved = sent): Promise<void> =>
   page.locator('outbox-state').getByText(translate('list.js.sent', { sent, saved })).waitFor()
 
-/** Waits until nothing is left in the browser that a server has not answered. */
+/** Waits until every outbox entry in IndexedDB has received a response from the server. */
 export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<void> =>
   eventually(
     async () => {
@@ -402,7 +428,7 @@ export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<voi
     timeoutMs === undefined ? {} : { timeoutMs }
   )
 
-/** As `5 Leite`, `✓ 5 Pão`, in the database. */
+/** Waits until the server has exactly these items, in any order, written as `5 Leite` or `✓ 5 Pão`. */
 export const expectSavedItems = (client: Client, expected: string[]) =>
   eventually(async () => {
     const rows = (await client.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
@@ -412,20 +438,23 @@ export const expectSavedItems = (client: Client, expected: string[]) =>
     )
   })
 
-/** Waits until something is suggested to who writes this: it is learned soon after a change. */
+/** Waits until the server has one suggestion for this text. Suggestions are updated shortly after a change. */
 export const expectSuggestion = (client: Client, text: string) =>
   eventually(async () => {
     const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
     assert.equal(suggestions.length, 1)
   })
 
-/** As when the browser is opened again, without cookies: no page is left that would find out, and go to the login by itself. */
+/**
+ * Clears the cookies, like a browser restart. It leaves the page first, which would otherwise notice and go to the
+ * login page.
+ */
 export async function clearSession(page: Page): Promise<void> {
   await page.goto('about:blank')
   await page.context().clearCookies()
 }
 
-/** Waits for the login that says that something is kept. */
+/** Waits for the login page with the notice that unsent changes have been kept. */
 export async function expectLoginWithPendingChanges(page: Page): Promise<void> {
   await page.waitForURL('**/login?kept=1&next=*')
   await page.getByText(translate('login.kept')).waitFor()

@@ -31,13 +31,16 @@ const writeButton = (page: Page) => page.locator('#write')
 const readStripMarks = (page: Page) =>
   page.locator('#strip .cell > .mark:first-child').evaluateAll(cells => cells.map(cell => cell.textContent).join(''))
 
-/** Starts the ledger and waits until it has something to show. */
+/** Starts the ledger and waits until it has three acknowledged writes. */
 async function startLedger(page: Page): Promise<void> {
   await writeButton(page).click()
   await expectGoodVerdict(page, 3)
 }
 
-/** Nothing lost, with as many items acknowledged. Asked at a person's pace: the page has to write meanwhile. */
+/**
+ * Waits until the ledger reports no loss and at least this many acknowledged items. It polls slowly, so that the page
+ * can write in between.
+ */
 const expectGoodVerdict = (page: Page, acknowledged: number): Promise<void> =>
   eventually(
     async () => {
@@ -56,10 +59,10 @@ async function openCluster(t: TestContext, site: Parameters<typeof openPage>[1],
   return page
 }
 
-describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
+describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('without scripts says who answered, and what needs scripts', async t => {
+  test('without JavaScript, names the responding server and explains what needs JavaScript', async t => {
     const page = await openCluster(t, site, { javaScriptEnabled: false })
     await page.locator('#path').getByText(site.server.name).waitFor()
     await page.getByText(translate('cluster.noScript')).waitFor()
@@ -68,7 +71,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('#path').getByText(site.server.name).waitFor()
   })
 
-  test('says that there is no balancer where none named itself, can be paused, and starts over', async t => {
+  test('reports that there is no load balancer, and can be paused, restarted and resumed', async t => {
     const page = await openPage(t, site)
     await page.clock.install()
     await page.goto('/cluster')
@@ -82,7 +85,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await readStripMarks(page), '')
     await page.getByRole('button', { name: translate('cluster.js.resume') }).click()
     await eventually(async () => assert.match(await readStripMarks(page), /AA/))
-    // A busy machine may answer late, but not by the minute that was paused.
+    // A busy machine may cause short gaps, but the paused minute must not count as one.
     const faults = await page.locator('#events .what').allTextContents()
     const lengths = faults.map(text => Number(text.replace(/ms.*/, '').replace(/\D/g, '')))
     assert.ok(
@@ -91,7 +94,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     )
   })
 
-  test('does not write on a list that is somebody’s', async t => {
+  test("does not write to a real user's list", async t => {
     const client = await signedIn(t, site.server)
     const page = await openCluster(t, site, { as: client })
     await writeButton(page).click()
@@ -107,7 +110,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.locator('#logins strong').textContent(), '0')
   })
 
-  test('says so where no list of its own can be had', async t => {
+  test('explains that the ledger cannot start when sign-up is closed', async t => {
     const closed = await startServer(site.scope, { ...site.database.env, SIGNUP: 'closed' })
     const page = await openCluster(t, { ...site, server: closed })
     await writeButton(page).click()
@@ -115,7 +118,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'nothing')
   })
 
-  test('keeps the ledger through a reload, counts a session that was lost, and cleans up', async t => {
+  test('preserves the ledger across a reload, counts a lost session, and cleans up its items', async t => {
     const page = await openCluster(t, site)
     await startLedger(page)
     await page.reload()
@@ -130,7 +133,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     )
     await page.getByText(translate('cluster.js.signedOut')).waitFor()
     assert.equal(await page.locator('#logins strong').textContent(), '1')
-    // Signed out, it signs in first, as it does to write.
+    // After the session is lost, cleaning up logs in first, as writing does.
     await page.locator('#clean').click()
     await page.getByText(translate('cluster.js.cleaned')).waitFor()
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'nothing')
@@ -139,7 +142,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('cluster.js.cleaned')).waitFor()
   })
 
-  test('measures a silence, and repeats what got no answer until it is acknowledged', async t => {
+  test('measures an outage, and retries a write without a response until it is acknowledged', async t => {
     let isLosing = false
     const proxy = await startTcpProxy(t, site.server.port, chunk =>
       isLosing && chunk.toString().startsWith('POST /carrinho/') ? 'lose' : undefined
@@ -162,7 +165,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await readFigure(page, 'inDoubt'), 0)
   })
 
-  test('fits a phone and a projector, in light and dark, and is accessible', async t => {
+  test('fits a phone and a projector, and has no accessibility violations in light or dark mode', async t => {
     const page = await openCluster(t, site)
     await startLedger(page)
     for (const [width, height] of [
@@ -180,7 +183,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual(await findAxeViolations(page, 'colours'), [])
   })
 
-  test('draws what each answered as a bar within its line', async t => {
+  test("draws each server's share of the responses as a bar that fits within its line", async t => {
     const page = await openCluster(t, site)
     const share = page.locator('#shares .share').first()
     await share.getByText('%').waitFor()
@@ -190,7 +193,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(bar && percent && bar < percent, `${bar} pixels high beside ${percent}`)
   })
 
-  test('has room for the length of a silence wherever in the strip it ends, also in large letters', async t => {
+  test('gap labels do not overflow at any position in the strip, even at 200% text size', async t => {
     const page = await openCluster(t, site)
     await page.setViewportSize({ width: 360, height: 844 })
     await setTextSize(page, 200)
@@ -204,7 +207,7 @@ describe('the page for demonstrations', BROWSER_SUITE_OPTIONS, () => {
   })
 })
 
-describe('a demonstration', {
+describe('the cluster demo page behind HAProxy', {
   ...BROWSER_SUITE_OPTIONS,
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
 }, () => {
@@ -225,7 +228,7 @@ describe('a demonstration', {
     )
   })
 
-  test('shows both servers, one of them killed, nothing lost, and what is lost when it is', async t => {
+  test('shows both servers, reports no loss when one is killed, and detects an item deleted from the database', async t => {
     const page = await openCluster(t, { browser: site.browser, server: balancer })
     await eventually(async () => assert.match(await readStripMarks(page), /A.*B.*A.*B|B.*A.*B.*A/))
     const path = page.locator('#path')
@@ -236,7 +239,7 @@ describe('a demonstration', {
       await page.locator('#shares').getByText(name).waitFor()
       await path.getByText(name).waitFor()
     }
-    // Not the first of all: a question asked while a server was starting may name no node.
+    // Not necessarily the first mark: a request sent while a server was starting may name no node.
     await page.locator('#strip .mark.node', { hasText: '1' }).first().waitFor()
     await startLedger(page)
     assert.match(
@@ -244,14 +247,15 @@ describe('a demonstration', {
       new RegExp(`${site.server.name}|${other.name}`)
     )
 
-    // Only who gave a good share of the last answers is missed: on a busy machine the balancer may have taken one out for a moment.
+    // A server is reported missing only if it sent a fair share of the recent responses. On a busy machine the balancer
+    // may briefly have taken one out.
     await eventually(async () => {
       const letters = (await readStripMarks(page)).replaceAll('·', '')
       assert.ok(letters.length > 24, `the strip fills: ${letters}`)
       for (const letter of 'AB') assert.ok(letters.slice(-12).split(letter).length > 4, `${letter} in ${letters}`)
     })
     await other.kill()
-    // A browser that is busy for a moment does not measure, and has not forgotten who answered before.
+    // While the main thread is blocked the page measures nothing, but it must remember which servers responded before.
     await page.evaluate(() => {
       const until = performance.now() + 1200
       while (performance.now() < until);
@@ -275,14 +279,14 @@ describe('a demonstration', {
     await verdict(page).getByText(String(row.tipo)).waitFor()
     await verdict(page).getByText(translate('cluster.js.bad')).waitFor()
     assert.equal(await readFigure(page, 'lost'), 1)
-    // Of one comparison: the ledger goes on writing, and the next one may come between two questions.
+    // Read both figures at once: the ledger keeps writing, so a new comparison could run between two reads.
     const [acknowledged, present] = await page
       .locator('[data-figure="acknowledged"], [data-figure="present"]')
       .evaluateAll(figures => figures.map(element => Number(element.textContent)))
     assert.equal(present, Number(acknowledged) - 1)
     assert.match(await getAnnouncements(), new RegExp(translate('cluster.js.bad')))
     assert.deepEqual(await findAxeViolations(page), [])
-    // More writes do not make it right.
+    // Later writes must not reset the verdict.
     await page.waitForTimeout(1500)
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'bad')
   })

@@ -34,14 +34,14 @@ const STORAGE_FAULTS_SCRIPT = `{
   window.closeConnections = () => connections.forEach(connection => connection.close())
 }`
 
-describe('a browser whose storage fails', BROWSER_SUITE_OPTIONS, () => {
+describe('browser storage failures', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const [fault, script] of [
     ['closes its connections', 'closeConnections()'],
     ['cannot be read', 'sessionStorage.isFailing = 1']
   ] as const) {
-    test(`when it ${fault}, waiting ticks stay, and are not counted as saved`, async t => {
+    test(`when IndexedDB ${fault}, pending ticks remain and are not reported as saved`, async t => {
       const { page, client, proxy } = await openBehindProxy(t, site)
       await page.addInitScript(STORAGE_FAULTS_SCRIPT)
       await page.reload()
@@ -63,7 +63,7 @@ describe('a browser whose storage fails', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('a page that cannot read it says so, and sends nothing ahead of what may wait there', async t => {
+  test('when IndexedDB cannot be read, the page shows a notice and holds new changes until the user sends them', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     proxy.intercept(({ method }) => (method === 'POST' ? { status: 503, body: '' } : undefined))
     await itemCheckbox(page, 'Leite').click()
@@ -84,7 +84,7 @@ describe('a browser whose storage fails', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
-  test('when opening it hangs, the page asks to stay open, and opens it again', async t => {
+  test('when opening IndexedDB hangs, the page asks to stay open and retries', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     await page.addInitScript(`IDBFactory.prototype.open = (open => function (...args) {
       if (window.isResponsive) return open.apply(this, args)
@@ -103,7 +103,7 @@ describe('a browser whose storage fails', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
-  test('when it is full, pages keep their styles and scripts', async t => {
+  test('when the cache quota is exceeded, pages still load their styles and scripts', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     await page.evaluate("caches.delete('assets')")
     const [worker] = page.context().serviceWorkers()

@@ -18,7 +18,7 @@ const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
 const MAX_TRANSFER_BYTES = 36 * 1024
 
-/** Asks for the list, and counts what comes over the line; what the browser has kept is not asked for. */
+/** Loads the list page, and returns the bytes and files that were transferred. Cached files are not included. */
 async function measureVisit(page: Page): Promise<{ bytes: number; files: string[] }> {
   const devtools = await page.context().newCDPSession(page)
   const urls = new Map<string, string>()
@@ -37,10 +37,10 @@ async function measureVisit(page: Page): Promise<{ bytes: number; files: string[
   return { bytes, files }
 }
 
-describe('a first visit', BROWSER_SUITE_OPTIONS, () => {
+describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('costs at most 36 KB, and the second asks for the page alone', async t => {
+  test('transfers less than 36 KB, and a second visit downloads no static file', async t => {
     const client = await signedIn(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
     const page = await openPage(t, site, { as: client })
@@ -57,14 +57,14 @@ describe('a first visit', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual(second, [])
   })
 
-  test('ticks, adds and shows what others did, also where what comes later does not come', async t => {
+  test('ticking, adding and live updates work when the deferred styles and scripts fail to load', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const page = await openPage(t, site, { as: client, allowsNetworkErrors: true })
     for (const file of [STYLES, MORPH, HINTS]) await page.route(file, route => route.abort())
     await page.goto('/carrinho/')
     await markWindow(page)
-    // Ticked first: a tap on a row that has just moved does nothing.
+    // Tick first, because a tap on a row that has just moved is ignored.
     await itemCheckbox(page, 'Leite').check()
     await client.addItem({ tipo: 'Sal' })
     await page.locator('item-list .done').getByText('Leite').waitFor()

@@ -14,7 +14,7 @@ import {
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
-describe('a forgotten password', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {
+describe('password reset in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {
   const env: Env = {}
   const scope = suiteScope()
   let mailbox: Mailbox
@@ -25,7 +25,7 @@ describe('a forgotten password', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, (
   const site = sharedBrowserSite(env)
 
   for (const language of SUPPORTED_LANGUAGES) {
-    test(`is replaced by way of a mail, whose server was away at first, in ${language}`, async t => {
+    test(`resets the password through a mailed link when the mail server is down at first (${language})`, async t => {
       const translate = getTranslatorForLanguage(language)
       const { email } = await new Client(t, site.server).signup()
       const page = await openPage(t, site, { locale: language, viewport: { width: 360, height: 740 } })
@@ -68,7 +68,7 @@ describe('a forgotten password', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, (
       await page.goto('/conta?abrir=password')
       await assertAccessible()
 
-      // The answer to a link that was used is a 410, which the browser would log as an error of the page.
+      // A used link returns 410, which the browser would log as a page error, so use an HTTP client.
       const secondClient = new Client(t, site.server)
       assert.equal((await secondClient.get(link, { 'accept-language': language })).status, 410)
       assert.ok(secondClient.page.includes(translate('linkClosed.title')))

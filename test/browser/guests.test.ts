@@ -18,10 +18,10 @@ import {
 } from './browser.ts'
 import { expectPendingCount, noticeWithText } from './outbox.ts'
 
-describe('a list that a guest has open', BROWSER_SUITE_OPTIONS, () => {
+describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('shows what others do, keeps what the guest has typed, and ends with its link', async t => {
+  test("shows live updates, preserves the guest's input, and closes when the link is revoked", async t => {
     const ana = await signedIn(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
     const link = await createInvitationLink(ana, { guest: '1' })
@@ -53,7 +53,7 @@ describe('a list that a guest has open', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('linkClosed.title')).waitFor()
   })
 
-  test('saves each tick, retries one that fails across a reload, and reports one that cannot be done', async t => {
+  test('saves each tick, retries failed ticks across a reload, and reports a tick of a removed item', async t => {
     const ana = await signedIn(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
     const proxy = await startHttpProxy(t, site.server.port)
@@ -76,7 +76,7 @@ describe('a list that a guest has open', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(ana, ['✓ 5 Leite', '✓ 5 Pão'])
   })
 
-  test('keeps an addition back while a tick of the same item waits', async t => {
+  test('holds back an addition while a tick of the same item is pending', async t => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Leite' })
     const proxy = await startHttpProxy(t, site.server.port)
@@ -96,7 +96,7 @@ describe('a list that a guest has open', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(ana, ['2 Leite'])
   })
 
-  test('adds without repeating a tick that somebody has taken back', async t => {
+  test('does not resend a tick with an addition after another user has unticked the item', async t => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Leite' })
     const page = await openPage(t, site, { allowsNetworkErrors: true })
@@ -113,7 +113,7 @@ describe('a list that a guest has open', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(ana, ['5 Leite', '1 ovos'])
   })
 
-  test('has its button that saves below the last row, and no half of a row beside it, as the list of a member', async t => {
+  test('without JavaScript, has a full-width save button that does not cover the last row, like the member view', async t => {
     const items = Array.from({ length: 20 }, (_, n) => ({ tipo: `Artigo ${n}` }))
     const viewport = { width: 360, height: 740 }
     const { page, client } = await openList(t, site, { items, viewport, javaScriptEnabled: false })

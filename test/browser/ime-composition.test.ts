@@ -10,13 +10,13 @@ import {
   sharedBrowserSite
 } from './browser.ts'
 
-describe('a word that is being composed', BROWSER_SUITE_OPTIONS, () => {
+describe('IME composition', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('is taken by the Enter key, and not sent by it, also where the browser says so by the code 229 alone', async t => {
+  test("Enter and ArrowUp do not trigger the page's actions when only keyCode 229 marks the composition", async t => {
     const { page } = await openList(t, site)
     const keyboard = await page.context().newCDPSession(page)
-    /** As Safari has it: the composition has ended when the key is told of. */
+    /** Presses a key as Safari reports it: the composition has already ended when keydown fires. */
     const pressComposing = (key: string) =>
       keyboard.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key, code: key, windowsVirtualKeyCode: 229 })
     const sent: string[] = []

@@ -15,16 +15,16 @@ import {
   translate
 } from './browser.ts'
 
-describe('by HTTPS through the lab’s balancer', {
+describe("HTTPS through the lab's load balancer", {
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
 }, () => {
   const site = sharedBrowserSite()
 
-  test('a browser shops and sees what others do, and plain HTTP stays open to it', async t => {
-    // As in the lab, where both have one name.
+  test('a browser adds items and receives live updates over HTTPS, and can still use plain HTTP', async t => {
+    // HSTS is off as in the lab, where HTTP and HTTPS share a host name.
     const server = await startServer(t, { ...site.database.env, HSTS: 'off' })
     const balancer = await startLabBalancer(t, 'web.cfg', server.port)
-    // One browser for both, with the cookies of both.
+    // One browser context for both schemes, so that it has the cookies of both.
     const context = await site.browser.newContext({ locale: 'pt-PT', baseURL: balancer.https, ignoreHTTPSErrors: true })
     const page = await context.newPage()
     const account = newAccount()
@@ -45,14 +45,14 @@ describe('by HTTPS through the lab’s balancer', {
     await quickEntryButton(other).click()
     await itemCheckbox(other, 'Uvas').waitFor()
     await itemCheckbox(page, 'Uvas').waitFor()
-    // Before the servers are, to which it still listens.
+    // Close the browser before the servers, because its event streams are still connected to them.
     await context.close()
   })
 
-  test('a browser waits for a server that says so', async t => {
+  test('a browser waits for a slow server that sends 102 Processing', async t => {
     const server = http.createServer(async (request, response) => {
       if (request.headers['x-carrinho-interim'] === '102') {
-        // Longer than a silent server is waited for.
+        // In total, longer than the balancer's timeout for a silent server.
         for (let n = 0; n < 5; n++) {
           response.writeProcessing()
           await new Promise(resolve => setTimeout(resolve, 500))

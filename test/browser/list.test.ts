@@ -34,10 +34,10 @@ import {
 
 type Box = Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>
 
-describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
+describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('a newcomer signs up, adds and deletes without a reload, leaves, and finds the list again', async t => {
+  test('a new user signs up, adds and removes items without a reload, logs out, and finds the list after logging in', async t => {
     const account = newAccount()
     const page = await openPage(t, site)
     await signUp(page, account)
@@ -64,7 +64,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['6 Leite Mercado'])
   })
 
-  test('what stays on the list stays the same element, with the focus on it, whatever changes around it', async t => {
+  test('a refresh preserves the DOM element and focus of an unchanged row', async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal' }, { tipo: 'Arroz' }] })
     const salt = page.locator('#items li', { hasText: 'Sal' })
     await salt.evaluate(row => Object.assign(row, { isMarked: true }))
@@ -76,14 +76,14 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectFocus(quantityButton(page, 'Sal'))
   })
 
-  test('deleting the last item says that the list is empty', async t => {
+  test('removing the last item shows the empty state', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
     await removeItem(page, 'Sal')
     await page.getByText(translate('list.empty.title')).waitFor()
     await expectListRows(page, [])
   })
 
-  test('an item with a field for each thing has a page of its own, which goes on with what was begun', async t => {
+  test('the detailed add-item form takes over the quick-entry text, validates it and adds an item with a note', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
     await quickEntryField(page).fill('2 kg laranjas @Lidl')
     await page.getByRole('link', { name: translate('list.fields') }).click()
@@ -109,7 +109,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(name && noteBox && noteBox.y >= name.y + name.height / 2 && noteBox.x === name.x)
   })
 
-  test('sign-up and login say what is wrong, keep what was typed, and never the password', async t => {
+  test('the sign-up and login forms show errors and preserve the input, except the password', async t => {
     const account = newAccount()
     const page = await openPage(t, site)
     await signUp(page, { name: 'Ana', email: 'ana', password: 'curta' })
@@ -140,7 +140,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.waitForURL('**/carrinho/')
   })
 
-  test('a double click adds once', async t => {
+  test('a double click adds the item once', async t => {
     const { page } = await openList(t, site)
     await quickEntryField(page).fill('12 Ovos @Mercado')
     await quickEntryButton(page).dblclick()
@@ -149,7 +149,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['12 Ovos Mercado'])
   })
 
-  test('the quantity goes up and down between its limits', async t => {
+  test('the quantity buttons and ArrowUp step the quantity within its limits', async t => {
     const { page } = await openList(t, site)
     await openAddItemForm(page)
     const [fewer, more] = await page.locator('.step').all()
@@ -169,7 +169,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await valueAfterClick('', more), '1')
   })
 
-  test('the quantity’s buttons leave alone what is behind its comma, and what is no number of theirs', async t => {
+  test('the quantity buttons preserve decimals and leave fractions unchanged', async t => {
     const { page } = await openList(t, site)
     await openAddItemForm(page)
     const [fewer, more] = await page.locator('.step').all()
@@ -188,7 +188,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
-  test('markup, quotes, emoji and right-to-left text are shown literally, and nothing of it runs', async t => {
+  test('markup, quotes, emoji and right-to-left text are shown literally and never executed', async t => {
     const types = [
       '<script>document.title = "run"</script>',
       '<img src=x onerror="document.title = \'run\'">',
@@ -203,7 +203,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
       await addItemViaForm(page, { type, shop: type })
       await page.getByText(translate('flash.added', { type })).waitFor()
     }
-    // By the names of the shops, as they are written.
+    // The rows are sorted by shop name.
     const rows = [2, 1, 0, 5, 4, 3].map(n => `1 ${types[n]} ${types[n]}`)
     await expectListRows(page, rows)
     await page.reload()
@@ -216,7 +216,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(!(await page.title()).includes('run'))
   })
 
-  test('the Enter key sends what is written in the one field, with Shift it begins a line, and nothing written is said there', async t => {
+  test('in the quick-entry field, Enter submits, Shift+Enter starts a new line, and empty input shows an error', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
     const { keyboard } = page
     const anywhere = translate('list.anywhere')
@@ -243,9 +243,9 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
-  test('it can all be done with the keyboard', async t => {
+  test('items can be added, ticked, adjusted and removed with the keyboard alone', async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }, { tipo: 'Arroz' }] })
-    // The message of what was added before is gone.
+    // Reload to clear the message about the items that were added.
     await page.reload()
     const { keyboard } = page
     await keyboard.press('Tab')
@@ -260,7 +260,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
     await expectFocus(quickEntryField(page))
 
-    // What is offered after it comes next, then the way on.
+    // The toast's undo button is next in the tab order, followed by the rest of the page.
     await keyboard.press('Tab')
     await expectFocus(page.getByRole('button', { name: translate('undo.button') }))
     await keyboard.press('Tab')
@@ -273,12 +273,12 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await itemCheckbox(page, 'Massa').focus()
     await keyboard.press('Space')
     await expectListRows(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado', '✓ Massa 2 · Mercado'])
-    // One is still at the item, wherever it went.
+    // The focus follows the item to its new position.
     await expectFocus(itemCheckbox(page, 'Massa'))
     await keyboard.press('Space')
     await expectListRows(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
 
-    // The message closes, and from a row's box one comes to its quantity, and through what can be done with it.
+    // Escape closes the toast. Tab leads from a row's checkbox to its quantity, and then through its actions.
     await page.getByText(translate('list.js.unticked', { type: 'Massa' })).waitFor()
     await keyboard.press('Escape')
     await itemCheckbox(page, 'Massa').focus()
@@ -302,7 +302,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectFocus(page.locator('#empty'))
   })
 
-  test('each language is chosen on the page, and stays', async t => {
+  test("the language can be switched on the page, persists, and defaults to the browser's", async t => {
     const { page } = await openList(t, site)
     const texts = [
       ['English', 'en-GB', 'My list'],
@@ -322,7 +322,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await anonymousPage.locator('html').getAttribute('lang'), 'es-ES')
   })
 
-  test('a list of several pages is read and emptied to its end', async t => {
+  test('the last page of a long list can be opened, and emptying it shows the first page', async t => {
     const { page, client } = await openList(t, site)
     await site.database.query(
       `with recursive number (n) as (select 1 union all select n + 1 from number where n < 503)
@@ -334,7 +334,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('link', { name: translate('list.older') }).click()
     await expectListRows(page, ['1 Artigo 3 Mercado', '1 Artigo 2 Mercado', '1 Artigo 1 Mercado'])
     for (const number of [3, 2, 1]) await removeItem(page, `Artigo ${number}`)
-    // Nothing is left here, so the newest page comes, without a reload.
+    // This page is now empty, so the newest page is shown without a reload.
     await itemCheckbox(page, 'Artigo 503').waitFor()
     assert.equal(await page.getByRole('navigation', { name: translate('list.pages') }).count(), 0)
   })
@@ -345,7 +345,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     ['a phone at 200% text size', 200, 740],
     ['a phone with its keyboard open at 200% text size', 200, 400]
   ] as const) {
-    test(`what is said on ${size} fits, covers no control, and rows can be scrolled clear of it`, async t => {
+    test(`on ${size}, a toast fits, covers no control, and the last row can be scrolled clear of it`, async t => {
       const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
       const { page } = await openList(t, site, { items, viewport: { width: 360, height } })
       await setTextSize(page, percent)
@@ -380,7 +380,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('the last button beside a message is at its right edge, below the first one, too', async t => {
+  test("a toast's last button is right-aligned even when it wraps below the first", async t => {
     const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
     await quickEntryField(page).fill('sal e pimenta')
     await quickEntryButton(page).click()
@@ -390,7 +390,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(note && undo && note.x + note.width - undo.x - undo.width <= 8, JSON.stringify([note, undo]))
   })
 
-  test('with text of twice the size a list opens with rows in sight, and little stays when one scrolls', async t => {
+  test('at 200% text size, two rows are visible on load and the sticky header takes at most an eighth of the screen', async t => {
     const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
     const { page } = await openList(t, site, { items, viewport: { width: 360, height: 740 } })
     await setTextSize(page, 200)
@@ -401,7 +401,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(bar && bar.y + bar.height <= 740 / 8, JSON.stringify(bar))
   })
 
-  test('two rows are seen while one writes on a phone, whose keyboard takes the lower half', async t => {
+  test("two rows are visible while the on-screen keyboard takes half of a phone's screen", async t => {
     const items = [{ tipo: 'Leite' }, { tipo: 'Pão' }]
     const { page } = await openList(t, site, { items, viewport: { width: 360, height: 400 } })
     await quickEntryField(page).click()
@@ -409,7 +409,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(second && second.y + second.height <= 400, JSON.stringify(second))
   })
 
-  test('the line above the list has a menu, which closes by Escape and by a tap elsewhere', async t => {
+  test("the header menu has the list's links, and closes on Escape or a click outside", async t => {
     const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
     const menu = page.locator('.menu ul')
     const opener = page.locator('.menu summary')
@@ -438,7 +438,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
     [360, 150],
     [360, 200]
   ] as const) {
-    test(`all of the menu is in reach, ${width} px wide with text of ${percent} %, and sharing is there or beside it`, async t => {
+    test(`every menu link is reachable and sharing appears once, at ${width} px and ${percent}% text size`, async t => {
       const { page } = await openList(t, site, { viewport: { width, height: 740 } })
       await setTextSize(page, percent)
       await page.locator('.menu summary').click()
@@ -459,7 +459,7 @@ describe('the list in a browser', BROWSER_SUITE_OPTIONS, () => {
   }
 })
 
-/** The field is marked, and the text that describes it says `message`. */
+/** Waits until the field is marked invalid, and asserts that its description includes `message`. */
 async function expectFieldError(field: Locator, message: string): Promise<void> {
   await field.and(field.page().locator('[aria-invalid="true"]')).waitFor()
   const ids = (await field.getAttribute('aria-describedby'))?.split(' ') ?? []

@@ -15,10 +15,10 @@ import {
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }
 
-describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
+describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  /** Ana's list, open in her browser, and Rui, who is on it. */
+  /** Opens Ana's list in her browser, with Rui as a member. */
   const openSharedList = async (t: Parameters<typeof openPage>[0], count: number) => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     for (let n = 1; n <= count; n += 1) await ana.addItem({ tipo: `Produto ${n}` })
@@ -32,7 +32,7 @@ describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
     assert.equal((await client.post(`${base}/`, { entry, operation: client.hidden('operation') ?? '' })).status, 303)
   }
 
-  test('shows to each what the other does, and leaves focus and place alone', async t => {
+  test("shows and announces the other member's changes, and preserves focus and scroll position", async t => {
     const { ana, rui, base, page } = await openSharedList(t, 30)
     const box = itemCheckbox(page, 'Produto 5')
     await box.scrollIntoViewIfNeeded()
@@ -51,7 +51,7 @@ describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
     for (const type of [/Sal/, /Produto 30/]) assert.match(await getAnnouncements(), type)
   })
 
-  test('stays where it is as what was ticked goes to the basket', async t => {
+  test('does not scroll when a ticked item moves to the basket', async t => {
     const { page } = await openSharedList(t, 40)
     const getScrollY = () => page.evaluate<number>('Math.round(scrollY)')
     for (const type of ['Produto 39', 'Produto 12']) {
@@ -63,7 +63,7 @@ describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
-  test('tells nobody of what they did themselves, though its stream is faster than the list', async t => {
+  test("does not announce the user's own changes, even if the event stream is faster than the list refresh", async t => {
     const { page } = await openSharedList(t, 2)
     await page.route(
       ({ pathname }) => pathname === '/carrinho/',
@@ -79,9 +79,9 @@ describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.locator('#others').textContent(), '')
   })
 
-  test('takes no tap that was meant for a row which has just moved', async t => {
+  test('ignores a tap on a row that has just moved', async t => {
     const { rui, base, page } = await openSharedList(t, 3)
-    // A finger that comes down as the list changes under it.
+    // Simulate a tap at the moment when the list changes.
     const tapped = page.evaluate(`new Promise(done => new MutationObserver(() => {
       const label = document.querySelector('#items li label')
       const options = { bubbles: true, detail: 1 }
@@ -99,7 +99,7 @@ describe('a list that two people have open', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(await row.isChecked())
   })
 
-  test('goes from who is taken off it', async t => {
+  test('closes for a member who is removed', async t => {
     const { ana, rui, base } = await openSharedList(t, 1)
     const page = await openPage(t, site, { as: rui })
     await page.goto(`${base}/`)

@@ -29,10 +29,10 @@ import {
   translate
 } from './browser.ts'
 
-describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
+describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('a guest ticks, adds and saves on a phone, by a link and without an account', async t => {
+  test('a guest ticks, adds and saves items on a phone through a guest link', async t => {
     const owner = await signedIn(t, site.server)
     await owner.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     await owner.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
@@ -57,7 +57,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     )
   })
 
-  test('a newcomer signs up, adds, is corrected, deletes, leaves and comes back', async t => {
+  test('a new user signs up, adds items, corrects invalid input, removes an item, logs out and logs in again', async t => {
     const page = await openPage(t, site, { javaScriptEnabled: false })
     const account = newAccount()
     await signUp(page, { ...account, password: 'curta' })
@@ -93,7 +93,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['2 Pão Padaria'])
   })
 
-  test('what was ticked is saved by whatever button is pressed next', async t => {
+  test('checkbox changes are saved by whichever button is pressed next', async t => {
     const items = ['Leite', 'Pão', 'Sal', 'Ovos'].map(tipo => ({ tipo, quantidade: 2, local: 'Mercado' }))
     const { page, client } = await openList(t, site, { items, javaScriptEnabled: false })
     const getTickedNames = async () =>
@@ -122,14 +122,14 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Chá', 'Leite', 'Pão'])
     assert.deepEqual(await getTickedNames(), [])
 
-    // Back to a page that the browser kept, or loads anew: its boxes are those of the list.
+    // Whether the browser restores the page or reloads it, the checkboxes must match the saved list.
     await itemCheckbox(page, 'Leite').check()
     await page.reload()
     await expectListRows(page, ['1 Chá Em qualquer loja', '2 Pão Mercado', '2 Leite Mercado'])
     assert.equal(await itemCheckbox(page, 'Leite').isChecked(), false)
   })
 
-  test('the button that saves what was ticked is in reach from the last row of a long list', async t => {
+  test('the save button is visible from the last row of a long list', async t => {
     const items = Array.from({ length: 20 }, (_, n) => ({ tipo: `Artigo ${n}` }))
     const { page } = await openList(t, site, { items, javaScriptEnabled: false, viewport: { width: 360, height: 740 } })
     await itemCheckbox(page, 'Artigo 0').check()
@@ -139,7 +139,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('list.js.ticked', { type: 'Artigo 0' })).waitFor()
   })
 
-  test('what was ticked is saved by the button that undoes, too', async t => {
+  test('the undo button also saves checkbox changes', async t => {
     const items = ['Leite', 'Pão', 'Sal', 'Ovos'].map(tipo => ({ tipo, quantidade: 2, local: 'Mercado' }))
     const { page, client } = await openList(t, site, { items, javaScriptEnabled: false })
     const getTickedNames = async () =>
@@ -153,7 +153,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual(await getTickedNames(), ['Pão'])
     assert.equal((await client.items()).length, 4)
 
-    // It is not what the Enter key presses.
+    // Undo must not be the form's default button, which Enter presses.
     await removeItem(page, 'Sal')
     await page.getByText(translate('list.js.removed', { type: 'Sal' })).waitFor()
     await itemCheckbox(page, 'Leite').check()
@@ -162,7 +162,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     assert.equal((await client.items()).length, 3)
   })
 
-  test('what was ticked on a page whose session had ended is shown after the login, and saved with one press', async t => {
+  test('checkbox changes made after the session ended are shown after the login, and saved with one click', async t => {
     const items = ['Leite', 'Pão', 'Sal'].map(tipo => ({ tipo, quantidade: 2, local: 'Mercado' }))
     const { page, client } = await openList(t, site, { items, javaScriptEnabled: false })
     await itemCheckbox(page, 'Sal').check()
@@ -191,7 +191,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['2 Sal Mercado', '2 Pão Mercado', '✓ Leite 2 · Mercado'])
   })
 
-  test('with scripts the same buttons do what they say, and nothing else', async t => {
+  test('with JavaScript on, the language and logout buttons perform only their own action', async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Leite' }, { tipo: 'Pão' }] })
     await page.goto('/carrinho/?loja=Mercado')
     await itemCheckbox(page, 'Leite').check()
@@ -206,7 +206,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(!(await client.isSignedIn()))
   })
 
-  test('the language is chosen on the page', async t => {
+  test('the language can be switched on the page', async t => {
     const page = await openPage(t, site, { javaScriptEnabled: false })
     await page.goto('/signup')
     await page.getByRole('button', { name: 'English' }).click()
@@ -215,7 +215,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('heading', { level: 1, name: 'Crear cuenta' }).waitFor()
   })
 
-  test('the password is changed and the other sessions are ended', async t => {
+  test('a user ends their other sessions and changes their password', async t => {
     const page = await openPage(t, site, { javaScriptEnabled: false })
     const account = newAccount()
     await signUp(page, account)
@@ -249,7 +249,7 @@ describe('without scripts', BROWSER_SUITE_OPTIONS, () => {
     await page.waitForURL('**/carrinho/')
   })
 
-  test('an expired sign-up asks for the password again, and for nothing else', async t => {
+  test('an expired sign-up form asks again for the password only', async t => {
     const page = await openPage(t, site, { javaScriptEnabled: false })
     const account = newAccount()
     const password = page.getByLabel(translate('label.password'))

@@ -24,10 +24,10 @@ import {
   waitUntilTappable
 } from './outbox.ts'
 
-describe('the offline copy', BROWSER_SUITE_OPTIONS, () => {
+describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('has a change that was confirmed just before the page closed', async t => {
+  test('includes a change that was confirmed just before the page closed', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(({ method }) => (method === 'GET' ? 'drop' : undefined))
     await clickItemAction(page, 'Ovos', 'list.more')
@@ -39,7 +39,7 @@ describe('the offline copy', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Sal', '5 Pão', '5 Leite', '6 Ovos'])
   })
 
-  test('has the changes that the service worker sent', async t => {
+  test('includes the changes that the service worker sent', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     dropAllRequests(proxy)
     await itemCheckbox(page, 'Leite').click()
@@ -59,7 +59,7 @@ describe('the offline copy', BROWSER_SUITE_OPTIONS, () => {
     ])
   })
 
-  test('counts a step once whose response was lost, and shows an undo that waits', async t => {
+  test('shows a pending undo, and counts a quantity step once when its response was lost', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     const loseResponse = async (route: Route) => {
       await route.fetch()
@@ -85,7 +85,7 @@ describe('the offline copy', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
   })
 
-  test('opens from the home page, and is filtered by shop', async t => {
+  test('opens from the home page and can be filtered by shop', async t => {
     const items = [{ tipo: 'Pão', local: 'Padaria' }, { tipo: 'Sal', local: '' }, { tipo: 'Leite' }]
     const { page, client, proxy } = await openBehindProxy(t, site, { items: items, serviceWorkers: 'allow' })
     const allRows = ['5 Sal Em qualquer loja', '5 Leite Mercado', '5 Pão Padaria']

@@ -22,10 +22,10 @@ import {
 } from './browser.ts'
 import { expectListCached, expectPendingCount, openCachedPage, SAMPLE_ITEMS, submitQuickEntry } from './outbox.ts'
 
-describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
+describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  /** A list that was opened once, behind a way to the site that can be cut. */
+  /** Opens a list behind a proxy that can be cut, and waits until the service worker has cached it. */
   async function openAndCache(t: TestContext) {
     const proxy = await startTcpProxy(t, site.server.port)
     const options = {
@@ -38,7 +38,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     return { ...opened, proxy }
   }
 
-  test('the list opens, everything on it works, and all of it arrives once', async t => {
+  test('opens from the cache, queues changes across a restart, and applies each once after reconnecting', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
     const context = page.context()
@@ -53,7 +53,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await itemCheckbox(phone, 'pilhas').click()
     await expectPendingCount(phone, 5)
 
-    // As after the phone was restarted.
+    // Simulate a restart of the phone.
     await phone.close()
     const reopened = await context.newPage()
     await reopened.goto('/carrinho/')
@@ -75,7 +75,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     ])
   })
 
-  test('a panel that was closed stays closed, and the rows can still be ticked', async t => {
+  test('a closed item panel stays closed, and rows can still be ticked', async t => {
     const { page, proxy } = await openAndCache(t)
     await proxy.cut()
     await clickItemAction(page, 'Sal', 'list.more')
@@ -86,7 +86,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await itemCheckbox(page, 'Ovos').check()
   })
 
-  test('the editor shows its whole line on a phone, and covers none of its buttons', async t => {
+  test('the inline editor shows its whole line on a phone, and none of its controls is covered', async t => {
     const { page } = await openList(t, site, {
       items: SAMPLE_ITEMS,
       allowsNetworkErrors: true,
@@ -101,7 +101,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual(await findCoveredElements(page, '.editor > *'), [])
   })
 
-  test('an empty field is refused at once, and does not wait to be sent', async t => {
+  test('rejects an empty entry immediately instead of queuing it', async t => {
     const { page, proxy } = await openAndCache(t)
     await proxy.cut()
     await submitQuickEntry(page, ' ')
@@ -109,7 +109,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectOutboxDrained(page)
   })
 
-  test('the first item of an empty list can be counted up, and goes to the basket', async t => {
+  test('the first item of an empty list can be incremented and ticked before it is sent', async t => {
     const { page, client } = await openList(t, site, { allowsNetworkErrors: true })
     await page.context().setOffline(true)
     await submitQuickEntry(page, 'pilhas')
@@ -121,7 +121,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['✓ 2 pilhas'])
   })
 
-  /** Joins somebody else's list, and opens it until the worker has kept it. */
+  /** Joins another user's list, opens it, and waits until the service worker has cached it. */
   async function openSharedList(t: TestContext) {
     const opened = await openAndCache(t)
     const owner = await signedIn(t, site.server)
@@ -133,7 +133,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     return { ...opened, base, isCached }
   }
 
-  test('the icon on the home screen opens the list that was open last, as it does with a signal', async t => {
+  test("the web app's start URL opens the most recently used list, both online and offline", async t => {
     const { page, client, proxy, base } = await openSharedList(t)
     const manifest = await client.get((await page.locator('link[rel="manifest"]').getAttribute('href')) ?? '')
     const start: string = JSON.parse(manifest.text).start_url
@@ -144,7 +144,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['5 Chá Mercado'])
   })
 
-  test('a list that was found to be gone is no longer kept', async t => {
+  test('evicts a list from the cache once the user has lost access to it', async t => {
     const { page, client, base, isCached } = await openSharedList(t)
     await client.get(`${base}/partilhar`)
     await client.post(`${base}/partilhar/sair`, {})
@@ -152,11 +152,11 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await eventually(async () => assert.equal(await isCached(), false))
   })
 
-  test('the field is emptied also when another tab sends what was written', async t => {
+  test('clears the quick-entry field when another tab sends the entry', async t => {
     const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS })
     const other = await page.context().newPage()
     await other.goto('/carrinho/')
-    // The other tab is still sending its tick, and so sends the next entry, too.
+    // The other tab is still sending its tick, so it also sends the next entry.
     await other.route('**/marcar', async route => {
       await submitQuickEntry(page, 'pilhas')
       await route.continue()
@@ -166,7 +166,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await eventually(async () => assert.equal(await quickEntryField(page).inputValue(), ''))
   })
 
-  test('what still waits can be taken back', async t => {
+  test('a pending change can be undone', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
     await itemCheckbox(page, 'Leite').click()
@@ -178,7 +178,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
   })
 
-  test('what others did meanwhile holds: a tick of what is gone is told, and holds up nothing', async t => {
+  test('preserves concurrent changes, and reports a tick of a removed item without blocking the outbox', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
     await itemCheckbox(page, 'Leite').click()
@@ -198,7 +198,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectOutboxDrained(page)
   })
 
-  test('an item is changed, gets a picture, and the basket is cleared', async t => {
+  test('queues an edit, a picture and the clearing of ticked items, and applies them after reconnecting', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
     await itemCheckbox(page, 'Sal').click()
@@ -216,7 +216,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
       .locator('input[type="file"]')
       .setInputFiles({ name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() })
     await expectPendingCount(page, 3)
-    // What was ticked goes to the basket by itself, from where it can be cleared.
+    // Ticked items move to the basket automatically, and can be cleared from there.
     await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado', '✓ Sal 5'])
     await page.locator('button.clear').click()
     await expectPendingCount(page, 4)
@@ -229,9 +229,9 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('#items a.ph').waitFor()
   })
 
-  test('a page of an earlier release opens with its own scripts, and becomes one of today', async t => {
+  test('a cached page of an earlier release runs with its own scripts, and updates after reconnecting', async t => {
     const { page, client, proxy } = await openAndCache(t)
-    // As if the site had been updated since this page was kept.
+    // Simulate an upgrade of the site since this page was cached.
     await page.evaluate(`(async () => {
       for (const name of await caches.keys()) {
         const cache = await caches.open(name)
@@ -258,7 +258,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
   })
 
   // A hard reload bypasses the worker, as does a page that loads while the worker is activated.
-  test('a page that bypassed the worker is kept, too', async t => {
+  test('caches a page that bypassed the service worker', async t => {
     const { page, proxy } = await openAndCache(t)
     await page.evaluate('caches.keys().then(names => Promise.all(names.map(name => caches.delete(name))))')
     const devTools = await page.context().newCDPSession(page)
@@ -268,7 +268,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await openCachedPage(page)
   })
 
-  test('of a long list the further pages open, too', async t => {
+  test('the later pages of a long list open from the cache', async t => {
     const proxy = await startTcpProxy(t, site.server.port)
     const options = {
       baseURL: `http://127.0.0.1:${proxy.port}`,
@@ -300,7 +300,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectPendingCount(page, 1)
   })
 
-  test('two tabs show and send the same, in the order in which it was done', async t => {
+  test('two tabs share one outbox, and their changes are sent in order', async t => {
     const { page, client } = await openAndCache(t)
     const other = await page.context().newPage()
     await other.goto('/carrinho/')
@@ -318,7 +318,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Ovos', '5 Sal', '✓ 5 Leite', '5 Pão'])
   })
 
-  test('takes no more than it can keep, and says so', async t => {
+  test('rejects a change with a message when the outbox has 1,000 entries', async t => {
     const { page, proxy } = await openAndCache(t)
     await proxy.cut()
     await itemCheckbox(page, 'Leite').click()
@@ -340,7 +340,7 @@ describe('without a signal', BROWSER_SUITE_OPTIONS, () => {
     await eventually(async () => assert.equal(await itemCheckbox(page, 'Pão').isChecked(), false))
   })
 
-  test('another account on the same phone sees and sends nothing of it', async t => {
+  test("a second account on the same device sees none of the first account's cached data", async t => {
     const { page, client, proxy } = await openAndCache(t)
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })

@@ -30,7 +30,7 @@ const assets = join(REPO_ROOT, 'dist/static')
 const readAsset = (name: string) => readFileSync(join(assets, name), 'utf8')
 const listAssets = (extension: string) => readdirSync(assets).filter(name => name.endsWith(extension))
 
-describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
+describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
@@ -42,7 +42,7 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
     return opened
   }
 
-  test('the list adds, says what is wrong, and deletes, without a reload', async t => {
+  test('the list page validates, adds and removes items without a reload', async t => {
     const { page } = await openOldList(t)
     await markWindow(page)
     await quickEntryButton(page).click()
@@ -62,7 +62,7 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await quantityField(page).inputValue(), '2')
   })
 
-  test('with a bad signal the list keeps trying to add and to delete, and loses nothing', async t => {
+  test('the list page retries an addition and a removal until the server is reachable', async t => {
     const proxy = await startTcpProxy(t, site.server.port)
     const { page, client } = await openOldList(t, {
       items: [{ tipo: 'Sal' }],
@@ -79,12 +79,12 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['6 Leite'])
   })
 
-  test('an answer that never comes is given up, and asked for again', async t => {
+  test('a request without a response times out and is retried', async t => {
     const { page } = await openOldList(t)
     let requestCount = 0
     await page.route('/carrinho/', route => {
       requestCount += 1
-      // The first is left hanging, as a dead balancer does.
+      // Leave the first request hanging, as a dead load balancer would.
       return requestCount > 1 ? route.fallback() : undefined
     })
     await page.clock.install()
@@ -94,7 +94,7 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['6 Leite Mercado'])
   })
 
-  test('a form that could not be delivered sends itself again', async t => {
+  test('the page for an undelivered form resubmits it automatically', async t => {
     const { page } = await openOldList(t)
     await page.context().clearCookies({ name: 'carrinho_csrf' })
     let posts = 0
@@ -102,7 +102,7 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
       if (route.request().method() !== 'POST') return route.fallback()
       posts += 1
       const response = await route.fetch()
-      // The page of an expired form, made to be that of an outage.
+      // Turn the expired-form page into the outage page, which retries by itself.
       const body = (await response.text()).replace('<send-again>', '<send-again after="1">')
       return route.fulfill({ response, body })
     })
@@ -113,7 +113,7 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(posts, 2)
   })
 
-  test('the page for demonstrations measures and writes', async t => {
+  test('the cluster demo page measures and writes', async t => {
     const page = await openPage(t, site)
     await emulateOldBrowser(page)
     await page.goto('/cluster')
@@ -124,8 +124,8 @@ describe('phones five years old', BROWSER_SUITE_OPTIONS, () => {
   })
 })
 
-describe('what is delivered', () => {
-  test('has no syntax that the oldest browsers do not read', () => {
+describe('the built assets', () => {
+  test('scripts use no syntax that the oldest supported browsers cannot parse', () => {
     const scripts = listAssets('.js')
     assert.ok(scripts.length > 0)
     for (const name of scripts) {
@@ -139,26 +139,26 @@ describe('what is delivered', () => {
     }
   })
 
-  /** Without them a page looks plainer, and nothing moves, overlaps or is cut off. */
+  /** Without these features a page looks plainer, but nothing moves, overlaps or is cut off. */
   const harmlessFeatures = [
     ':focus-visible',
-    'appearance', // known there by its older name
+    'appearance', // supported there under its older name
     'color-scheme',
     'container-type',
     'cursor: pointer',
     'cursor: progress',
-    'field-sizing', // asked for with @supports: the note's field does not grow
+    'field-sizing', // guarded by @supports; without it the note field does not grow
     'forced-color-adjust',
     'hyphens',
-    // They do not move what is in sight either.
+    // Browsers without this property do no scroll anchoring anyway.
     'overflow-anchor',
     'resize',
-    'scrollbar-width', // the ways from the list have a scroll bar
+    'scrollbar-width', // without it the list's navigation links show a scroll bar
     'text-size-adjust',
     'text-wrap'
   ]
 
-  test('has no styles that the oldest browsers miss', () => {
+  test('style sheets use only harmless features that the oldest supported browsers lack', () => {
     const sheets = listAssets('.css')
     assert.ok(sheets.length > 0)
     const found = new Set(sheets.flatMap(name => findUnsupportedCss(readAsset(name))))
@@ -168,7 +168,7 @@ describe('what is delivered', () => {
 
 const emulateOldBrowser = (page: Page): Promise<unknown> => page.addInitScript(removeBrowserApis, UNSUPPORTED_API_PATHS)
 
-/** That the page is as old as it says. */
+/** Asserts that the newer APIs were removed from the page, and that the older ones remain. */
 async function assertOldBrowserEmulated(page: Page): Promise<void> {
   const isPresent = await page.evaluate(`[
     'timeout' in AbortSignal, 'any' in AbortSignal, 'hasOwn' in Object, 'at' in Array.prototype, 'findLast' in Array.prototype,

@@ -1,9 +1,9 @@
 import bcd from '@mdn/browser-compat-data' with { type: 'json' }
 import type { CompatStatement, Identifier, SimpleSupportStatement } from '@mdn/browser-compat-data'
 
-/** The oldest browsers that everything has to work in: of the phones that were new five years ago, and some before. */
+/** The oldest supported browsers: those of phones that were new five years ago, and of some older ones. */
 const OLDEST_BROWSERS = { safari_ios: '14', chrome_android: '87', firefox: '84' } as const
-/** The newest edition of JavaScript whose syntax all of them read. */
+/** The newest ECMAScript edition whose syntax all supported browsers can parse. */
 export const MAX_ECMA_VERSION = 2021
 
 const isAtMost = (version: string, limit: string): boolean => {
@@ -17,7 +17,7 @@ function isSupportedBy(statement: SimpleSupportStatement, version: string): bool
   return isAtMost(added, version) && !(typeof removed === 'string' && isAtMost(removed, version))
 }
 
-/** One of the oldest browsers does not have it. */
+/** Returns true if at least one of the oldest supported browsers lacks the feature. */
 const isUnsupported = ({ support }: CompatStatement): boolean =>
   Object.entries(OLDEST_BROWSERS).some(([browser, version]) => {
     const statements = [support[browser as keyof typeof OLDEST_BROWSERS] ?? { version_added: false as const }].flat()
@@ -30,10 +30,13 @@ const isUnsupportedAt = (tree: Identifier | undefined, ...path: string[]): boole
   return node?.__compat ? isUnsupported(node.__compat) : false
 }
 
-/** What Playwright itself uses in a page that it asks something. */
+/** APIs that Playwright itself needs to evaluate code in a page. */
 const NEEDED_BY_PLAYWRIGHT = ['BigInt64Array', 'BigUint64Array']
 
-/** What one of the oldest browsers lacks of objects and methods, each as the path to it: `['AbortSignal', 'timeout_static']`. */
+/**
+ * The objects and methods that an oldest supported browser lacks, each as a path such as `['AbortSignal',
+ * 'timeout_static']`.
+ */
 export const UNSUPPORTED_API_PATHS: string[][] = [bcd.api as Identifier, bcd.javascript.builtins as Identifier]
   .flatMap(tree => findUnsupportedPaths(tree, []))
   .filter(([name = '']) => !NEEDED_BY_PLAYWRIGHT.includes(name))
@@ -42,7 +45,7 @@ function findUnsupportedPaths(tree: Identifier, path: string[]): string[][] {
   return Object.entries(tree).flatMap(([key, value]) => {
     if (key === '__compat' || key === path.at(-1)) return []
     const child = value as Identifier
-    // On `window`, they are objects of their own.
+    // Members of `PlotWindow` are globals.
     const childPath = path[0] === 'Window' ? [key] : [...path, key]
     if (child.__compat && isUnsupported(child.__compat)) return [childPath]
     return findUnsupportedPaths(child, path.length === 0 ? [key] : childPath)
@@ -50,8 +53,8 @@ function findUnsupportedPaths(tree: Identifier, path: string[]): string[][] {
 }
 
 /**
- * Runs in the page, before its scripts: what `paths` names is as if it had never been there. No function inside of it, as
- * it is sent to the page as text.
+ * Deletes the APIs at `paths`. Runs in the page before its scripts. It must contain no inner function, because it is
+ * sent to the page as text.
  */
 export function removeBrowserApis(paths: string[][]): void {
   const { hasOwnProperty: hasOwn } = Object.prototype
@@ -62,13 +65,13 @@ export function removeBrowserApis(paths: string[][]): void {
     let owner = globalThis as unknown as ApiObject | undefined
     for (const step of path.slice(0, -1)) owner = owner?.[step]
     if (!owner) continue
-    // Objects of a kind that does not exist have no members of that kind either.
+    // When an interface is removed, remove its prototype's members too, so that existing instances lose them.
     const members = /^[A-Z]/.test(name) && hasOwn.call(owner, name) ? owner[name]?.prototype : undefined
     for (const member of members ? Object.getOwnPropertyNames(members) : []) {
       if (members && member !== 'constructor') Reflect.deleteProperty(members, member)
     }
     Reflect.deleteProperty(owner, name)
-    // `Response.json()` is young, that of each response is not.
+    // The static `Response.json()` is recent, but the instance method of the same name is not.
     if (owner.prototype && name === key) Reflect.deleteProperty(owner.prototype, name)
   }
 }
@@ -94,11 +97,13 @@ function findUnsupportedInValue(property: string, value: string): string[] {
   )
 }
 
-/** What a stylesheet uses that one of the oldest browsers does not know, and has no other declaration for. */
+/**
+ * Returns the features in a style sheet that an oldest supported browser lacks and that have no fallback declaration.
+ */
 export function findUnsupportedCss(css: string): string[] {
   const found: string[] = []
   const plain = css.replace(/\/\*[\s\S]*?\*\//g, '').replace(/"[^"]*"|'[^']*'/g, '""')
-  /** For each open block: the properties it already has in words that all browsers know. */
+  /** For each open block, the properties that already have a declaration which all browsers support. */
   const blocks: Set<string>[] = []
   for (const [, text = '', end] of plain.matchAll(/([^{};]*)([{};])/g)) {
     const part = text.trim()

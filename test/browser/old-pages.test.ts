@@ -17,7 +17,7 @@ import { openOldPage } from './old-pages.ts'
 
 const row = (page: Page, type: string) => page.locator('#items li:not(.gone)', { hasText: type })
 
-describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS, () => {
+describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   async function open(t: TestContext, commit: string, file = 'list.html') {
@@ -32,7 +32,7 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
   }
 
   for (const commit of ['68212b8', '3134f10']) {
-    // At once, as three seconds after the last tap it fetches the list.
+    // Run all taps at once, because the page refetches the list three seconds after the last tap.
     for (const [behaviour, taps, expected] of [
       [
         'ticks, changes quantities and adds items',
@@ -44,7 +44,7 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
       ['clears ticked items', `document.querySelector('.clear').click()`, ['5 Leite']],
       ['removes an item', `tap('Leite', '.x')`, ['✓ 5 Pão']]
     ] as const) {
-      test(`of ${commit} ${behaviour}, and then loads the page of today`, async t => {
+      test(`a page of release ${commit} ${behaviour}, and then loads the current page`, async t => {
         const { client, page } = await open(t, commit)
         await page.evaluate(`{
         const rows = [...document.querySelectorAll('#items li')]
@@ -52,17 +52,17 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
         ${taps}
       }`)
         await expectSavedItems(client, [...expected])
-        // Rows that its script does not know do not come into it.
+        // The old script must not insert rows in a format that it does not know.
         const amount = page.locator('#items [name="artigo"]').first()
         await amount.waitFor()
-        // Before its scripts have run, a tap there leads to the item's page.
+        // Until the new page's scripts have run, this tap would open the item's page.
         await page.waitForLoadState()
         await amount.click()
         await page.locator('.panel').waitFor()
       })
     }
 
-    test(`of ${commit} changes an item`, async t => {
+    test(`a page of release ${commit} edits an item`, async t => {
       const { client, page } = await open(t, commit, 'item.html')
       await page.locator('#f-product_type').fill('Leite magro')
       await page.locator('#f-quantity').fill('7')
@@ -71,11 +71,11 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
     })
   }
 
-  test('of this release goes on until nobody uses it, and takes what was typed to the next one', async t => {
+  test('a page of this release reloads only when it is idle, and preserves the typed text', async t => {
     const { client, page } = await openList(t, site, { items: [{ tipo: 'Leite' }] })
     await markWindow(page)
     await quantityButton(page, 'Leite').click()
-    // The script's name is how a page tells its release from the server's.
+    // A page detects a new release by comparing its script's name with the server's.
     await page
       .locator('script[type="module"]')
       .evaluate(script => script.setAttribute('src', '/static/app.EARLIER1.js'))
@@ -99,7 +99,7 @@ describe('a tab that was open while the site was updated', BROWSER_SUITE_OPTIONS
     assert.equal(await quickEntryField(page).inputValue(), '')
   })
 
-  test('of the first release takes away and adds, and goes on from the rows that it gets', async t => {
+  test('a page of the first release removes and adds items, and works with the rows that it receives', async t => {
     const { client, page } = await open(t, '1ab4e49')
     await row(page, 'Pão').locator('.x').click()
     await expectSavedItems(client, ['5 Leite'])

@@ -5,9 +5,9 @@ import type { Page } from 'playwright-core'
 import type { Account, Client } from '../helper.ts'
 
 /**
- * Pages and scripts of earlier releases, as their servers sent them, in a folder for each commit: the list of an account that
- * has "Leite" and "Pão" on it, and what its page asks for. Made by checking the commit out, starting it, saving `/carrinho/` and
- * the files of `dist/static` that it names, and putting `~…~` where another account's page has something else.
+ * Pages and scripts of earlier releases as their servers sent them, in one folder per commit. The list page has the
+ * items "Leite" and "Pão". To add a release, check it out, start it, save `/carrinho/` and the files of `dist/static`
+ * that it references, and replace account-specific values with `~…~` placeholders.
  */
 const OLD_PAGES_DIR = join(import.meta.dirname, 'old-pages')
 
@@ -17,7 +17,7 @@ interface OldItem {
   version: number
 }
 
-/** Opens a page that was made by an earlier release, as a tab has it that was open while the site was updated. */
+/** Opens a page that an earlier release rendered, to simulate a tab that stayed open across an upgrade. */
 export async function openOldPage(
   page: Page,
   client: Client & { account: Account },
@@ -37,7 +37,7 @@ export async function openOldPage(
     .replaceAll('~account~', account)
     .replaceAll('~version~', String(items.find(({ tipo }) => tipo === 'Pão')?.version))
     .replace(/~(Leite|Pão)~/g, (_, tipo: string) => findId(tipo))
-    // Of the other files it needs none.
+    // The page needs none of its other assets.
     .replace(/<link [^>]*>/g, '')
   for (const name of scripts) {
     await page.route(`**/static/${name}`, route =>

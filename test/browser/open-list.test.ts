@@ -23,7 +23,7 @@ import {
   writeOutboxEntries
 } from './outbox.ts'
 
-describe('an open list', BROWSER_SUITE_OPTIONS, () => {
+describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   async function openAsMember(t: TestContext) {
@@ -35,7 +35,7 @@ describe('an open list', BROWSER_SUITE_OPTIONS, () => {
     return { page, owner, member }
   }
 
-  test('says that its session has ended, and leads to the login', async t => {
+  test('reports that its session has ended, and links to the login page', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     await client.logout()
     proxy.intercept()
@@ -43,7 +43,7 @@ describe('an open list', BROWSER_SUITE_OPTIONS, () => {
     await page.waitForURL('**/login?next=%2Fcarrinho%2F')
   })
 
-  test('stays live although no script but the first could be loaded', async t => {
+  test('receives live updates even if only the entry script loads', async t => {
     const client = await signedIn(t, site.server)
     const page = await openPage(t, site, { as: client, allowsNetworkErrors: true })
     await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
@@ -52,7 +52,7 @@ describe('an open list', BROWSER_SUITE_OPTIONS, () => {
     await itemCheckbox(page, 'Chá').waitFor()
   })
 
-  test('returns to the server’s rows after a receipt of an addition that changed nothing', async t => {
+  test("shows the server's rows again after the receipt of an addition that changed nothing", async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }] })
     await openWithEventStream(page, '/carrinho/?loja=Lidl')
     const tea = (await client.items()).find(({ tipo }) => tipo === 'Chá')
@@ -67,7 +67,7 @@ describe('an open list', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['5 Sal Lidl'])
   })
 
-  test('follows a new name and a new role', async t => {
+  test("updates when the list is renamed or the member's role changes", async t => {
     const { page, owner, member } = await openAsMember(t)
     await owner.get('/carrinho/opcoes')
     await owner.post('/carrinho/nome', { name: 'Casa' })
@@ -78,7 +78,7 @@ describe('an open list', BROWSER_SUITE_OPTIONS, () => {
     await quickEntryField(page).waitFor()
   })
 
-  test('keeps what a removed member has just written, as a notice on their own list', async t => {
+  test("preserves a removed member's last entry as a notice on their own list", async t => {
     const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     const base = await joinList(owner, member)
     const page = await openPage(t, site, { as: member, blocksEventStream: true })
@@ -92,7 +92,7 @@ describe('an open list', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await quickEntryField(page).inputValue(), '12 peras')
   })
 
-  test('does not tell a removed member that they can restore it', async t => {
+  test('tells a removed member that the list is closed to them, not that it can be restored', async t => {
     const { page, owner, member } = await openAsMember(t)
     await setRole(owner, member, 'none')
     await page.getByText(translate('listClosed.text')).waitFor()

@@ -17,7 +17,7 @@ import {
 
 const name = 'Escola'
 
-describe('signing in at a provider', BROWSER_SUITE_OPTIONS, () => {
+describe('OpenID login in a browser', BROWSER_SUITE_OPTIONS, () => {
   const env: Env = {}
   const scope = suiteScope()
   let provider: OpenIdProvider
@@ -30,7 +30,7 @@ describe('signing in at a provider', BROWSER_SUITE_OPTIONS, () => {
 
   for (const language of SUPPORTED_LANGUAGES) {
     for (const javaScriptEnabled of [true, false]) {
-      test(`opens the page that was asked for, in ${language}, ${javaScriptEnabled ? 'with' : 'without'} scripts`, async t => {
+      test(`signs up, returns to the requested page and sets a password (${language}, ${javaScriptEnabled ? 'with' : 'without'} JavaScript)`, async t => {
         const translate = getTranslatorForLanguage(language)
         const { email } = newAccount()
         provider.add(email, { email, email_verified: true, name: 'Ana' })
@@ -68,7 +68,7 @@ describe('signing in at a provider', BROWSER_SUITE_OPTIONS, () => {
     }
   }
 
-  test('asks for the password of an account that is there, on a page that fits a phone', async t => {
+  test("asks for an existing account's password before linking it, on a page that fits a phone", async t => {
     const { account } = await signedIn(t, site.server)
     const { email, password } = account
     provider.add(email, { email, email_verified: true })
@@ -88,7 +88,7 @@ describe('signing in at a provider', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('flash.openidJoined', { name })).waitFor()
   })
 
-  test('the shared-computer checkbox applies to the provider’s button, without scripts', async t => {
+  test("the shared-computer checkbox applies to the provider's button, without JavaScript", async t => {
     const { email } = newAccount()
     provider.add(email, { email, email_verified: true })
     const page = await openPage(t, site, { javaScriptEnabled: false, externalOrigin: provider.issuer })
@@ -119,7 +119,7 @@ describe('signing in at a provider', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('flash.signedUp', { name: 'Rui' })).waitFor()
   })
 
-  test('works beside the worker that keeps lists, and asks nobody twice whom the provider knows still', async t => {
+  test("works with the service worker active, and reuses the provider's session for a second login", async t => {
     const { email } = newAccount()
     provider.add(email, { email, email_verified: true, name: 'Ana' })
     const page = await openPage(t, site, { serviceWorkers: 'allow', externalOrigin: provider.issuer })

@@ -37,11 +37,11 @@ import {
 
 const untouched = ['5 Sal', '5 Pão', '5 Leite', '5 Ovos']
 
-describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
+describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const sender of ['the page', 'the service worker']) {
-    test(`a quantity that was not added stays a question across reloads, when ${sender} sent it`, async t => {
+    test(`the prompt about a quantity that was not added survives a reload when ${sender} sent the change`, async t => {
       const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
       dropAllRequests(proxy)
       await submitQuickEntry(page, '12 peras')
@@ -65,13 +65,13 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('every change that was counted as waiting is counted as sent', async t => {
+  test('every change that was counted as pending is counted as sent', async t => {
     const { page, proxy } = await openBehindProxy(t, site)
     dropAllRequests(proxy)
     await itemCheckbox(page, 'Leite').click()
     await expectPendingCount(page, 1)
     const getAnnouncements = await recordAnnouncements(page, 'outbox-state')
-    // The second tick is made while the first one's successful try is under way, so no try of its own fails.
+    // The second tick happens during the first tick's successful attempt, so it never fails an attempt itself.
     const isTicked = new Promise<void>(resolve => {
       const tickBread = async (route: Route) => {
         proxy.intercept()
@@ -88,7 +88,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(expected.includes(texts.findLast(Boolean)), texts.join(' → '))
   })
 
-  test('signing out deletes the receipts, and keeps what waits', async t => {
+  test('logging out deletes receipts and preserves pending changes', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     await itemCheckbox(page, 'Leite').click()
     await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
@@ -108,7 +108,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     )
   })
 
-  test('a question and a rejection outlast the next toast, also online', async t => {
+  test('a prompt and a rejection notice outlast the next toast, even online', async t => {
     const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS, blocksEventStream: true })
     await client.postJson('/apagar_artigo', { id: (await client.items()).find(({ tipo }) => tipo === 'Sal')?.id })
     await itemCheckbox(page, 'Sal').click()
@@ -123,7 +123,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Pão', '5 Leite', '5 Ovos', '1 doce'])
   })
 
-  test('a new change of an item waits behind one that is held for its age, and other items go on', async t => {
+  test('a change that is held for its age blocks later changes of the same item, but not of other items', async t => {
     const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS })
     const id = String((await client.items()).find(({ tipo }) => tipo === 'Leite')?.id)
     const held = {
@@ -146,7 +146,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, ['5 Sal', '✓ 5 Pão', '5 Leite', '5 Ovos'])
   })
 
-  test('deleting an unsent item leaves the one that somebody else added meanwhile', async t => {
+  test('removing an unsent item does not remove the same item added by another user', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     dropAllRequests(proxy)
     await submitQuickEntry(page, 'chá')
@@ -159,7 +159,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.locator('#questions p').count(), 0)
   })
 
-  test('an edit of an item that somebody deleted is shown as not done', async t => {
+  test('an edit of an item that another user removed is reported as not saved', async t => {
     const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS, allowsNetworkErrors: true })
     await quickEntryField(page).focus()
     await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
@@ -175,7 +175,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     await noticeWithText(page, translate('flash.goneOne', { type: 'Sal' })).waitFor()
   })
 
-  test('changes reach a first list that was handed over meanwhile, and the page follows it', async t => {
+  test('pending changes reach a first list whose ownership was transferred, and the page follows it', async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     const partner = await signedIn(t, site.server)
     const base = await joinList(client, partner)
@@ -196,7 +196,7 @@ describe('the outcome of a waiting change', BROWSER_SUITE_OPTIONS, () => {
     await expectSavedItems(client, [])
   })
 
-  test('after a restore, entries of release 1.0 hit no other items, and the open page follows the list', async t => {
+  test('after a restore, outbox entries of release 1.0 affect no other items, and the open page shows the restored list', async t => {
     const proxy = await startHttpProxy(t, site.server.port)
     const { page, client } = await openList(t, site, {
       items: SAMPLE_ITEMS,

@@ -9,7 +9,7 @@ import { openList, quickEntryButton, quickEntryField, translate } from './browse
 
 export const SAMPLE_ITEMS = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 
-/** Waits until the service worker has cached the list, and what it needs. */
+/** Waits until the service worker has cached the list page, the offline page and their assets. */
 export const expectListCached = (page: Page): Promise<void> =>
   eventually(async () => {
     const cached = (await page.evaluate(`(async () => {
@@ -25,7 +25,7 @@ export const expectListCached = (page: Page): Promise<void> =>
       )
   })
 
-/** Opens a list behind a proxy. With the service worker, it waits until the list is cached. */
+/** Opens a list behind an HTTP proxy. If service workers are allowed, also waits until the list is cached. */
 export async function openBehindProxy(
   t: TestContext,
   site: Parameters<typeof openList>[1],
@@ -44,7 +44,7 @@ export async function openBehindProxy(
 
 export const dropAllRequests = (proxy: HttpProxy): void => proxy.intercept(() => 'drop')
 
-/** A tap on a row that has just moved is ignored. */
+/** Waits long enough for a tap to count: the page ignores a tap on a row that has just moved. */
 export const waitUntilTappable = (page: Page): Promise<void> => page.waitForTimeout(500)
 
 /** Opens a page that the service worker serves from its cache. */
@@ -62,7 +62,7 @@ export async function submitQuickEntry(page: Page, text: string): Promise<void> 
 export const expectPendingCount = (page: Page, count: number): Promise<void> =>
   page.locator('outbox-state').getByText(translate('list.js.unsentCount', { count })).waitFor()
 
-/** A notice above the list. */
+/** Locates a notice above the list by its text. */
 export const noticeWithText = (page: Page, hasText: string): Locator => page.locator('#questions p', { hasText })
 
 export const clickButton = (within: Locator, name: string): Promise<void> =>
@@ -82,7 +82,7 @@ export async function triggerBackgroundSync(page: Page, origin: string): Promise
   await devtools.send('ServiceWorker.dispatchSyncEvent', { origin, registrationId, tag: 'outbox', lastChance: false })
 }
 
-/** Writes entries into IndexedDB as they are. */
+/** Writes raw outbox entries to IndexedDB. */
 export const writeOutboxEntries = (page: Page, entries: object[]): Promise<unknown> =>
   page.evaluate(`new Promise(resolve => {
     const opening = indexedDB.open('carrinho', 1)
@@ -93,7 +93,7 @@ export const writeOutboxEntries = (page: Page, entries: object[]): Promise<unkno
     }
   })`)
 
-/** Reads the entries from IndexedDB as they are, without creating the database. */
+/** Reads the raw outbox entries from IndexedDB, without creating the database. */
 export const readOutboxEntries = (page: Page): Promise<{ name: string }[]> =>
   page.evaluate(`new Promise(resolve => {
     const opening = indexedDB.open('carrinho', 1)

@@ -32,7 +32,7 @@ const isShown = (page: Page) =>
     return image.naturalWidth === 240
   })()`)
 
-/** The page may still be coming when it says that one was added. */
+/** Waits for the page to load first, because it may still be loading when it shows the confirmation. */
 async function expectOnePicture(page: Page): Promise<void> {
   await page.waitForLoadState()
   assert.equal(await page.locator('.photos li').count(), 1)
@@ -47,7 +47,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     return { client, id: (await client.items())[0]?.id }
   }
 
-  test('a photograph is made small on the phone, without where and when, seen on the item and the list, and taken back', async t => {
+  test('a photo is resized and stripped of EXIF data before upload, shown on the item and list, and its removal can be undone', async t => {
     const { client } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto('/carrinho/')
@@ -66,12 +66,12 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     const sent = (await posted).postDataBuffer()
     await page.getByText(translate('flash.pictureAdded')).waitFor()
     assert.ok(await isShown(page))
-    // Chromium hands over no file that it sends from memory: then the server's own test tells.
+    // Chromium does not expose the body of an upload from memory. In that case the server's own test covers this.
     if (sent) assert.ok(!sent.includes('Telefone') && !sent.includes('Exif'), 'no EXIF data is uploaded')
     assert.deepEqual(await findAxeViolations(page), [])
     assert.deepEqual(await findOverflowingElements(page), [])
 
-    // As it was held: upright.
+    // The picture is upright, as its EXIF orientation specifies.
     const [width, height] = await page.evaluate<[number, number]>(`(async () => {
       const image = new Image()
       image.src = document.querySelector('.photos a').href
@@ -89,7 +89,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).waitFor()
   })
 
-  test('what is none is said at the field, with what was chosen still chosen; then another one is added', async t => {
+  test('an invalid file shows a field error and stays selected, and a valid one can then be added', async t => {
     const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
@@ -108,7 +108,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectOnePicture(page)
   })
 
-  test('signed out meanwhile, it is sent after the login', async t => {
+  test('a picture chosen after the session ended is uploaded after the login', async t => {
     const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
@@ -121,7 +121,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).waitFor()
   })
 
-  test('while there is no answer it waits, is sent again, and is there once', async t => {
+  test('an upload without a response is queued, retried and stored once', async t => {
     const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client, allowsNetworkErrors: true })
     const path = `/carrinho/artigo/${id}/fotografias`
@@ -131,7 +131,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
       if (route.request().method() !== 'POST') return route.continue()
       attempts += 1
       if (attempts > 2) return route.continue()
-      // Once before it arrived, once after it was done.
+      // The first attempt fails before it reaches the server, the second after it was applied.
       if (attempts === 2) await route.fetch({ maxRedirects: 0 })
       return route.abort('connectionreset')
     })
@@ -144,7 +144,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(attempts, 3)
   })
 
-  test('without scripts it is the server that makes it small', async t => {
+  test('without JavaScript, the server rejects a missing or invalid file and accepts a full-size photo', async t => {
     const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
@@ -160,7 +160,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectOnePicture(page)
   })
 
-  test('without scripts one that is much too large is refused at the field: the answer is seen', async t => {
+  test('without JavaScript, a 100 MB file gets a field error that the browser displays', async t => {
     const { client, id } = await createUserWithItem(t)
     const page = await openPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)

@@ -41,7 +41,7 @@ const RESPONSES: Record<string, ProxyResponse> = {
   'a CDN’s JSON with X-Served-By': { status: 200, body: '{"status":"ok"}', headers: cdn }
 }
 
-describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, () => {
+describe('responses that come from a proxy instead of the application', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const [name, response] of Object.entries(RESPONSES)) {
@@ -63,7 +63,7 @@ describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, ()
     })
   }
 
-  test('a reload shows the cached list in place of a 404, but reaches a proxy’s login', async t => {
+  test("a reload shows the cached list instead of a CDN's 404, but shows a proxy's login page", async t => {
     const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(() => RESPONSES['a CDN’s 404 with X-Served-By'])
     await openCachedPage(page)
@@ -77,7 +77,7 @@ describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, ()
     await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
-  test('a redirect to a login on another host is reported, whether or not a change waits', async t => {
+  test('a redirect to a login on another host is reported, with or without a pending change', async t => {
     const login = await startHttpProxy(t, site.server.port)
     login.intercept(() => loginPage)
     const { page, client, proxy } = await openBehindProxy(t, site, { externalOrigin: login.url })
@@ -95,7 +95,7 @@ describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, ()
     await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
-  test('Background Sync is repeated while a proxy refuses an entry', async t => {
+  test('Background Sync is retried while a proxy rejects an outbox entry', async t => {
     const { page, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(({ method }) => (method === 'POST' ? { status: 403, body: 'Forbidden' } : undefined))
     await itemCheckbox(page, 'Leite').click()
@@ -149,7 +149,7 @@ describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, ()
       await stuck.waitFor()
       await waitUntilTappable(page)
       if (choice === 'list.js.retry') {
-        // The proxy lets the picture through from the press on, so that no retry of the outbox's own takes the button away.
+        // Lift the limit only at the click, so that an automatic retry cannot succeed first and remove the button.
         await page.exposeFunction('raiseLimit', () => proxy.intercept())
         await page.evaluate("addEventListener('click', () => raiseLimit(), true)")
       }
@@ -162,7 +162,7 @@ describe('a response that is not the application’s', BROWSER_SUITE_OPTIONS, ()
     })
   }
 
-  test('a picture that an item’s own page sends to a proxy’s login waits in the outbox', async t => {
+  test("a picture uploaded from an item's page stays in the outbox when a proxy returns its login page", async t => {
     const { page, client, proxy } = await openBehindProxy(t, site)
     const [item] = await client.items()
     await page.goto(`/carrinho/artigo/${item?.id}/fotografias`)

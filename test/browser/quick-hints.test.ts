@@ -11,10 +11,10 @@ import {
   translate
 } from './browser.ts'
 
-describe('what is said below the one field', BROWSER_SUITE_OPTIONS, () => {
+describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('takes the number that a suggested name begins with for no quantity', async t => {
+  test('do not parse the leading number of a suggested name as a quantity', async t => {
     const wine = { tipo: '19 Crimes', quantidade: 2, local: 'Lidl' }
     const { page, client } = await openList(t, site, { items: [wine] })
     await expectSuggestion(client, '19')
@@ -32,7 +32,7 @@ describe('what is said below the one field', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['5 19 Crimes Lidl'])
   })
 
-  test('names the things of a line that says several, and the message has a button for one', async t => {
+  test('list the items of a line that has several, and the toast offers to join them into one', async t => {
     const { page } = await openList(t, site)
     const three = ['leite', 'pão', 'ovos'].map(name => `1 ${name} ${translate('list.anywhere')}`)
     await quickEntryField(page).fill('leite, pão e ovos')
@@ -45,7 +45,7 @@ describe('what is said below the one field', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, three)
   })
 
-  test('names the quantity and the shop of each thing, and makes one that is there as many as was written', async t => {
+  test("show each item's quantity and shop, and the toast offers to set an existing item to the typed quantity", async t => {
     const { page } = await openList(t, site, { items: [{ tipo: 'ovos', quantidade: 1, local: '' }] })
     await quickEntryField(page).fill('2 leites, 3 pães @Padaria, sal')
     await page.getByText('2 leites · 3 pães @Padaria · sal').waitFor()
@@ -57,7 +57,7 @@ describe('what is said below the one field', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, [`12 ovos ${translate('list.anywhere')}`])
   })
 
-  test('names what is part of no item', async t => {
+  test('show text that belongs to no item', async t => {
     const { page } = await openList(t, site)
     await quickEntryField(page).fill('pão:\nleite @Lidl')
     await page.getByText(translate('list.js.left', { texts: 'pão' })).waitFor()

@@ -26,7 +26,7 @@ import {
 const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 const untouched = ['5 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 
-/** Has them instead of those that are there: without any for a moment, the page might go to the login. */
+/** Overwrites the browser's cookies with the client's. Clearing them first could send the page to the login. */
 async function switchSession(page: Page, client: Client): Promise<void> {
   const url = new URL(page.url()).origin
   await page.context().addCookies([...client.cookies].map(([name, value]) => ({ name, value, url })))
@@ -35,14 +35,14 @@ async function switchSession(page: Page, client: Client): Promise<void> {
 describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('loses nothing that was tapped: it is done after the login, once, and the shopper is told', async t => {
+  test('pending changes are applied once after the login, and the page reports them', async t => {
     const { page, client } = await openList(t, site, { items })
     await client.logout()
     const logins: string[] = []
     page.on('request', request => {
       if (request.isNavigationRequest()) logins.push(request.url())
     })
-    // All in one go, so that some of it waits behind what is refused.
+    // Tap everything at once, so that some changes queue behind the rejected one.
     await page.evaluate(`{
       const row = name => [...document.querySelectorAll('#items li')].find(li => li.querySelector('.i').textContent === name)
       const press = (name, ...what) => what.forEach(selector => row(name).querySelector(selector).click())
@@ -60,7 +60,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectSavedItems(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
     await expectListRows(page, ['5 Ovos Mercado', '8 Sal Mercado', '✓ Leite 7 · Mercado'])
 
-    // What was sent is not sent again.
+    // Changes that were sent are not sent again.
     await client.get('/carrinho/')
     await client.postJson('/carrinho/marcar', { done: [], open: (await client.items()).map(({ id }) => id) })
     await page.reload()
@@ -68,25 +68,25 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectOutboxDrained(page)
   })
 
-  test('also of what waits for an answer that never comes, and of what was tapped while the page went', async t => {
+  test('changes queued behind a hanging request are also applied after the login', async t => {
     const { page, client } = await openList(t, site, { items })
     await client.logout()
     const held: Route[] = []
     let isHolding = true
-    // Also its looks at the list, which would find the session ended before all of this is tapped.
+    // Also hold the page's list refreshes, which would detect the ended session before all taps are done.
     await page.route(/\/(carrinho|listas)\//, route => (isHolding ? void held.push(route) : route.continue()))
     await itemCheckbox(page, 'Leite').click()
     await itemCheckbox(page, 'Pão').click()
     await clickItemAction(page, 'Sal', 'list.more')
     await eventually(async () => assert.ok(held.length > 0))
-    // Behind that: a tick that is taken back, a step more, and a removal.
+    // Queue an untick, another quantity step and a removal behind it.
     await page.keyboard.press('Escape')
     await itemCheckbox(page, 'Pão').click()
     await clickItemAction(page, 'Sal', 'list.more')
     await removeItem(page, 'Sal')
     await itemCheckbox(page, 'Ovos').click()
     isHolding = false
-    // What the page has given up meanwhile, and asked again, goes nowhere.
+    // Requests that the page has aborted and retried in the meantime are not delivered.
     for (const route of held) await route.continue()
     await expectLoginWithPendingChanges(page)
     await submitLoginForm(page, client.account)
@@ -96,7 +96,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectListRows(page, ['5 Pão Mercado', '✓ Ovos 5 · Mercado', '✓ Leite 5 · Mercado'])
   })
 
-  test('keeps for its account what was tapped: whoever else signs in in that tab gets nothing of it', async t => {
+  test('pending changes stay with their account and are not sent for another user who logs in in that tab', async t => {
     const { page, client } = await openList(t, site, { items })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
@@ -123,8 +123,8 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectListRows(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
   })
 
-  test('because another account signed in in another tab: what is tapped and typed here is not that one’s', async t => {
-    // Where the stream tells the page of it, nothing can be tapped there any more.
+  test('after another account logs in in another tab, changes made on the old page are not applied to that account', async t => {
+    // Block the event stream, which would switch the page to the other account before anything could be tapped.
     const { page, client } = await openList(t, site, { items, blocksEventStream: true })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
@@ -145,22 +145,22 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectSavedItems(other, ['5 Chá'])
   })
 
-  test('because another account signed in in another tab: the page becomes that one’s by itself', async t => {
+  test("after another account logs in in another tab, the page switches to that account's list", async t => {
     const { page } = await openList(t, site, { items })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await switchSession(page, other)
-    // As after a while in another tab: the page listens again.
+    // Make the page reconnect, as it does after time in the background.
     await page.evaluate("dispatchEvent(new Event('online'))")
     await expectListRows(page, ['5 Chá Mercado'])
   })
 
-  test('because another account signed in in another tab: what waits is told, also where the page hears of that first', async t => {
+  test('after another account logs in in another tab, the page reports pending changes even if the event stream notices first', async t => {
     const { page } = await openList(t, site, { items })
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await page.route('**/marcar', () => {})
-    // Tapped first: a page whose stream opens after the other's login has no such item any more.
+    // Tap first: once the stream reconnects after the other login, the page no longer has this item.
     await itemCheckbox(page, 'Leite').click()
     await switchSession(page, other)
     await page.evaluate("dispatchEvent(new Event('online'))")
@@ -172,7 +172,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     ['list.js.send', '✓ 5 Leite'],
     ['list.js.forget', '5 Leite']
   ] as const) {
-    test(`does not tick off next week’s milk: what was tapped long before the login waits for "${translate(choice)}"`, async t => {
+    test(`a tick made 13 hours before the login is held until the user chooses "${translate(choice)}"`, async t => {
       const { page, client } = await openList(t, site, { items })
       await client.logout()
       await itemCheckbox(page, 'Leite').click()
@@ -194,7 +194,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
   }
 
   for (const storage of ['full', 'off']) {
-    test(`does not say that it is kept where the browser's storage is ${storage}`, async t => {
+    test(`the login page says that changes were not kept when browser storage is ${storage}`, async t => {
       const { page, client } = await openList(t, site, { items })
       const throwingStub = `() => { throw new DOMException('no', 'QuotaExceededError') }`
       await page.addInitScript(
@@ -211,7 +211,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     })
   }
 
-  test('sends what is tapped whatever another release left in the tab', async t => {
+  test('ticks are sent despite invalid data that another release left in sessionStorage', async t => {
     const { page, client } = await openList(t, site, { items })
     for (const staleValue of ['{"taps":[]}', '[null,7,{"path":"/carrinho/marcar"}]', 'nothing']) {
       await page.evaluate(
@@ -224,7 +224,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     }
   })
 
-  test('says so where part of it can not be done any more', async t => {
+  test('a pending tick of an item that was removed before the login is reported as not saved', async t => {
     const { page, client } = await openList(t, site, { items })
     await client.logout()
     await itemCheckbox(page, 'Leite').click()
@@ -242,7 +242,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     )
   })
 
-  test('is ended by the shopper after what was tapped last is done', async t => {
+  test('logging out sends pending changes first', async t => {
     const { page, client } = await openList(t, site, { items })
     const held: Route[] = []
     let isHolding = true
@@ -255,7 +255,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     const order: string[] = []
     page.on('request', request => void (request.url().endsWith('/logout') && order.push('log-out')))
     page.on('response', response => void (response.url().endsWith('/marcar') && order.push('tick')))
-    // Stopped: on a slow machine it may take longer than somebody who leaves is kept waiting.
+    // Pause the clock: on a slow machine, sending may take longer than the logout is willing to wait.
     await page.clock.install()
     await page.clock.pauseAt(Date.now() + 60_000)
     await logOut(page)
@@ -265,7 +265,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
-  test('is no different from a page that is left before there is an answer', async t => {
+  test('pending changes are also applied when the user navigates away before a response arrives', async t => {
     const { page, client } = await openList(t, site, { items })
     const held: Route[] = []
     await page.route('**/marcar', route => void held.push(route))

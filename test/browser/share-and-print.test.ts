@@ -9,13 +9,15 @@ const items = [
   { tipo: 'Pão', quantidade: 1, local: 'Padaria' }
 ]
 
-/** What the page asked the device for. No test browser has another app to share with, or a printer. */
+/**
+ * Returns the page's calls to the stubbed share and print functions. A test browser has no share target and no printer.
+ */
 const getDeviceCalls = (page: Page) => page.evaluate(() => Reflect.get(globalThis, 'asked') as unknown[])
 
-describe('a list that is sent or printed', BROWSER_SUITE_OPTIONS, () => {
+describe('sharing, copying and printing a list', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('goes to another app as text, with its title', async t => {
+  test("the share button passes the list's title and text to the Web Share API", async t => {
     const { page } = await openList(t, site, { items })
     await page.addInitScript(
       'globalThis.asked = []; Object.defineProperty(navigator, "share", { value: async what => asked.push(what) })'
@@ -29,8 +31,9 @@ describe('a list that is sent or printed', BROWSER_SUITE_OPTIONS, () => {
     )
   })
 
-  // One after the other: Chromium empties the clipboard when the window closes that filled it, also under another test.
-  test('is copied by the clipboard, and by what is selected on a site without TLS', async t => {
+  // Both cases run in one test: Chromium clears the clipboard when the window that wrote to it closes, even during
+  // another test.
+  test('the copy button uses the Clipboard API, or the selection where that is unavailable (no TLS)', async t => {
     for (const hasClipboard of [true, false]) {
       const { page } = await openList(t, site, { items, permissions: ['clipboard-read', 'clipboard-write'] })
       if (!hasClipboard) await page.addInitScript('Object.defineProperty(navigator, "clipboard", { value: undefined })')
@@ -43,7 +46,7 @@ describe('a list that is sent or printed', BROWSER_SUITE_OPTIONS, () => {
       const text = await page.getByRole('textbox').inputValue()
       await page.getByRole('button', { name: translate('text.js.copy') }).click()
       await page.getByText(translate('text.js.copied')).waitFor()
-      // As the shopper pastes it: into the field of a list.
+      // Paste as a shopper would, into a list's quick-entry field.
       await page.goto('/carrinho/')
       const field = page.getByLabel(translate('quick.label'), { exact: true })
       await field.press('ControlOrMeta+v')
@@ -51,7 +54,7 @@ describe('a list that is sent or printed', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
-  test('is printed by a button, and on paper has neither that nor the site around it', async t => {
+  test('the print button prints, and the printed page hides the button, header and footer', async t => {
     const { page } = await openList(t, site, { items })
     await page.addInitScript('globalThis.asked = []; globalThis.print = () => asked.push("print")')
     await page.goto('/carrinho/imprimir')

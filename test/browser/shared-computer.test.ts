@@ -26,7 +26,7 @@ async function logInShared(page: Page, account: Account): Promise<void> {
 const listPageCaches = async (page: Page): Promise<string[]> =>
   (await page.evaluate<string[]>('caches.keys()')).filter(name => name.startsWith('pages-'))
 
-describe('a shared computer', BROWSER_SUITE_OPTIONS, () => {
+describe('a session marked as on a shared computer', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   async function openShared(t: TestContext, serviceWorkers: 'allow' | 'block' = 'block') {
@@ -48,7 +48,7 @@ describe('a shared computer', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('heading', { name: translate('offline.title') }).waitFor()
   })
 
-  test('holds a waiting change in memory, asks before leaving the page, and sends it later', async t => {
+  test('holds a pending change in memory, asks before leaving the page, and sends it later', async t => {
     const { page, client, proxy } = await openShared(t)
     dropAllRequests(proxy)
     await itemCheckbox(page, 'Leite').click()

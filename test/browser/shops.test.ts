@@ -7,7 +7,7 @@ describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const path of ['/lojas', '/lojas?loja=Lidl']) {
-    test(`${path}: a row is dragged to another place, and by the buttons, and both last`, async t => {
+    test(`${path}: rows can be reordered by dragging and with the buttons, and the order is saved`, async t => {
       const client = await signedIn(t, site.server)
       const names = ['Aldi', 'Bazar', 'Lidl', 'Talho']
       for (const name of names) {
@@ -23,7 +23,7 @@ describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
       await expectOrder(names)
 
       const drag = async (from: number, to: number) => {
-        // Away from the edges, where dragging scrolls.
+        // Stay away from the edges, where dragging scrolls the page.
         await page.evaluate('scrollTo(0, 0)')
         const boxes = await Promise.all([from, to].map(row => page.locator('.grip').nth(row).boundingBox()))
         const [start, end] = boxes.map(box => ({ x: (box?.x ?? 0) + 10, y: (box?.y ?? 0) + (box?.height ?? 0) / 2 }))

@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { eventually, newAccount, signedIn } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, expectFocus, openPage, sharedBrowserSite, translate } from './browser.ts'
 
-describe('with scripts', BROWSER_SUITE_OPTIONS, () => {
+describe('suggestions with JavaScript', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('usual things are added by a tap each and one for all, and the button says how many', async t => {
+  test('selected suggestions are added with one button, which shows their count', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['Arroz', 'Leite', 'Pão']) await client.addItem({ tipo })
     const ids = (await client.items()).map(({ id }) => id)
@@ -28,7 +28,7 @@ describe('with scripts', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.locator('marked-count button').count(), 0, 'nothing is left to add')
   })
 
-  test('a mistyped email is asked about before the form is sent, and one tap goes on with the password that was typed', async t => {
+  test('the sign-up form suggests a correction for an e-mail typo, and accepting it submits with the typed password', async t => {
     const page = await openPage(t, site)
     const account = newAccount()
     const email = `${account.email.split('@')[0]}@gmail`

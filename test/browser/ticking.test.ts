@@ -22,7 +22,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
   const items = ['Sal', 'Pão', 'Leite'].map(tipo => ({ tipo }))
   const untickedRows = ['5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 
-  test('quick taps on a server that is away end where the finger left them', async t => {
+  test('rapid taps while the server is unreachable are saved with their final state', async t => {
     const proxy = await startTcpProxy(t, site.server.port)
     const proxyOptions = { baseURL: `http://127.0.0.1:${proxy.port}`, allowsNetworkErrors: true }
     const { page, client } = await openList(t, site, { items, ...proxyOptions })
@@ -41,14 +41,14 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   for (const width of [320, 360, 1280]) {
-    test(`what takes a short message back is beside it, in a window of ${width} px`, async t => {
+    test(`the undo button is beside a short toast message at ${width} px`, async t => {
       const { page } = await openList(t, site, { items, viewport: { width, height: 740 } })
       const toast = page.locator('toast-region .note')
       for (const type of ['Sal', 'Pão']) {
         await itemCheckbox(page, type).click()
         await toast.getByText(translate('list.js.ticked', { type })).waitFor()
       }
-      // On a slow machine the first is there before the second is ticked.
+      // On a slow machine the first item reaches the basket before the second is ticked.
       await page.locator('.done li').nth(1).waitFor()
       await page.locator('button.clear').click()
       await toast.getByText(translate('list.js.cleared', { count: 2 })).waitFor()
@@ -58,7 +58,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('a box ticked before the scripts have run is sent when they have', async t => {
+  test('a checkbox ticked before the scripts have run is saved once they have', async t => {
     const { page } = await openList(t, site, { items })
     let release = () => {}
     const held = new Promise<void>(resolve => {
@@ -78,9 +78,9 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await itemCheckbox(page, 'Leite').isChecked(), true)
   })
 
-  test('rows stay where they are until three seconds after the last tap, then what is ticked goes down', async t => {
+  test('rows stay in place until three seconds after the last tap, and then ticked rows move down', async t => {
     const { page } = await openList(t, site, { items })
-    // Stopped: how long this machine takes is no part of the three seconds.
+    // Pause the clock, so that this machine's speed does not count towards the three seconds.
     await page.clock.install()
     await page.clock.pauseAt(Date.now() + 60_000)
     await itemCheckbox(page, 'Leite').click()
@@ -91,18 +91,18 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('list.js.ticked', { type: 'Sal' })).waitFor()
     await page.clock.runFor(2_500)
     await expectListRows(page, untickedRows)
-    // No more than that: by the same clock the page would give up its question for the list.
+    // Advance no further, or the page's list request would time out on the same clock.
     await page.clock.runFor(1_000)
     await expectListRows(page, ['5 Pão Mercado', '✓ Sal 5 · Mercado', '✓ Leite 5 · Mercado'])
     await expectFocus(itemCheckbox(page, 'Sal'))
   })
 
-  // Each on a page of its own: after an undo the page fetches the list again, and would take the next item away itself.
+  // Use a new page for each case: after an undo the page refetches the list, which would remove the next item.
   for (const [action, type] of [
     ['ticked', 'Leite'],
     ['incremented', 'Pão']
   ] as const) {
-    test(`what another device deleted meanwhile is told of when it is ${action}, and brought back`, async t => {
+    test(`an item that another device removed is reported when it is ${action}, and can be restored`, async t => {
       const { page, client } = await openList(t, site, { items, blocksEventStream: true })
       const id = (await client.items()).find(({ tipo }) => tipo === type)?.id
       await client.postJson('/apagar_artigo', { id })
@@ -116,7 +116,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('what was done is taken back where it is said, without a reload', async t => {
+  test("the toast's undo button reverts a tick and a removal", async t => {
     const { page } = await openList(t, site, { items })
     await itemCheckbox(page, 'Leite').click()
     await page.getByText(translate('list.js.ticked', { type: 'Leite' })).waitFor()
@@ -130,7 +130,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, untickedRows)
   })
 
-  test('with the keyboard one goes on at the item that an undo was about', async t => {
+  test('after an undo by keyboard, the focus returns to the affected item', async t => {
     const { page } = await openList(t, site, { items })
     const undo = page.getByRole('button', { name: translate('undo.button') })
     await page.route('**/carrinho/', async route => {
@@ -146,14 +146,14 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
       await page.getByText(translate(messageKey, { type: 'Pão' })).waitFor()
       await undo.press('Enter')
       await page.getByText(translate('undo.done')).waitFor()
-      // The list is asked for a second time before the first answer is there.
+      // Request the list a second time before the first response arrives.
       await refreshList(page)
       await expectListRows(page, untickedRows)
       await expectFocus(itemCheckbox(page, 'Pão'))
     }
   })
 
-  test('Ctrl+Z undoes one change after the other, but not in a field, and Escape closes what is said', async t => {
+  test('Ctrl+Z undoes changes one by one except in a text field, and Escape closes the toast', async t => {
     const { page } = await openList(t, site, { items })
     const toast = page.locator('toast-region .note')
     for (const type of ['Leite', 'Pão']) {
@@ -174,7 +174,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, untickedRows)
   })
 
-  test('the button that undoes comes next after what was just used, and goes once something else is done', async t => {
+  test('the undo button is next in the tab order, and disappears when the user does something else', async t => {
     const { page } = await openList(t, site, { items })
     await itemCheckbox(page, 'Leite').press('Space')
     const undo = page.getByRole('button', { name: translate('undo.button') })
@@ -187,7 +187,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await undo.waitFor({ state: 'detached' })
   })
 
-  test('a row is ticked wherever it is tapped, and by nothing that was no tap on it', async t => {
+  test('a tap anywhere on a row ticks it, but dragging and scrolling do not', async t => {
     const { page, client } = await openList(t, site, {
       items,
       viewport: { width: 360, height: 400 },
@@ -206,7 +206,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
       .tap({ position: { x: width - 3, y: height - 3 } })
     assert.equal(await itemCheckbox(page, 'Leite').isChecked(), true)
 
-    // As these two go to the basket, the others move.
+    // The other rows shift when these two move to the basket.
     await page.locator('.done li').nth(1).waitFor()
     const [bread, salt] = [await getRow('Pão').boundingBox(), await getRow('Sal').boundingBox()]
     await page.mouse.move(150, (bread?.y ?? 0) + 20)
@@ -227,7 +227,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     for (const type of ['Pão', 'Sal']) assert.equal(await itemCheckbox(page, type).isChecked(), false, type)
   })
 
-  test('− and + keep the unit, say it, and stop at the last one; what can be done closes when one goes elsewhere', async t => {
+  test('− and + preserve and announce the unit and stop at 1, and the panel closes on a click elsewhere', async t => {
     const { page, client } = await openList(t, site)
     await client.get('/carrinho/')
     await client.post('/carrinho/', { entry: '2 latas atum\n200 g fiambre' })
@@ -244,7 +244,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await eventually(async () =>
       assert.deepEqual((await client.items()).map(({ quantidade }) => quantidade).sort(), [1, 300])
     )
-    // The list is fetched again meanwhile, and one goes on.
+    // The panel keeps working after a list refresh.
     await refreshList(page)
     await clickItemAction(page, 'atum', 'list.more')
     await panel.getByText('2 latas', { exact: true }).waitFor()
@@ -252,7 +252,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await panel.count(), 0)
   })
 
-  test('a tap on a row closes what is open over the list, and ticks only when nothing is', async t => {
+  test('a tap on a row closes an open panel or menu, and ticks only when none is open', async t => {
     const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true }
     const { page } = await openList(t, site, { items, ...phone })
     const salt = page.locator('#items li', { hasText: 'Sal' }).locator('.i')
@@ -276,7 +276,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await itemCheckbox(page, 'Sal').isChecked(), true)
   })
 
-  test('what is deleted and written again at once is there, and the deleted row is not', async t => {
+  test('an item that is removed and added again immediately appears once, without the removed row', async t => {
     const { page } = await openList(t, site, { items })
     await removeItem(page, 'Leite')
     await page.getByText(translate('list.js.removed', { type: 'Leite' })).waitFor()
@@ -288,7 +288,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.locator('.going').count(), 0)
   })
 
-  test('quick + taps all count', async t => {
+  test('every rapid tap on + is counted', async t => {
     const { page, client } = await openList(t, site, { items: [{ tipo: 'Leite' }] })
     for (let tap = 0; tap < 7; tap++) await clickItemAction(page, 'Leite', 'list.more')
     await expectListRows(page, ['12 Leite Mercado'])

@@ -4,11 +4,11 @@ import { TIME_FORMATS, type TimeFormatName } from '../../src/i18n/times.ts'
 import { signedIn } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, openPage, sharedBrowserSite } from './browser.ts'
 
-describe('times in a browser', BROWSER_SUITE_OPTIONS, () => {
+describe('dates and times in a browser', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  test('are those of the reader’s clock', async t => {
-    const timeZone = 'Pacific/Kiritimati' // 14 hours ahead: as a rule another day, too
+  test("are shown in the browser's time zone", async t => {
+    const timeZone = 'Pacific/Kiritimati' // UTC+14, so the date usually differs too
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const page = await openPage(t, site, { as: client, timezoneId: timeZone })
@@ -27,10 +27,10 @@ describe('times in a browser', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
-  test('have the history’s days begin at the reader’s midnight', async t => {
+  test("the history groups changes by day in the browser's time zone", async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
-    // One day in UTC, and two in Lisbon's summer.
+    // These fall on one day in UTC, but on two days in Lisbon's summer time.
     const timestamps = ['2026-07-01T22:30Z', '2026-07-01T22:50Z', '2026-07-01T23:10Z'].map(Date.parse)
     const [list] = await site.database.query(
       `select lists.id from lists join clientes on id_cliente = owner_id where email = '${client.account.email}'`

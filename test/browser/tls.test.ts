@@ -9,12 +9,10 @@ import { BROWSER_SUITE_OPTIONS, clickLogOut, openPage, sharedBrowserSite, transl
 
 const run = promisify(execFile)
 
-describe('behind TLS, ended by HAProxy', {
-  skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
-}, () => {
+describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
   const site = sharedBrowserSite()
 
-  test('a browser keeps the cookies, and logging out takes what scripts kept and nothing that the page needs', async t => {
+  test('the browser stores the __Host- cookies, and logging out clears web storage but not the CSRF, device and language cookies', async t => {
     const folder = await createTempFolder(t)
     const [key, certificate] = [join(folder, 'key.pem'), join(folder, 'certificate.pem')]
     await run('openssl', [
@@ -68,7 +66,7 @@ backend web
     await page.locator('.note').getByText(translate('flash.signedOut')).waitFor()
     assert.deepEqual(await readStorage(), [null, null])
     assert.deepEqual(await getCookieNames(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_lang'])
-    // Before the servers are: it may still be loading an icon.
+    // Close the browser before the servers, because it may still be loading an icon.
     await page.context().close()
   })
 })

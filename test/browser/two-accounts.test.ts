@@ -30,10 +30,13 @@ const expectTicked = (client: Client, expected: string[]) =>
     )
   })
 
-describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
+describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
-  /** Ana's list in one tab, and Bea, whose own list has tea on it. What is written in that browser is noted, with whose page it was. */
+  /**
+   * Opens Ana's list, and creates Bea with tea on her list. Records each write from the browser with the account of its
+   * page.
+   */
   async function open(t: TestContext, { blocksEventStream = false } = {}) {
     const { page, client: ana } = await openList(t, site, {
       items: [{ tipo: 'Pão' }, { tipo: 'Leite' }],
@@ -53,10 +56,10 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     return { page, ana, bea, writes, otherTab: () => page.context().newPage() }
   }
 
-  /** Her tick waits for a server that is away, until the function that is returned is called. */
+  /** Ticks an item while the server is unreachable, until the returned function is called. */
   async function tickWhileOffline(page: Page): Promise<() => void> {
     let isOffline = true
-    // For all that her page asks, its looks at the list, too.
+    // Abort all requests of her page, including list refreshes.
     await page.route('**/*', route => (isOffline ? route.abort() : route.continue()))
     await itemCheckbox(page, 'Leite').click()
     await page.getByText(translate('list.js.waiting', { type: 'Leite' })).waitFor()
@@ -65,7 +68,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     }
   }
 
-  /** Bea was here: she ticks her own, and logs out. */
+  /** Logs Bea in, ticks her item, and logs her out. */
   async function runBeasSession(page: Page, bea: SignedInClient): Promise<void> {
     await logIn(page, bea.account)
     await expectListRows(page, ['5 Chá Mercado'])
@@ -75,7 +78,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translate('flash.signedOut')).waitFor()
   }
 
-  /** Ana's ticks are done and said, and Bea's list is as she left it. */
+  /** Asserts that Ana's tick is saved and reported, and that Bea's list is as Bea left it. */
   async function expectBothTicksSaved(page: Page, ana: SignedInClient, bea: SignedInClient): Promise<void> {
     await expectSentSummary(page, 1)
     await ana.login(ana.account)
@@ -85,7 +88,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await expectOutboxDrained(page)
   }
 
-  test('keeps one’s taps through the log-out of the other in the same tab', async t => {
+  test("one account's pending changes survive the other's logout in the same tab", async t => {
     const { page, ana, bea, writes } = await open(t)
     await ana.logout()
     await itemCheckbox(page, 'Leite').click()
@@ -97,7 +100,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(writes.every(({ account }) => account !== undefined))
   })
 
-  test('keeps them through a log-out in another tab, where the first one waits at the login', async t => {
+  test("pending changes survive the other account's logout in another tab, while the first tab is on the login page", async t => {
     const { page, ana, bea, otherTab } = await open(t)
     await ana.logout()
     await itemCheckbox(page, 'Leite').click()
@@ -108,10 +111,10 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await expectBothTicksSaved(page, ana, bea)
   })
 
-  test('keeps them where the list itself stood open, and asked a server that was away', async t => {
+  test("pending changes survive the other account's session while the list stays open and the server is unreachable", async t => {
     const { page, ana, bea, writes, otherTab } = await open(t)
     const reconnect = await tickWhileOffline(page)
-    // Her cookie goes with Bea's.
+    // Bea's session replaces Ana's cookie.
     const tab = await otherTab()
     await tab.context().clearCookies()
     await runBeasSession(tab, bea)
@@ -120,11 +123,11 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await submitLoginForm(page, ana.account)
     await expectBothTicksSaved(page, ana, bea)
     const unauthorised = writes.filter(({ status }) => status === 401)
-    // None, where the page found out as it asked for the list.
+    // There is no 401 if a list refresh detected the ended session first.
     assert.ok(unauthorised.length <= 1, 'a write is not retried after a 401')
   })
 
-  test('keeps them while the other is signed in, does nothing of them for that one, and says that they wait', async t => {
+  test('pending changes are reported but not applied while the other account is logged in', async t => {
     const { page, ana, bea, otherTab } = await open(t)
     const reconnect = await tickWhileOffline(page)
     const tab = await otherTab()
@@ -132,19 +135,19 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await logIn(tab, bea.account)
     await expectListRows(tab, ['5 Chá Mercado'])
     reconnect()
-    // Ana's tab becomes Bea's.
+    // Ana's tab switches to Bea's list.
     await page.locator('.note').getByText(translate('login.kept')).waitFor()
     await expectListRows(page, ['5 Chá Mercado'])
     await expectTicked(bea, [])
     await itemCheckbox(tab, 'Chá').click()
-    // Otherwise that tab would look for it when its session has ended, and be at the login.
+    // Wait for the refresh, or this tab would refresh after the logout and go to the login page.
     await expectListRows(page, ['✓ Chá 5 · Mercado'])
     await logOut(tab)
     await logIn(page, ana.account)
     await expectBothTicksSaved(page, ana, bea)
   })
 
-  test('keeps them where one went to another page of the site meanwhile', async t => {
+  test("pending changes survive the other account's session after navigating to another page", async t => {
     const { page, ana, bea, otherTab } = await open(t)
     await page.route('**/marcar', route => route.abort())
     await itemCheckbox(page, 'Leite').click()
@@ -158,7 +161,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await expectBothTicksSaved(page, ana, bea)
   })
 
-  test('keeps one’s own through one’s own log-out, where nothing answers them', async t => {
+  test("pending changes survive their own account's logout when they cannot be sent", async t => {
     const { page, ana, bea } = await open(t)
     await page.route('**/marcar', route => route.abort())
     await itemCheckbox(page, 'Leite').click()
@@ -173,7 +176,7 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await expectBothTicksSaved(page, ana, bea)
   })
 
-  test('has nothing left in it after a log-out, where nothing waits', async t => {
+  test('no change is left pending after a logout when the server is reachable', async t => {
     const { page } = await open(t)
     await page.evaluate(`sessionStorage.setItem('carrinho-cluster', '{}')`)
     await itemCheckbox(page, 'Leite').click()
@@ -182,12 +185,12 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     await expectOutboxDrained(page)
   })
 
-  test('does not go on saying that taps are kept where they are no longer', async t => {
+  test('the login page stops claiming that changes are kept once the storage was cleared', async t => {
     const { page, ana } = await open(t)
     await ana.logout()
     await itemCheckbox(page, 'Leite').click()
     await expectLoginWithPendingChanges(page)
-    // As somebody does who empties the browser's storage.
+    // Simulate a user who clears the browser's storage.
     await page.evaluate(
       "new Promise(done => Object.assign(indexedDB.deleteDatabase('carrinho'), { onsuccess: done, onblocked: done }))"
     )
@@ -196,12 +199,12 @@ describe('a browser that two people use', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.getByText(translate('login.kept')).count(), 0)
   })
 
-  test('shows nothing of what the other buys while one writes', async t => {
-    // Where the page's stream opens after the other's login, the page becomes that one's.
+  test("an old page does not show the other account's suggestions", async t => {
+    // Block the event stream, which would switch the page to the other account after her login.
     const { page, bea, otherTab } = await open(t, { blocksEventStream: true })
     await bea.get('/carrinho/')
     const [{ id } = { id: 0 }] = await bea.items()
-    // What is ticked and taken off is what one buys.
+    // An item counts as bought once it is ticked and removed.
     await bea.postJson('/carrinho/marcar', { done: [id], open: [] })
     await bea.postJson('/apagar_artigo', { id })
     await expectSuggestion(bea, 'ch')

@@ -18,12 +18,15 @@ import {
 } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, launchChromium, openPage } from './browser.ts'
 
-/** Each does so many things, as fast as a child could. */
+/** The number of actions that each browser performs in a run, in rapid succession. */
 const ACTIONS_PER_BROWSER = 200
 const RUNS = 20
 const PARALLEL_RUNS = 4
 
-/** In the page: does things at random, by the page's own buttons; `who` begins the names of what is added. */
+/**
+ * Returns a page script that performs random actions with the page's own buttons. Added items' names start with
+ * `namePrefix`.
+ */
 const randomActionsScript = (namePrefix: string, seed: number) => `(async () => {
   let state = ${seed}
   const random = () => {
@@ -51,7 +54,10 @@ const randomActionsScript = (namePrefix: string, seed: number) => `(async () => 
   }
 })()`
 
-/** What everybody sees alike; who ticked something is told to the others alone. */
+/**
+ * Returns the parts of the rows that all members see alike. It omits who ticked an item, which only the other members
+ * see.
+ */
 const readRows = (page: Page): Promise<string[]> =>
   page.locator('#items li:not(.gone)').evaluateAll(rows =>
     rows
@@ -62,7 +68,7 @@ const readRows = (page: Page): Promise<string[]> =>
       .sort()
   )
 
-/** Kills one web server after the other, and starts each again, until `act` has ended. */
+/** Kills and restarts the web servers in turn until `act` has finished. */
 async function withRollingKills<T>(t: TestContext, servers: TestServer[], env: Env, act: () => Promise<T>): Promise<T> {
   let isDone = false
   const killLoop = (async () => {
@@ -81,22 +87,22 @@ async function withRollingKills<T>(t: TestContext, servers: TestServer[], env: E
   }
 }
 
-describe('two browsers', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  test(`that do ${ACTIONS_PER_BROWSER} things each on one list, while their web servers die by turns, end with the same list`, async t => {
+describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
+  test(`end with the same list after ${ACTIONS_PER_BROWSER} random actions each, while the web servers are killed in turn`, async t => {
     const { env, query } = await createTestDatabase(t, 'mariadb')
     const servers: TestServer[] = await Promise.all([startServer(t, env), startServer(t, env)])
     const proxy = await startHaproxy(t, webBalancerConfig(servers))
     const browser = await launchChromium()
     t.after(() => browser.close())
 
-    /** `told`: the numbers of the changes that the page heard it has made. */
+    /** Opens a page. `acknowledged` collects the versions of the changes that the server acknowledged to it. */
     const open = async (client: Client, path: string) => {
       const page = await openPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
       const acknowledged: number[] = []
       await page.goto(path)
       page.on('response', async response => {
         if (response.request().method() !== 'POST' || !response.ok()) return
-        // An undo tells its own number beside that of what it takes back.
+        // An undo's response has its own version in `change`, beside the version that it reverted.
         const { version, change = version } = await response.json()
         if (change !== undefined) acknowledged.push(change)
       })
@@ -118,7 +124,7 @@ describe('two browsers', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHapro
       await Promise.all(
         browsers.map(({ page }, n) => page.evaluate(randomActionsScript(n === 0 ? 'Ana' : 'Rui', 2 * seed + n)))
       )
-      // One after the other, as fast as the servers that are left.
+      // The outbox sends one change at a time, at the speed of the remaining servers.
       for (const { page } of browsers) await expectOutboxDrained(page, TIMEOUTS.start * 2)
       await eventually(async () => {
         for (const { page } of browsers) assert.equal(await page.locator('#quick textarea').inputValue(), '')
@@ -130,9 +136,9 @@ describe('two browsers', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHapro
       })
       const changes = await query(`select version, detail from changes where list_id = ${list} and version > ${before}`)
       await eventually(() => {
-        // An answer may come as the page gives it up, and is then asked for again.
+        // A response can arrive just as the page times out and retries, so remove duplicates.
         const acknowledged = browsers.flatMap(browserState => [...new Set(browserState.acknowledged)])
-        // Of what the other had just deleted a page is told that, and no change.
+        // For an item that the other user has just removed, the response reports the removal instead of a change.
         const expectedChanges = changes.filter(
           ({ version, detail }) => detail !== null || acknowledged.includes(Number(version))
         )

@@ -17,11 +17,11 @@ import {
   translate
 } from './browser.ts'
 
-describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
+describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
-  test('an item whose answers get lost is sent again under its key, and is on the list once', async t => {
+  test('retries an addition with the same idempotency key when its responses are lost, and adds the item once', async t => {
     const lossyProxy = await startLossyProxy(t)
     const { page, client } = await openList(t, site, { baseURL: lossyProxy.url, allowsNetworkErrors: true })
     lossyProxy.isLosing = true
@@ -39,7 +39,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('a form that Chromium itself sends again, as the answer got lost, adds once', async t => {
+  test('adds the item once when Chromium resubmits a form whose response was lost', async t => {
     const lossyProxy = await startLossyProxy(t)
     const { page } = await openList(t, site, {
       baseURL: lossyProxy.url,
@@ -56,7 +56,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(lossyProxy.posts, 2)
   })
 
-  test('while the site is away it keeps trying to add and to delete, and loses nothing', async t => {
+  test('retries an addition and a removal while the server is unreachable, and applies both when it returns', async t => {
     const proxy = await startTcpProxy(t, site.server.port)
     const { page } = await openList(t, site, {
       items: [{ tipo: 'Sal' }],
@@ -79,7 +79,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['6 Leite Mercado'])
   })
 
-  test('a deletion whose answers got lost is done once, and shown as done when there is one', async t => {
+  test('applies a removal once when its responses are lost, and shows it as saved when a response arrives', async t => {
     let isLosing = true
     const { port } = await startTcpProxy(t, site.server.port, chunk =>
       isLosing && /^POST \S+\/apagar /.test(chunk.toString()) ? 'lose' : undefined
@@ -100,12 +100,12 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     )
   })
 
-  test('a balancer without a server behind it, or whose server died half-way, is waited for', async t => {
+  test('retries an addition after a 503 and a 500 from the load balancer', async t => {
     const { page } = await openList(t, site)
     let postCount = 0
     await page.route('/carrinho/', route => {
       if (route.request().method() !== 'POST' || ++postCount > 2) return route.fallback()
-      // HAProxy says 500 when the server's connection ends after a `102 Processing`.
+      // HAProxy returns 500 when the server's connection closes after a `102 Processing`.
       return route.fulfill({ status: postCount === 1 ? 503 : 500, body: 'an answer of the balancer alone' })
     })
     await addItem(page, milk)
@@ -113,7 +113,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(postCount, 3)
   })
 
-  test('after an expired form, what was typed is sent again under a new token by itself', async t => {
+  test('retries with a new CSRF token automatically when the old one has expired', async t => {
     const { page } = await openList(t, site)
     await page.context().clearCookies({ name: 'carrinho_csrf' })
     await addItem(page, milk)
@@ -123,7 +123,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, [])
   })
 
-  test('after an expired form without scripts, what was typed is on the page that says so', async t => {
+  test('without JavaScript, the expired-form page preserves the input for resubmission', async t => {
     const { page } = await openList(t, site, { javaScriptEnabled: false })
     await page.context().clearCookies({ name: 'carrinho_csrf' })
     await addItem(page, milk)
@@ -136,7 +136,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
   for (const javaScriptEnabled of [true, false]) {
     const titleSuffix = javaScriptEnabled ? '' : ' without JavaScript'
 
-    test(`signed out meanwhile${titleSuffix}, what was typed is not lost`, async t => {
+    test(`preserves the input across the login when the session has ended${titleSuffix}`, async t => {
       const { page, client } = await openList(t, site, { javaScriptEnabled })
       await client.logout()
       await addItem(page, milk)
@@ -152,7 +152,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
       assert.equal(new URL(page.url()).search, '')
     })
 
-    test(`after going back${titleSuffix}, another item is added too`, async t => {
+    test(`adds another item after back navigation${titleSuffix}`, async t => {
       const { page } = await openList(t, site, { javaScriptEnabled })
       await addItem(page, milk)
       await expectListRows(page, ['6 Leite Mercado'])
@@ -163,7 +163,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
       await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
     })
 
-    test(`a page that the browser kept${titleSuffix} does not drop another item sent under its used key`, async t => {
+    test(`does not drop a different item that a cached page sends with a used idempotency key${titleSuffix}`, async t => {
       const { page } = await openList(t, site, { javaScriptEnabled })
       const usedKey = await page.locator('#quick [name=operation]').inputValue()
       await addItem(page, milk)
@@ -182,7 +182,7 @@ describe('the list with a bad signal', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  /** A way to the server on which it gets every request, and while `isLosing` no answer to an add comes back. */
+  /** Starts a proxy that forwards every request, but drops the responses to additions while `isLosing` is set. */
   async function startLossyProxy(t: TestContext) {
     const lossyProxy = { url: '', isLosing: false, onLoss: () => {}, posts: 0, keys: new Set<string>() }
     const { port } = await startTcpProxy(t, site.server.port, chunk => {

@@ -4,14 +4,14 @@ import type { Page } from 'playwright-core'
 import { eventually, signedIn } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, openPage, sharedBrowserSite } from './browser.ts'
 
-/** All that somebody can write in, but passwords, which no browser brings back. */
+/** Selects all editable text fields except passwords, which browsers never restore. */
 const EDITABLE_FIELDS =
   'main textarea:not([readonly]), main input:is([type="text"], [type="email"], [type="search"]):not([readonly], [hidden])'
 
 const readValues = (page: Page): Promise<string[]> =>
   page.locator(EDITABLE_FIELDS).evaluateAll(fields => fields.map(field => `${field.id} ${field.value}`))
 
-/** Another text into each. */
+/** Enters a different value in each field, and returns the values. */
 async function fillAllFields(page: Page): Promise<string[]> {
   await page.locator('details').evaluateAll(elements => {
     for (const details of elements) details.open = true
@@ -31,11 +31,11 @@ async function expectRestoredAfterBack(page: Page, path: string): Promise<void> 
   await eventually(async () => assert.deepEqual(await readValues(page), values, path))
 }
 
-describe('what was typed and not sent', BROWSER_SUITE_OPTIONS, () => {
+describe('unsent form input', BROWSER_SUITE_OPTIONS, () => {
   const site = sharedBrowserSite()
 
   for (const javaScriptEnabled of [true, false]) {
-    test(`is there again after Back, on every page, ${javaScriptEnabled ? 'with' : 'without'} scripts`, async t => {
+    test(`is restored after back navigation on every page, ${javaScriptEnabled ? 'with' : 'without'} JavaScript`, async t => {
       const client = await signedIn(t, site.server)
       const anonymousPage = await openPage(t, site, { javaScriptEnabled })
       for (const path of ['/login', '/signup']) await expectRestoredAfterBack(anonymousPage, path)
@@ -49,7 +49,7 @@ describe('what was typed and not sent', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('is read as if it had just been typed', async t => {
+  test('shows quick-entry hints when it is restored', async t => {
     const client = await signedIn(t, site.server)
     const page = await openPage(t, site, { as: client })
     await page.goto('/carrinho/')
@@ -59,7 +59,7 @@ describe('what was typed and not sent', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('.understood').getByText('2,5 kg').waitFor()
   })
 
-  test('does not tick a box of another item after Back', async t => {
+  test('does not restore a checkbox state onto another item after back navigation', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
     const page = await openPage(t, site, { as: client, javaScriptEnabled: false })

@@ -24,10 +24,10 @@ import {
   translate
 } from './browser.ts'
 
-/** `CARRINHO_STILLS=docs/week` takes the pictures of docs/list.md again. */
+/** Set `CARRINHO_STILLS=docs/week` to retake the screenshots of docs/list.md. */
 const SCREENSHOT_DIR = process.env.CARRINHO_STILLS
 
-/** Like 3G at its worst, on a phone of five years ago. */
+/** Emulates a poor 3G connection and the CPU of a five-year-old phone. */
 async function emulateSlowPhone(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page)
   await session.send('Network.enable')
@@ -41,7 +41,7 @@ async function emulateSlowPhone(page: Page): Promise<void> {
 }
 
 describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  test('is written, bought and cleared on a slow phone, by who never saw it before, while a web server is killed', async t => {
+  test('a new user on a slow phone adds, ticks and clears 12 items while a web server is killed', async t => {
     const { env, query } = await createTestDatabase(t, 'mariadb')
     const servers = await Promise.all([startServer(t, env), startServer(t, env)])
     const proxy = await startHaproxy(t, webBalancerConfig(servers))
@@ -86,7 +86,7 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
       .locator('.panel')
       .getByRole('button', { name: translate('list.more') })
       .tap()
-    // The next tap on a row would only close it.
+    // Close the panel, or the next tap on a row would only close it.
     await quantityButton(page, 'leite').tap()
     const rows = await page.locator('#items li .i').allTextContents()
     t.diagnostic(rows.join(', '))
@@ -112,7 +112,7 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
     await quickEntryButton(page).tap()
     await expectListRows(page, ['2 kg laranjas Pingo Doce'])
 
-    // Each thing that the finger did is one change, a paste and a clearing too, whatever had to be sent again.
+    // Each user action, including a paste and a clear, is exactly one change, regardless of retries.
     const kinds = await query('select kind, count(*) as times from changes group by kind order by kind')
     const remaining = await query('select tipo from compras')
     assert.deepEqual(

@@ -49,7 +49,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
     }))
     await writeOutboxEntries(page, entries)
     await Promise.all([waitForRejection(page), page.reload()])
-    // More rejections than make an entry count as stuck.
+    // Wait for more rejections than it takes for an entry to count as stuck.
     for (let retry = 0; retry < 3; retry++) await waitForRejection(page)
     await expectPendingCount(page, 400)
     assert.equal(await page.locator('#questions p').count(), 0, 'the user has nothing to decide')
@@ -63,7 +63,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
     )
   })
 
-  test('without scripts, a rejected form is sent again with one press', async t => {
+  test('without JavaScript, a rate-limited form can be resubmitted with one click', async t => {
     const site = await startSite(t, 1)
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Sal' })
@@ -77,7 +77,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
     await expectSavedItems(client, ['5 Sal', '2 limões', '3 peras'])
   })
 
-  test('a rejected picture waits in the outbox', async t => {
+  test('a rate-limited picture upload waits in the outbox and is sent later', async t => {
     const site = await startSite(t, 1)
     const client = await signedIn(t, site.server)
     await client.addItem()
@@ -93,7 +93,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
     assert.equal(await page.locator('.photos li').count(), 1)
   })
 
-  test('the writer of /cluster retries at the limit', async t => {
+  test('the cluster demo page retries its writes at the limit', async t => {
     const site = await startSite(t, 2)
     const page = await openPage(t, site)
     await page.goto('/cluster')

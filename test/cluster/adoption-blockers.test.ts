@@ -211,7 +211,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
 }
 
 forEachEngine(
-  'migrate says what to do, and changes nothing, for',
+  'migrate reports a blocker and changes nothing for',
   engine => {
     for (const { title, tables, message } of blockers[engine as 'mariadb' | 'postgres']) {
       test(title, async t => {
@@ -232,9 +232,9 @@ forEachEngine(
 )
 
 forEachEngine(
-  'an operator',
+  'command-line output about an existing schema',
   engine => {
-    test('is told in whole lines, by migrate and status, and by migrate what it mended', async t => {
+    test('migrate and status print blockers without a stack trace, and migrate lists its repairs', async t => {
       const tables = engine === 'mariadb' ? legacyMysqlTables('engine = MyISAM') : legacyPostgresTables()
       const database = await createDatabaseWithTables(t, engine as 'mariadb' | 'postgres', [
         ...tables,

@@ -12,7 +12,7 @@ import {
   visibleText
 } from '../helper.ts'
 
-/** As printed in the lab guide, 2.1.3. */
+/** The legacy schema, as printed in the lab guide, section 2.1.3. */
 const legacyTables = [
   `create table clientes(
     id_cliente int auto_increment,
@@ -33,7 +33,7 @@ const legacyTables = [
 );`
 ]
 
-/** What werkzeug.security.generate_password_hash stores. */
+/** Builds the hash that werkzeug.security.generate_password_hash stores. */
 function werkzeugPbkdf2(password: string, salt: string): string {
   return `pbkdf2:sha256:150000$${salt}$${pbkdf2Sync(password, salt, 150_000, 32, 'sha256').toString('hex')}`
 }
@@ -43,7 +43,7 @@ function werkzeugScrypt(password: string, salt: string): string {
   return `scrypt:32768:8:1$${salt}$${scryptSync(password, salt, 64, options).toString('hex')}`
 }
 
-/** With the method that many tutorials give it. */
+/** Builds a Werkzeug hash with method sha256, which many tutorials use. */
 const werkzeugSha256 = (password: string, salt: string) =>
   `sha256$${salt}$${createHmac('sha256', salt).update(password).digest('hex')}`
 
@@ -96,11 +96,11 @@ const SELECT_CUSTOMERS = 'select id_cliente, nome, email, password from clientes
 const SELECT_PURCHASES = 'select id_compras, id_cliente, tipo, quantidade, local from compras order by id_compras'
 
 forEachEngine(
-  "the lab guide's own database",
+  'adopting the legacy Flask database',
   engine => {
     if (engine !== 'mariadb') return
 
-    test('is adopted with no row lost or changed, once or twice', async t => {
+    test('migrate loses and changes no row, whether it runs once or twice', async t => {
       const database = await createLegacyDatabase(t, engine)
       const [customers, items] = [await database.query(SELECT_CUSTOMERS), await database.query(SELECT_PURCHASES)]
       assert.equal(customers.length, customerRows.length)
@@ -112,7 +112,7 @@ forEachEngine(
       }
     })
 
-    test('lets people in with the hashes of Flask, and replaces these by argon2id', async t => {
+    test('login accepts Werkzeug hashes and upgrades them to argon2id', async t => {
       const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const server = await startServer(t, database.env)
@@ -138,7 +138,7 @@ forEachEngine(
       }
     })
 
-    test('keeps and shows what was in it, and takes text that latin1 could not hold', async t => {
+    test('existing items are shown, and new items can hold text outside latin1', async t => {
       const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const server = await startServer(t, database.env)
@@ -156,7 +156,7 @@ forEachEngine(
       assert.equal((await first.get('/carrinho/')).status, 200)
     })
 
-    test('a plaintext password is never accepted; `carrinho user passwd` is the way out', async t => {
+    test('a plaintext password is rejected until `carrinho user passwd` replaces it', async t => {
       const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const before = await runCli(['status'], database.env)
@@ -182,7 +182,7 @@ forEachEngine(
       assert.match(after.stdout, /plain.*\b1\b|\b1\b.*plain/i)
     })
 
-    test('of two accounts with one e-mail the first is the one that signs in, as in Flask', async t => {
+    test('only the first of two accounts with the same e-mail address can log in, as in Flask', async t => {
       const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const server = await startServer(t, database.env)
@@ -195,7 +195,7 @@ forEachEngine(
       assert.equal((await visitor.post('/signup', { ...users.second })).status, 400, 'the e-mail is taken')
     })
 
-    test("an account that Flask's own INSERT adds later is adopted by the next migrate", async t => {
+    test('the next migrate adopts an account that Flask inserted after the first', async t => {
       const database = await createLegacyDatabase(t, engine)
       await migrate(database.env)
       const password = 'chegou depois'

@@ -29,7 +29,7 @@ async function migrateAfterRestore(database: TestDatabase): Promise<string> {
   return stderr
 }
 
-/** Posts as the browser's outbox does. */
+/** Posts a form the way the browser's outbox does: with an idempotency key, accepting JSON. */
 async function postLikeOutbox(client: Client, path: string, fields: Record<string, string> = {}) {
   await client.get('/carrinho/')
   const reply = await client.post(path, { operation: randomUUID(), ...fields }, { accept: 'application/json' })
@@ -55,7 +55,7 @@ forEachEngine('migrate --after-restore', engine => {
   }
 
   test(
-    'issues no id or version again, also when repeated, and when the same backup is restored twice',
+    'never reissues an id or version, even if run twice or if the same backup is restored twice',
     options,
     async t => {
       const { database, server, ana } = await start(t)
@@ -82,7 +82,7 @@ forEachEngine('migrate --after-restore', engine => {
   )
 
   for (const state of ['had changes', 'had never been written to']) {
-    test(`an API client gets the whole of a first list that ${state}, never "unchanged"`, options, async t => {
+    test(`an API client gets a full sync, never "unchanged", for a first list that ${state}`, options, async t => {
       const { database, server, ana } = await start(t)
       if (state === 'had changes') await ana.addItem({ tipo: 'Sal' })
       const token = await createApiToken({ database }, ana.account.email)
@@ -129,7 +129,7 @@ forEachEngine('migrate --after-restore', engine => {
     ])
   })
 
-  test('near the limit of 32 bits it warns, and leaves ids to use', options, async t => {
+  test('warns near the 32-bit limit and leaves ids available', options, async t => {
     const { database, ana } = await start(t)
     const high = MAX_ID - 1_500_000
     await database.query(

@@ -36,8 +36,8 @@ import {
 const WEB_CFG = readFileSync(fileURLToPath(new URL('../../lab/config/haproxy/web.cfg', import.meta.url)), 'utf8')
 
 /**
- * The lab's own configuration of the web balancers, before these servers. A server may be silent for as long as said, much longer
- * than in the lab: on a machine with much else to do it is, and is not dead.
+ * Builds the lab's web balancer configuration for these servers. `serverTimeoutMs` is much longer than in the lab,
+ * because on a busy machine a live server can be unresponsive for that long.
  */
 const labBalancerConfig =
   ([first, second]: [TestServer, TestServer], serverTimeoutMs = '20000') =>
@@ -48,7 +48,7 @@ const labBalancerConfig =
       .replace(/^listen stats\n(?: .*\n)+/m, '')
       .replace(/^ *bind \$\{VIRTUAL_IP\}:80 transparent$/m, `    bind 127.0.0.1:${port}`)
       .replace(/^ *bind \$\{OWN_IP\}:80\n/m, '')
-      // Its certificate is made where it runs; HTTPS has tests of its own.
+      // The certificate is generated on the host that runs HAProxy, and HTTPS has its own tests.
       .replace(/^ *bind \S+:443 .*\n/gm, '')
       .replace(/^.* file \/var\/lib\/lab\/.*\n/gm, '')
       .replaceAll('${LAB_NET}.180:5000', `127.0.0.1:${first.port}`)
@@ -56,7 +56,7 @@ const labBalancerConfig =
       .replaceAll('${VIRTUAL_IP}', '127.0.0.1')
       .replaceAll('${HOSTNAME}', 'haproxy')
 
-/** Two web servers on one database, each on a way of its own, behind the lab's balancer. */
+/** Starts two web servers behind the lab's balancer. Each reaches the shared database through its own TCP proxy. */
 async function startSite(t: Scope, engine: Engine, serverTimeoutMs?: string) {
   const database = await createTestDatabase(t, engine)
   const port = Number(new URL(database.url as string).port)
@@ -66,7 +66,7 @@ async function startSite(t: Scope, engine: Engine, serverTimeoutMs?: string) {
     TestServer
   ]
   const balancer = await startHaproxy(t, labBalancerConfig(servers, serverTimeoutMs))
-  // They know of each other: the balancer came by, and the database told of it.
+  // Wait until the servers are peers: the balancer has checked them, and each has read the other from the database.
   await eventually(async () => {
     for (const { url } of servers) assert.match((await request(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
   })
@@ -80,9 +80,9 @@ const getReadiness = async ({ url }: TestServer) => {
 }
 
 /**
- * Looks, adds by the page's form and ticks as its scripts do, without pause and each write under its key, until told to stop. What
- * was not answered well counts as a failure, but for requests that took so long that their server told the balancer of it: those
- * can be sent elsewhere by nobody but the page, which does so.
+ * Loads the list, adds items through the form and ticks them as the page's script does, until stopped. Every write has
+ * its own idempotency key. An error response counts as a failure unless an interim response preceded it: the balancer
+ * cannot retry such a request, so the page does, and so does this loop.
  */
 function startShopping(client: Client) {
   const failures: string[] = []
@@ -123,7 +123,7 @@ function startShopping(client: Client) {
   }
 }
 
-/** The first status line that comes, which some programs take for the answer. */
+/** Returns the first status line received, which some HTTP clients mistake for the final response. */
 async function readFirstStatusLine(port: number, lines: string[]): Promise<string> {
   const socket = net.connect(port, '127.0.0.1')
   socket.write(`${lines.join('\r\n')}\r\nconnection: close\r\n\r\n`)
@@ -132,7 +132,7 @@ async function readFirstStatusLine(port: number, lines: string[]): Promise<strin
   return chunk.toString().split('\r\n', 1)[0] ?? ''
 }
 
-/** Whoever reads the items waits, until the test is over. */
+/** Locks the items table, so that reads block until the test ends. */
 async function lockItems(t: Scope, { engine, url = '' }: TestDatabase): Promise<void> {
   if (engine === 'mariadb') {
     const connection = await mysql.createConnection(url)
@@ -151,9 +151,9 @@ const cookieHeader = (client: Client) => [...client.cookies].map(([name, value])
 
 describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
-    'a web server that alone is cut off from the database',
+    'a web server that is cut off from the database while its peer is not',
     engine => {
-      test('says so, and whoever asks it is served by the other one, writes once', async t => {
+      test('reports not ready, and the peer serves its requests, applying each write once', async t => {
         const { proxies, first, second, balancer } = await startSite(t, engine)
         const clients: Client[] = []
         while (clients.length < 6) clients.push(await signedIn(t, balancer))
@@ -185,7 +185,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         }
       })
 
-      test('says so also where only packets of full size are lost, on the way back or on the way there', async t => {
+      test('reports not ready when only full-size packets are dropped, in either direction', async t => {
         const { proxies, first, second } = await startSite(t, engine)
         const client = await signedIn(t, first)
         for (const direction of ['responses', 'requests'] as const) {
@@ -199,7 +199,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         }
       })
 
-      test('knows the other one also after that was without a database for long', async t => {
+      test('still finds its peer after that peer had a long database outage', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
         const readHeartbeat = async ({ name }: TestServer) => {
           const [row] = await database.query(`select seen_at from servers where name = '${name}'`)
@@ -207,9 +207,9 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         }
         proxies[1].freeze()
         await eventually(async () => assert.match(await getReadiness(second), /^503 /))
-        // As if a minute had gone by, after which the first looks twice who is there.
+        // Simulate a minute without heartbeats, then let the first server refresh its peers twice.
         await database.query(`update servers set seen_at = seen_at - 60000 where name = '${second.name}'`)
-        // And as if one had died where it is, whose clock was ahead.
+        // Also simulate a dead server with the same address, whose clock was ahead.
         await database.query(
           `insert into servers (id, name, address, release_version, seen_at)
              select 'died', 'died', address, release_version, seen_at + 120000 from servers where name = '${second.name}'`
@@ -225,7 +225,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         )
       })
 
-      test('answers in words of its own who was told that it lives: no balancer sends that elsewhere any more', async t => {
+      test('returns 503, not 504, after an interim response, because the balancer can no longer retry', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
         const client = await signedIn(t, first)
         await lockItems(t, database)
@@ -234,7 +234,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
           headers: { cookie: cookieHeader(client), 'x-carrinho-interim': '102' }
         })
         const responsePromise = once(pageRequest, 'response') as Promise<[http.IncomingMessage]>
-        // It waits for a database that answers, until there is none.
+        // The request waits on the lock while the database is still reachable. Then the connection is cut.
         await once(pageRequest, 'information')
         proxies[0].freeze()
         const [response] = await responsePromise
@@ -242,7 +242,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.deepEqual([response.statusCode, response.headers['x-carrinho-elsewhere']], [503, second.name])
       })
 
-      test('sends programs to the other one, which does under its key what they sent', async t => {
+      test('returns 504 database_elsewhere to API clients, and the peer applies the retry idempotently', async t => {
         const { database, proxies, first, second, balancer } = await startSite(t, engine)
         const { account } = await signedIn(t, balancer)
         const token = await createApiToken({ database }, account.email, 'write')
@@ -262,11 +262,11 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.equal(added.status, 201, added.text)
         assert.deepEqual((await add(balanced)).json(), added.json())
         await proxies[0].restore()
-        // On a busy machine it may take the database for lost once more, and say so.
+        // On a busy machine the server may briefly report the database as unreachable again.
         await eventually(async () => assert.deepEqual((await add(direct)).json(), added.json()))
       })
 
-      test('does not have a write without a key sent again: its page keeps what was typed', async t => {
+      test('does not let the balancer retry a write without an idempotency key, and the page keeps the input', async t => {
         const { proxies, first, second } = await startSite(t, engine)
         const singleServerBalancer = await startHaproxy(t, labBalancerConfig([first, first]))
         const client = await signedIn(t, singleServerBalancer)
@@ -283,9 +283,9 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
   )
 
   forEachEngine(
-    'a web server whose packets of full size do not reach the balancer',
+    'a web server whose full-size packets do not reach the balancer',
     engine => {
-      test('gets no requests, though its small answers come through', async t => {
+      test('is taken out of rotation although its small responses get through', async t => {
         const { env } = await createTestDatabase(t, engine)
         const [first, second] = await Promise.all([startServer(t, env), startServer(t, env)])
         const proxy = await startTcpProxy(t, first.port)
@@ -306,9 +306,9 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
   )
 
   forEachEngine(
-    'an outage of the whole database',
+    'a database outage that affects all web servers',
     engine => {
-      test('is no server’s own: both stay ready, pages wait for it, programs hear nothing but the answer', async t => {
+      test('both servers stay ready, requests wait, and only browsers get interim responses', async t => {
         const { proxies, first, second, balancer } = await startSite(t, engine, scaledTimeout(1600))
         const client = await signedIn(t, balancer)
         const cookie = `cookie: ${cookieHeader(client)}`
@@ -328,12 +328,13 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.equal(await browserStatus, 'HTTP/1.1 102 Processing', 'a browser request gets an interim response')
       })
 
-      test('ends for one server after the other: who waits for the later one is answered by it', async t => {
+      test('when the peer recovers first, a request waiting on the other server is still served there', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
         const client = await signedIn(t, first)
         for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/', { 'x-carrinho-interim': '102' })
-        // The first knows that both have lost it once it tells who waits to go on waiting; the page above was told, too.
+        // The first server sends 102 once it knows that both have lost the database. The request above has then had its
+        // 102 too.
         const requestLines = [
           'GET /carrinho/ HTTP/1.1',
           'host: x',

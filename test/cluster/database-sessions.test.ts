@@ -17,7 +17,7 @@ import {
   type TestDatabase
 } from '../helper.ts'
 
-/** Each of these texts, stored and read back through another way, is the one that was typed. */
+/** Asserts that non-ASCII texts are unchanged, both when read over a separate connection and through the server. */
 async function assertTextRoundTrips(t: Scope, database: TestDatabase, env: Record<string, string | undefined>) {
   const server = await startServer(t, env)
   const client = await signedIn(t, server)
@@ -32,12 +32,12 @@ async function assertTextRoundTrips(t: Scope, database: TestDatabase, env: Recor
 }
 
 forEachEngine(
-  'text is kept, character by character,',
+  'non-ASCII text is stored unchanged',
   engine => {
-    test('where the server ignores the character set of the handshake', async t => {
+    test('when the server ignores the character set of the handshake', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false, create: 'character set latin1' })
       const handshakeSent = new WeakSet<object>()
-      // What skip-character-set-client-handshake does: the session begins in latin1, whatever was asked for.
+      // Simulates skip-character-set-client-handshake: the session starts in latin1, whatever the client requested.
       const proxy = await startTcpProxy(t, getDatabasePort(database), (chunk, connection) => {
         if (!handshakeSent.has(connection)) chunk[12] = 8
         handshakeSent.add(connection)
@@ -48,7 +48,7 @@ forEachEngine(
       await assertTextRoundTrips(t, database, env)
     })
 
-    test('where init_connect sets another for ordinary users, and other habits', async t => {
+    test('when init_connect changes the character set and other session settings for ordinary users', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
       const env = await createMariadbUser(t, database, "identified by 'secret'")
       const [before] = await database.query('select @@global.init_connect as was')
@@ -64,9 +64,9 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a server that answers from its query cache',
+  'a database server with the query cache enabled',
   engine => {
-    test('is not asked from it: the cache does not tell that a transaction was rolled back', async t => {
+    test('queries bypass the cache, which does not report a rolled-back transaction', async t => {
       const cache = ['--query-cache-type=ON', '--query-cache-size=16M']
       const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t), {
         options: cache
@@ -91,9 +91,9 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a server whose prepared statements another application has used up',
+  'a database server that has reached max_prepared_stmt_count',
   engine => {
-    test('is asked without them, by who was there before and who comes meanwhile', async t => {
+    test('running and newly started web servers fall back to unprepared statements', async t => {
       const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t))
       if (ownServer === undefined) return t.skip(skipUnlessInCi('MariaDB is not installed'))
       const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })

@@ -18,10 +18,13 @@ import {
   webBalancerConfig
 } from '../helper.ts'
 
-/** What each is answered by the one database that all servers here share; to be led to log in would be a failure, too. */
+/**
+ * Returns the status expected from any server, as all share one database. A redirect to the login page is a failure
+ * too.
+ */
 const expectedStatus = (path: string) => (path === 'add' ? 303 : 200)
 
-/** Requests without pause, on connections that are kept, until told to stop. */
+/** Sends requests continuously over keep-alive connections until stopped. */
 function startLoad(client: Client, paths: string[]) {
   const responses: { status: number; server: string; path: string }[] = []
   const failures: string[] = []
@@ -53,9 +56,9 @@ function startLoad(client: Client, paths: string[]) {
 }
 
 forEachEngine(
-  'leaving in order',
+  'graceful shutdown',
   engine => {
-    test('after SIGTERM it is not ready at once, goes on serving for DRAIN_MS, and exits with 0', async t => {
+    test('after SIGTERM the server reports not ready at once, keeps serving for DRAIN_MS and exits with 0', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
       const client = await signedIn(t, server)
@@ -76,7 +79,7 @@ forEachEngine(
       assert.ok(endedMs >= 1400, `ended after ${endedMs} ms`)
     })
 
-    test('what is in flight when the listener closes is finished', async t => {
+    test('a request in flight when the listener closes is completed', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '100' })
       const client = await signedIn(t, server)
@@ -90,16 +93,16 @@ forEachEngine(
       )
     })
 
-    test('idle connections do not hold it back', async t => {
+    test('idle connections do not delay shutdown', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '0' })
       const client = new Client(t, server)
       await client.get('/')
-      // Who does not leave by itself is killed, and has no exit code.
+      // A server that does not exit by itself is killed and has no exit code.
       assert.equal(await server.stop(), 0)
     })
 
-    test('another signal within a second is the same one, and a later one ends it at once', async t => {
+    test('a second signal is ignored within one second, and forces an exit after that', async t => {
       const { env } = await createTestDatabase(t, engine)
       for (const [first, second] of [
         ['SIGTERM', 'SIGTERM'],
@@ -121,7 +124,7 @@ forEachEngine(
       }
     })
 
-    test('a signal during the start ends it as well', async t => {
+    test('a signal during start-up stops the server', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '0' }, { waitFor: 'none' })
       await server.stop()
@@ -135,7 +138,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
     'two web servers',
     engine => {
-      test('are taken by turns, with one session', async t => {
+      test('are used round robin and share a session', async t => {
         const { env } = await createTestDatabase(t, engine)
         const servers = await Promise.all([startServer(t, env), startServer(t, env)])
         const proxy = await startHaproxy(t, webBalancerConfig(servers))
@@ -150,7 +153,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         for (let n = 1; n < servedBy.length; n++) assert.notEqual(servedBy[n], servedBy[n - 1], servedBy.join(' '))
       })
 
-      test('can be terminated one after the other, and a client that keeps sending sees no failure', async t => {
+      test('a rolling restart causes no failed request under continuous load', async t => {
         const { env } = await createTestDatabase(t, engine)
         const options = { ...env, DRAIN_MS: scaledTimeout(1000) }
         let servers: TestServer[] = await Promise.all([startServer(t, options), startServer(t, options)])

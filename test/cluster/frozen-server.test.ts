@@ -18,7 +18,7 @@ import {
 const TCP_CONNECTION = /^ *\d+: \w+:(\w+) \w+:\w+ (\w+) \w+:\w+ (\w+):(\w+)/gm
 
 forEachEngine(
-  'a web server that stands still in the middle of a change',
+  'a web server that freezes during a transaction',
   engine => {
     test('loses its lock while it is frozen, and applies its change once when it resumes', async t => {
       const database = await createTestDatabase(t, engine)
@@ -34,7 +34,8 @@ forEachEngine(
       const client = await signedIn(t, frozen)
       const otherClient = new Client(t, other)
       await otherClient.login(client.account)
-      // Not through the proxy: a connection to PostgreSQL sends a statement's text once, and it is to be seen when the server stops.
+      // Bypass the proxy: a PostgreSQL connection sends a statement's text only once, and the proxy must see it to stop
+      // the server.
       assert.equal((await otherClient.addItem({ tipo: 'Leite' })).status, 303)
 
       const stopped = new Promise<void>(resolve => {
@@ -52,13 +53,13 @@ forEachEngine(
 
       frozen.process.kill('SIGCONT')
       await late
-      // Its own time may have been over by then: the page sends the form again.
+      // The request may have timed out by now, in which case the page resubmits the form.
       assert.equal((await addSalt()).status, 303)
       const items = (await otherClient.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
       assert.deepEqual(items.sort(), ['5 Alho', '5 Leite', '5 Sal'])
     })
 
-    test('holds its lock for two seconds at most: that is the timeout for idle transactions', async t => {
+    test('holds its lock for at most two seconds, the idle transaction timeout', async t => {
       const { store } = await createStoreFixture(t, (await createTestDatabase(t, engine)).env)
       const [query, expected] =
         engine === 'mariadb'
@@ -74,15 +75,15 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a host that is gone in the middle of a change',
+  'a web server host that disappears during a transaction',
   engine => {
-    test('is asked for by the database each second, which lets go of what it had locked', async t => {
+    test('the database sends TCP keepalives every second, so that it can release the locks', async t => {
       const database = await createTestDatabase(t, engine)
       const port = getDatabasePort(database)
       const server = await startServer(t, database.env)
       assert.equal((await (await signedIn(t, server)).addItem({ tipo: 'Sal' })).status, 303)
       await eventually(async () => {
-        // Of each connection at the database's end: the port, the state, the kind of its timer, and when that is due, in 1/100 s.
+        // For each connection on the database side: the port, the state, the timer type and its expiry in 1/100 s.
         const timers = [...(await readFile('/proc/net/tcp', 'utf8')).matchAll(TCP_CONNECTION)]
           .map(([, ...parts]) => parts.map(hex => Number.parseInt(hex, 16)))
           .filter(([local, state]) => local === port && state === 1)

@@ -22,11 +22,12 @@ import {
 } from '../helper.ts'
 
 describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
-  test('refuses with a page that keeps what was typed, is not ready, loses nothing, and recovers by itself', async t => {
+  test('rejects writes with a page that keeps the input, reports not ready, loses nothing and recovers', async t => {
     const disk = await mountSmallDisk(t, 8192)
     const server = await startServer(t, { DATA_DIR: disk.folder })
     const client = await signedIn(t, server)
-    // Once more than what the -wal holds before SQLite begins it anew: then it goes on for a while on a disk without room.
+    // Write more than the WAL holds before SQLite restarts it, so that writes still succeed for a while on the full
+    // disk.
     for (let n = 0; n < 400; n++) await client.addItem({ tipo: `early ${n}` })
     const earlyNames = (await client.items()).map(item => item.tipo)
     assert.equal(earlyNames.length, 400)
@@ -37,7 +38,7 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
 
     const [item] = await client.items()
     const response = await client.postJson('/apagar_artigo', { id: item?.id })
-    // To take away needs room as well, if less.
+    // Deleting needs disk space too, although less.
     if (response.status === 200) fillResult.added.splice(fillResult.added.indexOf(item?.tipo ?? ''), 1)
     else assertStorageFullResponse(response)
     assert.equal((await client.items()).length, fillResult.added.length, 'the list matches the response to the delete')
@@ -50,7 +51,7 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
     assert.ok(!server.logs.some(line => line.includes('"level":60')), 'nothing fatal in the log')
   })
 
-  test('says so to whoever signs in or up, and shows no password', async t => {
+  test('login and sign-up report the full disk without echoing the password', async t => {
     const disk = await mountSmallDisk(t, 2048)
     const server = await startServer(t, { DATA_DIR: disk.folder })
     const client = await signedIn(t, server)
@@ -70,14 +71,14 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
     assert.equal((await new Client(t, server).tryLogin(client.account)).status, 303)
   })
 
-  test('stops in order, starts again on it, and has all that was acknowledged', async t => {
+  test('shuts down cleanly, restarts on the full disk and keeps every acknowledged write', async t => {
     const disk = await mountSmallDisk(t, 2048)
     const first = await startServer(t, { DATA_DIR: disk.folder })
     const client = await signedIn(t, first)
     disk.fill()
     const fillResult = await addUntilFull(client, 2000)
     assert.equal(await first.stop(), 0, first.logs.slice(-5).join('\n'))
-    // Its heartbeat may find the disk full before anybody else: then it is alive, and not ready.
+    // The heartbeat may hit the full disk first, which leaves the server live but not ready.
     const second = await startServer(t, { DATA_DIR: disk.folder }, { waitFor: 'live' })
     client.moveTo(second)
     assert.deepEqual((await client.items()).map(item => item.tipo).toSorted(), fillResult.added.toSorted())
@@ -88,7 +89,7 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
     await assertRecovers(third, client, fillResult)
   })
 
-  test('a start or a backup without room for its files is one line', async t => {
+  test('serve and backup fail with a one-line error', async t => {
     const disk = await mountSmallDisk(t, 512)
     disk.fill()
     const started = await runCli(['serve'], { DATA_DIR: join(disk.folder, 'data') })
@@ -110,8 +111,8 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
   })
 })
 
-describe('an embedded database that may only be read', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
-  test('ends the start with a line, instead of failing at each write', async t => {
+describe('a read-only embedded database', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
+  test('serve and status exit with 2 and a one-line error, and backup still works', async t => {
     const folder = await createTempFolder(t)
     const env = { DATA_DIR: folder }
     assert.equal((await runCli(['status'], env)).code, 0)
@@ -134,7 +135,7 @@ const skipWithoutPrlimit =
   skipUnlessInCi(spawnSync('prlimit', ['--version']).status === 0 ? undefined : 'needs prlimit') ?? false
 
 describe('the embedded database', { skip: skipWithoutPrlimit }, () => {
-  test('that may not grow, for a limit or a quota, is full as well', async t => {
+  test('is treated as full when a file size limit stops it from growing', async t => {
     const server = await startServer(t, { DATA_DIR: await createTempFolder(t) })
     const client = await signedIn(t, server)
     const setFileSizeLimit = (bytes: string) => {

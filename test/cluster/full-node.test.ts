@@ -31,7 +31,10 @@ type ServerEngine = Exclude<Engine, 'sqlite'>
 
 const skip = skipUnlessInCi(skipWithoutMount()) ?? false
 
-/** A database on a server with a disk of its own; undefined where there is no such server. All of them look the same to their users. */
+/**
+ * Creates a database on a server with its own small disk, or returns undefined if the engine is not installed. All such
+ * servers use the same credentials and database name.
+ */
 async function createDatabaseOnSmallDisk(
   t: Scope,
   engine: ServerEngine
@@ -49,7 +52,9 @@ forEachEngine(
   engine => {
     assert.ok(engine !== 'sqlite')
 
-    test('is a page that keeps what was typed; nothing is lost, and it recovers by itself', { skip }, async t => {
+    test('writes fail with a page that keeps the input, nothing is lost, and the web server recovers', {
+      skip
+    }, async t => {
       const setup = await createDatabaseOnSmallDisk(t, engine)
       if (!setup) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const { disk, database } = setup
@@ -62,7 +67,7 @@ forEachEngine(
       await assertRecovers(server, client, fillResult)
     })
 
-    test('is left for one with room, and nobody notices', {
+    test('writes are retried on a node with free space, and no request fails', {
       skip: skip || (skipWithoutHaproxy() ?? false)
     }, async t => {
       const [small, large] = [await createDatabaseOnSmallDisk(t, engine), await createDatabaseOnSmallDisk(t, engine)]
@@ -70,7 +75,7 @@ forEachEngine(
       const direct = await startServer(t, large.database.env)
       const client = await signedIn(t, direct)
       await copyAccounts(large.database, small.database)
-      // Until the small one takes no item any more.
+      // Fill the small node until it rejects items.
       const fillingServer = await startServer(t, small.database.env)
       client.moveTo(fillingServer)
       small.disk.fill()
@@ -87,7 +92,8 @@ forEachEngine(
         const reply = await client.postRaw('/carrinho/', { ...form, product_type: type, operation: `elsewhere-${n}` })
         assert.equal(reply.status, 303, `item ${n}`)
       }
-      // Two at once need two connections, which lead to two nodes: one alone could always get the same.
+      // Two concurrent requests need two connections, which reach both nodes. A single one could always get the same
+      // node.
       for (let n = 0; n < 40; n += 2) await Promise.all([add(n), add(n + 1)])
       const count = async ({ database }: { database: TestDatabase }) =>
         Number((await database.query('select count(*) as n from compras'))[0]?.n)
@@ -105,7 +111,10 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-/** Its own words for it, from a trigger: for machines where no small disk may be mounted, and for a quota. */
+/**
+ * Statements for a trigger that raises the engine's own disk-full error. This covers quotas, and machines that cannot
+ * mount a small disk.
+ */
 const diskFullTriggers = {
   mariadb: (code: string, message: string) => [
     `create trigger no_room before insert on compras for each row
@@ -130,12 +139,12 @@ const diskFullErrors = {
 } as const
 
 forEachEngine(
-  'a database that says it is full',
+  'a database that reports a full disk',
   engine => {
     assert.ok(engine !== 'sqlite')
 
     for (const [code, message] of diskFullErrors[engine]) {
-      test(`is asked elsewhere for a while, then it is a page that keeps what was typed: ${message}`, async t => {
+      test(`the write is retried, then fails with a page that keeps the input: ${message}`, async t => {
         const database = await createTestDatabase(t, engine)
         const server = await startServer(t, database.env)
         const client = await signedIn(t, server)
@@ -152,13 +161,13 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-describe('what a database says of its storage, and of writes', () => {
+describe('classification of storage errors', () => {
   const driverError = (code: number | string, message = '') =>
     typeof code === 'number'
       ? Object.assign(new Error(message), { errno: code })
       : Object.assign(new Error(message), { code })
 
-  test('is told from other trouble, by MariaDB', () => {
+  test('MariaDB disk-full errors are distinguished from other I/O errors', () => {
     const full: [number, string][] = [
       [1114, "The table 'compras' is full"],
       [1021, 'Disk full (/tmp/x); waiting for someone to free some space...'],
@@ -180,7 +189,7 @@ describe('what a database says of its storage, and of writes', () => {
     for (const [code, text] of other) assert.equal(classifyMysqlError(driverError(code, text)), 'permanent', text)
   })
 
-  test('is told from a node that takes no writes, and from a file that may not be written', () => {
+  test('read-only nodes and unwritable files are classified as read-only', () => {
     for (const code of [1290, 1792, 1836, 1036, 1874])
       assert.equal(classifyMysqlError(driverError(code)), 'readOnly', String(code))
     assert.equal(classifyPostgresError(driverError('25006')), 'readOnly')
@@ -196,7 +205,7 @@ describe('what a database says of its storage, and of writes', () => {
     assert.equal(classifySqliteError(driverError('SQLITE_CONSTRAINT_UNIQUE'), notWritable), 'duplicate')
   })
 
-  test('is told from other trouble, by PostgreSQL and SQLite', () => {
+  test('PostgreSQL and SQLite disk-full errors are distinguished from other errors', () => {
     assert.equal(classifyPostgresError(driverError('53100', 'could not extend file')), 'full')
     for (const reason of ['Disk quota exceeded', 'File too large']) {
       assert.equal(

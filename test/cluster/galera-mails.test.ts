@@ -12,7 +12,7 @@ import { createTestDatabase } from '../helper.ts'
 const MAIL_COUNT = 300
 const TIMEOUT_MS = 60_000
 
-test('each mail is one web server’s, of two on both nodes of a Galera cluster that reach for it at once', async t => {
+test('each mail is claimed once when web servers on two Galera nodes compete for it', async t => {
   const nodes = await startGalera(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
   if (!nodes) return t.skip(skipReason)

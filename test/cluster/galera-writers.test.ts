@@ -18,7 +18,7 @@ import { buildItemContent, createTestDatabase, type TestDatabase } from '../help
 
 const LIST_COUNT = 8
 const WRITERS_PER_NODE = 2
-/** Transactions that Galera takes back before the writers stop. CARRINHO_TEST_ABORTS asks for a longer storm. */
+/** The writers stop once Galera has aborted this many transactions. Set CARRINHO_TEST_ABORTS for a longer run. */
 const TARGET_ABORTS = Number(process.env.CARRINHO_TEST_ABORTS ?? 400)
 const ITEM_NAMES = ['Leite', 'Pão', 'Sal', 'Alho', 'Figos', 'Arroz']
 const TIMEOUT_MS = 60_000
@@ -26,7 +26,7 @@ const TIMEOUT_MS = 60_000
 const random = createRandom('galera writers')
 const pickRandom = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)] as T
 
-/** Transactions that another node's write ended on this one, while they were open or as they were committed. */
+/** Counts this node's transactions that another node's write aborted, either while open or at commit. */
 async function countAborts(node: string): Promise<number> {
   const connection = await createConnection(node)
   const [rows] = await connection.query(
@@ -37,7 +37,10 @@ async function countAborts(node: string): Promise<number> {
   return Number((rows as { aborts: unknown }[])[0]?.aborts)
 }
 
-/** What a page of that list does, one thing after the other. Each key that was told as done is given to `done`, with its number. */
+/**
+ * Makes random changes to the list, as its page would. Calls `onAcknowledged` with the idempotency key and version of
+ * each applied change.
+ */
 async function writeRandomly(
   store: Store,
   list: ListAccess,
@@ -69,12 +72,15 @@ async function writeRandomly(
             ? await itemService.adjust(db, list, pickRandom(ids), 1000, key)
             : await itemService.removeItems(db, list, [pickRandom(ids)], key)
     if (outcome.status === 'done') onAcknowledged(key, (outcome as { version: number }).version)
-    // Another one has taken it off meanwhile, or it cannot be more.
+    // Another writer has removed the item, or its quantity is at the maximum.
     else assert.match(outcome.status, /^(notThere|outOfBounds)$/)
   }
 }
 
-/** Carries a list's changes out again, one by one: each must find what the one before it left, and the last what is there now. */
+/**
+ * Replays the list's change log, asserting that each change starts from the state the previous one left. Returns the
+ * resulting items.
+ */
 async function replayChanges(database: TestDatabase, accountId: number, acknowledged: ReadonlyMap<string, number>) {
   const [list] = await database.query('select id, version from lists where first_of = ?', [accountId])
   const changes = await database.query('select * from changes where list_id = ? order by version', [list?.id])
@@ -99,7 +105,7 @@ async function replayChanges(database: TestDatabase, accountId: number, acknowle
   return items
 }
 
-test('two people who write on one list through both nodes of a Galera cluster: each change is whole, or not there at all', async t => {
+test('concurrent changes to a list through two Galera nodes are atomic', async t => {
   const nodes = await startGalera(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
   if (!nodes) return t.skip(skipReason)

@@ -8,7 +8,7 @@ import { defer, request, skipWithoutHaproxy, wait } from '../helper.ts'
 
 const skip = skipWithoutHaproxy()
 
-/** What a client says of itself that only a balancer may say, in the spellings that there are. */
+/** Headers that only a balancer may set, in various spellings. */
 const FORGED_HEADERS = {
   'X-Forwarded-For': '203.0.113.7',
   'x-forwarded-proto': 'https',
@@ -20,7 +20,7 @@ const FORGED_HEADERS = {
   'X-Carrinho-Interim': '102'
 }
 
-/** A web server that answers with the request's headers as they came. */
+/** Starts a web server that responds with the request's raw headers. */
 async function startEchoServer(t: TestContext): Promise<number> {
   const server = http.createServer((request, response) => response.end(JSON.stringify(request.rawHeaders)))
   server.listen(0, '127.0.0.1')
@@ -30,7 +30,7 @@ async function startEchoServer(t: TestContext): Promise<number> {
 }
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
-  test(`${name}: what a client says of itself reaches no web server`, { skip }, async t => {
+  test(`${name}: forged forwarding headers do not reach the web server`, { skip }, async t => {
     const { site } = await startLabBalancer(t, name, await startEchoServer(t))
     const response = await request(site, { headers: { ...FORGED_HEADERS, 'X-Own': 'kept' } })
     assert.equal(response.status, 200, response.text)
@@ -47,7 +47,7 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
   })
 }
 
-test('web.cfg: asks web servers for signs of life for browsers and their scripts, and for no program', {
+test('web.cfg: requests interim responses for browsers, but not for API clients', {
   skip
 }, async t => {
   const { site } = await startLabBalancer(t, 'web.cfg', await startEchoServer(t))
@@ -69,11 +69,11 @@ test('web.cfg: asks web servers for signs of life for browsers and their scripts
 })
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg', 'db.cfg', 'db-report.cfg']) {
-  test(`${name}: whoever is asked for the password of the statistics is told it`, { skip }, async t => {
+  test(`${name}: the statistics page's 401 response states its credentials`, { skip }, async t => {
     const { site, statistics } = await startLabBalancer(t, name, await startEchoServer(t))
     const pages = [`${statistics}/stats`, ...(name === 'web-three.cfg' ? [`${site}/haproxy_stats`] : [])]
     for (const page of pages) {
-      // HAProxy hangs up after a 401, and does not say so before.
+      // HAProxy closes the connection after a 401 without announcing it.
       const challenge = await request(page, { headers: { connection: 'close' } })
       assert.equal(challenge.status, 401)
       const [, user, password] = /user (\w+), password (\w+)/.exec(challenge.text) ?? []
@@ -84,7 +84,7 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg', 'db.cfg', 'db-
   })
 }
 
-test('web.cfg: what carries a key is sent again when a web server breaks off, and no other write is', {
+test('web.cfg: retries reads and writes with an idempotency key after a dropped connection, and no other write', {
   skip
 }, async t => {
   const attempts = new Map<string, number>()
@@ -116,7 +116,7 @@ test('web.cfg: what carries a key is sent again when a web server breaks off, an
     const path = `/${method}-${attempts.size}`
     const bodyOptions =
       body === undefined ? {} : { body, headers: { ...headers, 'content-length': String(body.length) } }
-    // A connection that broke when it was used again is closed to the client, too: no answer.
+    // When a reused connection breaks, HAProxy closes the client's connection too, without a response.
     const status = await request(`${site}${path}`, { method, headers, ...bodyOptions }).then(
       reply => reply.status,
       () => 502
@@ -129,13 +129,13 @@ test('web.cfg: what carries a key is sent again when a web server breaks off, an
   }
 })
 
-test('web.cfg: what does not fit its buffer is waited for, and so is whoever sends slowly', { skip }, async t => {
+test('web.cfg: bodies larger than the buffer and slow uploads neither time out nor are retried', { skip }, async t => {
   const receivedPaths: string[] = []
   const server = http.createServer((request, response) => {
-    // The checks.
+    // Health checks.
     if (request.method === 'GET') return response.end('ready')
     receivedPaths.push(request.url ?? '')
-    // Longer than a server may be silent where another one can be asked.
+    // Longer than the server timeout for requests that can be retried elsewhere.
     request.resume().once('end', () => setTimeout(() => response.end('done'), 2_000))
   })
   server.listen(0, '127.0.0.1')
@@ -162,16 +162,16 @@ test('web.cfg: what does not fit its buffer is waited for, and so is whoever sen
   const replies = [
     send('/whole', length, 1, 0),
     send('/chunked', {}, 1, 0),
-    // The buffer is full after the third, and the fourth is late.
+    // The third part fills the buffer, and the fourth arrives late.
     send('/paused', length, 4, 2_000),
-    // It is not full before 6 s have passed.
+    // The buffer takes at least 6 s to fill.
     send('/slow', length, 10, 1_000)
   ]
   assert.deepEqual(await Promise.all(replies), [200, 200, 200, 200])
   assert.deepEqual(receivedPaths.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each request is forwarded once')
 })
 
-test('web.cfg: a stream of events goes on while it says something every few seconds', { skip }, async t => {
+test('web.cfg: an event stream stays open through a pause of several seconds', { skip }, async t => {
   const server = http.createServer((_request, response) => {
     response.writeHead(200, { 'content-type': 'text/event-stream' })
     response.write('event: alive\ndata: 1\n\n')

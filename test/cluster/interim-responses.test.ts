@@ -21,10 +21,10 @@ import {
   webBalancerConfig
 } from '../helper.ts'
 
-/** HAProxy gives up on a server that is silent for this long. The lab allows less, but a test machine may be busy. */
+/** HAProxy's server timeout. The lab's is shorter, but a test machine may be busy. */
 const SERVER_TIMEOUT_MS = Number(scaledTimeout(3000))
 const INTERIM_INTERVAL_MS = 500
-/** No database timeout expires during an outage of these tests: each outage ends on an event. */
+/** No database timeout expires during these tests' outages: each outage ends on an event. */
 const longTimeouts = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
 
 /** Starts a request. `interim` grows as interim responses arrive. */
@@ -42,7 +42,7 @@ function startRequest(url: string, headers: Record<string, string>) {
   return { interim, response }
 }
 
-/** All that the server sends to a client of HTTP/1.0. */
+/** Sends an HTTP/1.0 GET and returns the raw response. */
 async function getWithHttp10(port: number, path: string, cookie: string): Promise<string> {
   const socket = net.connect(port, '127.0.0.1')
   const chunks: Buffer[] = []
@@ -57,7 +57,7 @@ const cookieHeader = (client: { cookies: Map<string, string> }) =>
 
 const interimHeader = { 'x-carrinho-interim': '102' }
 
-/** A server that reaches its database through a proxy, and a signed-in client. */
+/** Starts a server that reaches its database through a proxy, and signs in a client. */
 async function startSite(t: Scope) {
   const database = await createTestDatabase(t, 'mariadb')
   const proxy = await startTcpProxy(t, getDatabasePort(database))
@@ -91,7 +91,7 @@ forEachEngine('while its database is slow, a web server', () => {
     assert.ok(interim.length >= 3 && interim.every(code => code === 102), `interim responses: ${interim}`)
   })
 
-  test('sends no 102 unless it is requested: some balancers take it for the final response', async t => {
+  test('sends no 102 unless it is requested, because some balancers mistake it for the final response', async t => {
     const { server, cookie, duringOutage } = await startSite(t)
     const headerSets: Record<string, string>[] = [
       { accept: 'text/html', 'sec-fetch-mode': 'navigate' },
@@ -124,20 +124,20 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
         frontend: ['http-request set-header X-Carrinho-Interim 102']
       })
 
-    test('that waits for its database is waited for, and no other is asked instead', async t => {
+    test("does not hit the balancer's timeout while it waits for its database", async t => {
       const { server, client, duringOutage } = await startSite(t)
       client.moveTo(await startHaproxy(t, balancer([server])))
       const longerThanTimeout = SERVER_TIMEOUT_MS / INTERIM_INTERVAL_MS + 2
       assert.equal((await duringOutage(longerThanTimeout, () => client.get('/carrinho/'))).status, 200)
     })
 
-    test('that waits for its database sends no interim answer to an HTTP/1.0 client, which knows none', async t => {
+    test('sends no interim response to an HTTP/1.0 client while it waits for its database', async t => {
       const { server, cookie, duringOutage } = await startSite(t)
       const front = await startHaproxy(t, balancer([server]))
       assert.match(await duringOutage(2, () => getWithHttp10(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
     })
 
-    test('that is frozen is given up, and the write goes to the other one, once', async t => {
+    test('times out when frozen, and the write is applied once by the other server', async t => {
       const { env } = await createTestDatabase(t, 'mariadb')
       const servers = await Promise.all([startServer(t, env), startServer(t, env)])
       const front = await startHaproxy(t, balancer(servers))

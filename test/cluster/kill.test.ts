@@ -14,7 +14,7 @@ import {
   type TestServer
 } from '../helper.ts'
 
-/** Adds items without pause until the server is gone; `acknowledged` grows as answers come. */
+/** Adds items continuously until the server dies, appending each acknowledged name to `acknowledged`. */
 async function writeUntilKilled(client: Client, label: string, acknowledged: string[]): Promise<void> {
   for (let n = 1; n <= 10_000; n++) {
     const tipo = `${label} item ${n}`
@@ -65,9 +65,9 @@ function assertNothingLost(items: Item[], acknowledged: string[]) {
 }
 
 forEachEngine(
-  'kill -9 in the middle of writing',
+  'SIGKILL during writes',
   engine => {
-    test('loses nothing acknowledged and does not block the next start, 20 times over', async t => {
+    test('loses no acknowledged write and does not block the next start, in 20 rounds', async t => {
       const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
       let server = await startServer(t, env)
@@ -81,7 +81,7 @@ forEachEngine(
       assert.equal(await server.stop(), 0)
     })
 
-    test('does not disturb a second server on the same folder', async t => {
+    test('does not affect a second server with the same DATA_DIR', async t => {
       const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
       const survivor = await startServer(t, env)

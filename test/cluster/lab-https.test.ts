@@ -22,7 +22,7 @@ import {
 
 const run = promisify(execFile)
 
-test('the lab’s authority is made once, by whichever balancer starts first, and vouches for no site with a name', async t => {
+test('the lab CA is created once by concurrent balancers, and cannot sign for a public domain', async t => {
   const folder = await createTempFolder(t)
   const [first, other, foreign] = ['one', 'other', 'foreign'].map(name => join(folder, name)) as [
     string,
@@ -43,7 +43,7 @@ test('the lab’s authority is made once, by whichever balancer starts first, an
 describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, () => {
   const site = sharedSite('sqlite', {}, startServer)
 
-  test('is trusted with the certificate that it hands out, and with no other', async t => {
+  test('has a certificate that is trusted only with the CA served at /lab.crt', async t => {
     const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
     const authority = await request(`${plain}/lab.crt`)
     assert.equal(authority.headers['content-type'], 'application/x-x509-ca-cert')
@@ -57,7 +57,7 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
     await assert.rejects(getStatus(), /certificate/)
   })
 
-  test('has cookies for HTTPS alone kept there, and leaves plain HTTP as it was', async t => {
+  test('gets __Host- cookies and HSTS over HTTPS, but not over plain HTTP', async t => {
     const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
     const ana = await signedIn(t, { url: https })
     assert.ok([...ana.cookies.keys()].every(name => name.startsWith('__Host-')))
@@ -67,7 +67,7 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
     assert.equal((await rui.get('/conta')).headers['strict-transport-security'], undefined)
   })
 
-  test('carries pictures and the stream of changes over HTTPS', async t => {
+  test('passes picture uploads and the event stream over HTTPS', async t => {
     const { https } = await startLabBalancer(t, 'web.cfg', site.server.port)
     const { client, id } = await signedInWithItem(t, { url: https })
     const small = await createPhoto()

@@ -22,9 +22,9 @@ const WRITES_BEFORE = 40
 const WRITES_AFTER = 80
 
 forEachEngine(
-  'the lab’s customers, who do all that a list offers, two on each list',
+  'the lab workload, with all list operations and two customers per list',
   engine => {
-    test('find their lists as they were told, though a web server is killed', {
+    test('lists match the acknowledged writes after a web server is killed', {
       skip: skipWithoutHaproxy() ?? false
     }, async t => {
       const { env } = await createTestDatabase(t, engine)
@@ -91,7 +91,7 @@ forEachEngine(
       const { ms } = measureLiveUpdateDelays(history, liveUpdates, 0, () => true)
       t.diagnostic(`${ms.length} live updates received, median latency ${median(ms)} ms`)
       assert.ok(ms.length > WRITES_AFTER / 2)
-      // What was written last may not have been told any more.
+      // The last writes may never have been delivered as live updates, so only the median is checked.
       assert.ok(Number.isFinite(median(ms)))
     })
   },

@@ -19,7 +19,10 @@ import {
   TEST_PASSWORD
 } from './legacy-tables.ts'
 
-/** It works for everybody: somebody new, twice, with items, and who has an account already. */
+/**
+ * Asserts that two new accounts can sign up and use their lists, and that the existing accounts can log in and add
+ * items.
+ */
 async function assertSchemaWorks(store: Store, emails: string[]) {
   const db = store.createSession(30_000)
   const accountService = createAccountService(store, createPasswordHasher(), createLoginThrottle(store), {
@@ -34,7 +37,7 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
   }
   const listItems = async (accountId: number) =>
     (await itemService.findListView(db, listAccess(accountId)))?.items ?? []
-  // Everybody may have the same name, and one whose e-mail differs by an accent is somebody else.
+  // Names need not be unique, and e-mail addresses that differ by an accent belong to different accounts.
   for (const email of ['novo@example.org', 'nóvo@example.org']) {
     const created = await accountService.create(db, { email, name: 'x'.repeat(140), password: TEST_PASSWORD })
     assert.ok(created, `${email} is taken`)
@@ -63,11 +66,11 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
 
 interface LegacySchema {
   title: string
-  /** Statements that make the tables, and rows. */
+  /** Statements that create the tables and insert their rows. */
   tables: string[]
   emails?: string[]
   create?: string
-  /** What migrate says that it did. */
+  /** Matches the repair that migrate should report. */
   expectedRepair?: RegExp
 }
 
@@ -210,7 +213,7 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
   ]
 }
 
-forEachEngine('a database that was there before', engine => {
+forEachEngine('adopting an existing database', engine => {
   for (const { title, tables, emails: accountEmails = legacyEmails, expectedRepair } of legacySchemas[engine]) {
     test(`works after migrate: ${title}`, async t => {
       const database = await createDatabaseWithTables(t, engine, tables)

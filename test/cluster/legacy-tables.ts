@@ -7,7 +7,7 @@ import { createTestDatabase, defer, type Engine, runCli, type Scope, type TestDa
 
 export const TEST_PASSWORD = 'uma palavra-passe'
 
-/** Without processes, as there are many databases to try. */
+/** Opens the store in this process, which is faster than starting a server for each of the many databases. */
 export async function openTestStore(t: Scope, database: TestDatabase) {
   const store = await openStore(
     readConfig({ ...database.env, SESSION_SECRET: 'a secret of these tests' }),
@@ -55,7 +55,7 @@ export const legacySqliteTables = [
   ...legacyRowInserts
 ]
 
-/** The guide's tables with two accounts in them, as they most often are. */
+/** Returns the statements that create the most common form of the legacy tables, with two accounts. */
 export const legacyTablesFor = (engine: Engine) =>
   ({ sqlite: () => legacySqliteTables, mariadb: () => legacyMysqlTables(), postgres: () => legacyPostgresTables() })[
     engine

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createTestDatabase, eventually, forEachEngine, runCli, startServer } from '../helper.ts'
 
-forEachEngine('the servers on one database', engine => {
-  test('are listed by `carrinho status`, and no more once they have left', async t => {
+forEachEngine('web servers that share a database', engine => {
+  test('are listed by `carrinho status` until they shut down', async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startServer(t, { ...database.env, SERVER_NAME: 'web07' })
     const getStatus = async () => (await runCli(['status'], database.env)).stdout

@@ -21,7 +21,7 @@ interface ListUpdate {
   version: number | null
 }
 
-/** What a browser's EventSource hears, and the stream's status. */
+/** Opens the event stream as a browser's EventSource would. Returns the updates received and the stream's state. */
 async function listen(t: Scope & { after(callback: () => void): void }, client: Client) {
   const updates: ListUpdate[] = []
   const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
@@ -47,7 +47,7 @@ async function listen(t: Scope & { after(callback: () => void): void }, client: 
   return { updates, state, status: response.statusCode, headers: response.headers }
 }
 
-forEachEngine('live lists', engine => {
+forEachEngine('live updates', engine => {
   const scope = suiteScope()
   let database: TestDatabase
   let [serverA, serverB] = [] as TestServer[] as [TestServer, TestServer]
@@ -57,7 +57,7 @@ forEachEngine('live lists', engine => {
     ;[serverA, serverB] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
   })
 
-  test('tell each who uses a list of what another did through another web server, until they leave it', async t => {
+  test('reach a member on another web server, and stop when the member is removed', async t => {
     const [ana, rui] = [await signedIn(t, serverA), await signedIn(t, serverB)]
     await ana.addItem({ tipo: 'Maçãs' })
     const list = Number(/\d+/.exec(await joinList(ana, rui))?.[0])
@@ -85,7 +85,7 @@ forEachEngine('live lists', engine => {
     assert.equal(stream.updates.length, count, 'no updates after removal from the list')
   })
 
-  test('are for who is signed in, and end when the server leaves', async t => {
+  test('require a login, and the stream closes when the server shuts down', async t => {
     assert.equal((await request(`${serverA.url}/eventos`)).status, 401)
     const ownServer = await startServer(t, database.env)
     const ana = await signedIn(t, ownServer)

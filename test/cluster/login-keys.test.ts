@@ -12,7 +12,7 @@ import {
 } from '../helper.ts'
 import { createDatabaseWithTables, legacyTablesFor, runMigrateCommand, TEST_PASSWORD } from './legacy-tables.ts'
 
-forEachEngine('accounts are compared by their own key, byte for byte', engine => {
+forEachEngine('accounts are matched by their normalised e-mail key, byte for byte', engine => {
   const nearMisses = [
     'ínes@example.org',
     'inés@example.org ',
@@ -21,10 +21,10 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
     'ines@example.org.'
   ]
 
-  test('and an e-mail that nobody has gets nobody a new password', async t => {
+  test('`user passwd` changes no account for a similar but different e-mail address', async t => {
     const database = await createDatabaseWithTables(t, engine, legacyTablesFor(engine))
     const readPasswords = () => database.query('select password from clientes order by id_cliente')
-    // Before and after their rows are adopted.
+    // Test both before and after the rows are adopted.
     await runMigrateCommand(database)
     await database.query('update clientes set email_key = null')
     for (const adopted of [false, true]) {
@@ -39,7 +39,7 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
     }
   })
 
-  test('and those that differ by white space, line ends, capitals or invisible characters are one, the oldest', async t => {
+  test('addresses that differ only by whitespace, case or invisible characters resolve to the oldest account', async t => {
     const tables = legacyTablesFor(engine)
     const database = await createDatabaseWithTables(t, engine, tables.slice(0, 2))
     const storedEmails = [
@@ -75,7 +75,7 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
     }
   })
 
-  test('and whose key was made with an invisible character still gets in, also beside one without', async t => {
+  test('an account whose stored key has an invisible character can log in, even beside one without it', async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startServer(t, database.env)
     const [clean, hidden, alone] = ['ana@example.org', 'an\u200ba@example.org', 'so\u00adzinha@example.org']
@@ -111,8 +111,8 @@ forEachEngine('accounts are compared by their own key, byte for byte', engine =>
   })
 })
 
-forEachEngine('only a collision on the key itself', engine => {
-  test('means that an item was sent already, or that an e-mail is taken', async t => {
+forEachEngine('a unique violation on an unrelated index', engine => {
+  test('returns 500, not "already added" or "e-mail taken", until migrate repairs the schema', async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startServer(t, database.env)
     const client = await signedIn(t, server)

@@ -147,7 +147,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
     assert.equal(countMails('ivo+'), 6)
   })
 
-  test('a mail that the limit has delayed for a day is given up with a warning', async t => {
+  test('a mail that the limit has delayed for a day is dropped with a warning', async t => {
     const rui = await signUp(t, 'rui@example.org')
     for (let n = 0; n < 4; n++) await rui.changePassword()
     await waitForQueue()

@@ -18,7 +18,7 @@ import {
 
 const MAIL_COUNT = 40
 
-forEachEngine('mail', engine => {
+forEachEngine('mail delivery', engine => {
   const scope = suiteScope()
   let database: TestDatabase
   let mailbox: Mailbox
@@ -34,7 +34,7 @@ forEachEngine('mail', engine => {
     assert.equal(reply.status, 303)
   }
 
-  /** Holds whoever hands over a mail, until `release`. */
+  /** Stalls every SMTP delivery until the returned function is called. */
   const holdDeliveries = () => {
     let release = () => {}
     const released = new Promise<undefined>(resolve => {
@@ -47,7 +47,7 @@ forEachEngine('mail', engine => {
     }
   }
 
-  /** A web server that is handing over a mail, until `release`. */
+  /** Starts a web server whose delivery of a mail stalls until `release` is called. */
   const startServerMidDelivery = async (t: Parameters<typeof signedIn>[0]) => {
     const server = await start(t)
     const { email } = (await signedIn(t, server)).account
@@ -63,7 +63,7 @@ forEachEngine('mail', engine => {
     mailbox = await createMailbox()
   })
 
-  test('waits for a mail server that is away, delays no page, and is sent once by two web servers', async t => {
+  test('mail is queued while the SMTP server is down, then sent exactly once by two web servers', async t => {
     const [server, otherServer] = await Promise.all([start(t), start(t)])
     const { email } = (await signedIn(t, server)).account
     await requestReset(server, email)
@@ -90,21 +90,21 @@ forEachEngine('mail', engine => {
     )
   })
 
-  test('that a killed server was sending is sent by another, under the same Message-ID', async t => {
+  test('a mail that a killed server was sending is resent by another, with the same Message-ID', async t => {
     const { server, email, release } = await startServerMidDelivery(t)
     await server.kill()
     await start(t)
     const [row] = await readQueue()
     assert.ok(Number(row?.due_at) > Date.now(), 'the mail stays claimed until it is due')
     release()
-    // The dead server's claim runs out.
+    // Expire the dead server's claim.
     await database.query('update mails set due_at = 0')
     const ids = (await mailbox.waitForMails(email, 2)).map(({ headers }) => headers.get('message-id'))
     assert.equal(ids[0], ids[1])
     await waitForEmptyQueue()
   })
 
-  test('that is on its way when a server ends goes back to the others at once', async t => {
+  test('a mail in flight at shutdown is released to other servers immediately', async t => {
     const { server, email, release } = await startServerMidDelivery(t)
     assert.equal(await server.stop(), 0)
     const [row] = await readQueue()
@@ -116,7 +116,7 @@ forEachEngine('mail', engine => {
     await waitForEmptyQueue()
   })
 
-  test('that is refused for good is not sent again, any other is, and the log names nobody', async t => {
+  test('a permanent rejection is not retried, a temporary one is, and the log has no e-mail address', async t => {
     const server = await start(t)
     const [unknownEmail, fullEmail] = [
       (await signedIn(t, server)).account.email,
@@ -145,7 +145,7 @@ forEachEngine('mail', engine => {
     for (const email of [unknownEmail, fullEmail]) assert.ok(!server.logs.join('\n').includes(email))
   })
 
-  test('to nobody is forgotten without being sent', async t => {
+  test('a reset request for an unknown e-mail address is dropped without sending', async t => {
     const server = await start(t)
     const offered = mailbox.attemptCount
     await requestReset(server, newAccount().email)

@@ -14,7 +14,7 @@ import {
   startTcpProxy
 } from '../helper.ts'
 
-/** What comes in place of an answer, from a proxy, a port or a network that is not what it should be. */
+/** Ways in which a faulty proxy, port or network could corrupt a database response. */
 const corruptions: Record<string, (response: Buffer) => Buffer> = {
   'a truncated response': response => response.subarray(0, response.length >> 1),
   'a duplicated response': response => Buffer.concat([response, response]),
@@ -23,19 +23,19 @@ const corruptions: Record<string, (response: Buffer) => Buffer> = {
   ones: response => Buffer.alloc(response.length, 0xff)
 }
 
-/** The answer to something that has no rows. */
+/** The wire response to a statement that returns no rows. */
 const emptyResults: Record<Exclude<Engine, 'sqlite'>, Buffer> = {
   mariadb: Buffer.from('0700000100000002000000', 'hex'),
   postgres: Buffer.from('I\0\0\0\x04Z\0\0\0\x05I', 'latin1')
 }
 
 forEachEngine(
-  'a database that sends what is no answer',
+  'a database that sends malformed responses',
   engine => {
     assert.ok(engine !== 'sqlite')
     const cases = { ...corruptions, 'an empty result': () => emptyResults[engine] }
 
-    test('ends no server, signs nobody out, and what is told as done is done, once', async t => {
+    test('the server survives, sessions stay valid, and acknowledged writes are applied once', async t => {
       const database = await createTestDatabase(t, engine)
       let corrupt: ((response: Buffer) => Buffer) | undefined
       let interval = 1

@@ -6,7 +6,10 @@ import { migrate } from '../../src/store/migrations/migrate.ts'
 import { createTestDatabase, forEachEngine } from '../helper.ts'
 import { openTestStore } from './legacy-tables.ts'
 
-/** Lays the schema with these steps alone, as the release did that had no others, and puts an account with an item into it. */
+/**
+ * Creates the schema from these migrations only, as the release that ended with them did, and inserts an account with
+ * an item.
+ */
 async function createSchemaFrom(migrations: Migration[], { migrator }: Dialect): Promise<void> {
   await migrator.withMigrationLock(
     () => {},
@@ -27,7 +30,7 @@ async function createSchemaFrom(migrations: Migration[], { migrator }: Dialect):
   )
 }
 
-/** The statements that `migrate` sends while it may change something. */
+/** Runs `migrate` and returns the statements that it sends while holding the migration lock. */
 async function captureMigrateStatements(dialect: Dialect): Promise<string[]> {
   const sent: string[] = []
   const withMigrationLock: Migrator['withMigrationLock'] = (report, work) =>
@@ -41,10 +44,10 @@ async function captureMigrateStatements(dialect: Dialect): Promise<string[]> {
   return sent
 }
 
-forEachEngine('migrate, on tables that an earlier migrate made', engine => {
+forEachEngine('migrate on a schema from an earlier release', engine => {
   const known = loadMigrations(engine === 'mariadb' ? 'mysql' : engine)
   for (const [index, { name }] of known.entries()) {
-    test(`alters nothing but by its own steps after ${name}`, async t => {
+    test(`runs no DDL except the pending migrations after ${name}`, async t => {
       const { dialect } = await openTestStore(t, await createTestDatabase(t, engine, { migrate: false }))
       await createSchemaFrom(known.slice(0, index + 1), dialect)
       const pendingStatements = known.slice(index + 1).flatMap(({ statements }) => statements)

@@ -16,7 +16,7 @@ import {
 forEachEngine(
   'carrinho migrate',
   engine => {
-    test('is safe from several places at once, and again', async t => {
+    test('is safe to run concurrently and repeatedly', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
       const results = await Promise.all([1, 2, 3, 4].map(() => runCli(['migrate'], database.env)))
       for (const { code, stderr } of results) assert.equal(code, 0, stderr)
@@ -32,7 +32,7 @@ forEachEngine(
       assert.equal((await client.addItem()).status, 303)
     })
 
-    test('must have run: a server on an older schema is not ready and says why, until it has', async t => {
+    test('a server on an outdated schema reports not ready, with the reason, until migrate has run', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
       const server = await startServer(t, database.env, { waitFor: 'live' })
       await eventually(async () => {
@@ -44,7 +44,7 @@ forEachEngine(
       await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
     })
 
-    test('without a database ends with an error, and without a secret in it', async t => {
+    test('fails without printing the password when it cannot connect', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
       const url = new URL(String(database.url))
       const { password } = url
@@ -64,9 +64,9 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a migration that finds another at work',
+  'a migration while another holds the lock',
   engine => {
-    test('says what it waits for, and outlives a lease whose clock was a day ahead', async t => {
+    test('reports that it is waiting, and outlasts a lease from a clock that was a day ahead', async t => {
       const database = await createTestDatabase(t, engine as Engine)
       const release = await holdLock(t, engine, database)
       const waiting = runCli(['migrate'], database.env)
@@ -79,14 +79,17 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-/** As a migration of a host whose clock was ahead left it, and died (MariaDB); as one that is at work has it (PostgreSQL). */
+/**
+ * Holds the migration lock and returns a function that releases it. On MariaDB the lock is the lease of a dead
+ * migration whose clock was ahead; on PostgreSQL it is the advisory lock of a running one.
+ */
 async function holdLock(t: Scope, engine: Engine, database: TestDatabase): Promise<() => Promise<unknown>> {
   if (engine === 'mariadb') {
     await database.query(
       'create table if not exists schema_lock (id int not null primary key, holder varchar(16) not null, expires_at bigint not null)'
     )
     await database.query(`insert into schema_lock values (1, 'a-dead-holder', ${Date.now() + 86_400_000})`)
-    return async () => {} // nobody lets go of it
+    return async () => {} // the dead holder never releases it
   }
   const { default: pg } = await import('pg')
   const client = new pg.Client({ connectionString: database.url })

@@ -26,11 +26,11 @@ import {
 interface NpmStart {
   url: string
   process: ChildProcess
-  /** All that npm and the server said so far. */
+  /** Returns everything that npm and the server have printed so far. */
   output(): string
 }
 
-/** `npm start` with a process group of its own, as a shell or a service manager gives one. */
+/** Runs `npm start` in its own process group, as a shell or service manager would. */
 async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise<NpmStart> {
   const port = await freePort()
   const url = `http://127.0.0.1:${port}`
@@ -46,7 +46,7 @@ async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise
     try {
       process.kill(-(child.pid as number), 'SIGKILL')
     } catch {
-      // Everyone in the group is gone.
+      // The process group has already exited.
     }
   })
   let output = ''
@@ -62,7 +62,10 @@ async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise
 
 const signalGroup = (signal: NodeJS.Signals) => (npm: NpmStart) => process.kill(-(npm.process.pid as number), signal)
 
-/** util-linux's, which makes a real terminal; that of other systems takes other options. */
+/**
+ * Whether util-linux's `script`, which creates a real terminal, is installed. Other systems' versions take different
+ * options.
+ */
 const hasScriptCommand = spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux')
 
 const TERMINAL_COMMAND = ['script', '--quiet', '--return', '--flush', '--command', 'exec npm start', '/dev/null']
@@ -85,7 +88,7 @@ forEachEngine(
         end: (npm: NpmStart) => npm.process.stdin?.write('\x03'),
         code: 0
       },
-      // `code` is that of what showed the terminal, which is killed.
+      // `code` is the exit code of `script`, which is killed.
       {
         trigger: 'closing the terminal',
         command: TERMINAL_COMMAND,
@@ -94,7 +97,7 @@ forEachEngine(
       }
     ]) {
       const skip = command && !hasScriptCommand ? 'needs script from util-linux' : false
-      test(`finishes what is in flight at ${trigger}`, { skip }, async t => {
+      test(`completes in-flight requests after ${trigger}`, { skip }, async t => {
         const { env } = await createTestDatabase(t, engine)
         const npm = await npmStart(t, env, command)
         const ended = once(npm.process, 'exit')

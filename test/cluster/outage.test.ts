@@ -38,9 +38,9 @@ function assertUnavailable(reply: TestResponse) {
 }
 
 forEachEngine(
-  'without its database',
+  'a database outage',
   engine => {
-    test('a server starts, is live, is not ready and says why; it recovers by itself', async t => {
+    test('a server starts, is live, reports why it is not ready, and recovers automatically', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const directServer = await startServer(t, database.env)
@@ -68,7 +68,7 @@ forEachEngine(
       assert.equal((await client.get('/carrinho/')).status, 200, 'still signed in')
     })
 
-    test('an outage is never "not signed in", and nothing acknowledged is lost', async t => {
+    test('requests get 503 instead of a logout, and no acknowledged write is lost', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
@@ -96,7 +96,7 @@ forEachEngine(
       assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Before', 'Typed during the outage'])
     })
 
-    test('a short outage leaves it ready, a long one does not', async t => {
+    test('a server stays ready until READY_GRACE_MS has passed', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const lenient = await startServer(t, { ...env, READY_GRACE_MS: '600000' })
@@ -109,7 +109,7 @@ forEachEngine(
       await eventually(async () => assert.equal((await request(`${strict.url}/health/ready`)).status, 200))
     })
 
-    test('a database that says nothing more gets an answer within the deadline, and health checks do not wait for it', async t => {
+    test('requests time out with 503 when the database hangs, and health checks do not wait for it', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
@@ -139,7 +139,7 @@ forEachEngine(
       )
     })
 
-    test('connections that died while idle are replaced without anyone noticing', async t => {
+    test('connections that died while idle are replaced without a failed request', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
@@ -155,7 +155,7 @@ forEachEngine(
       assert.equal((await client.items()).length, 5)
     })
 
-    test('when the answer to a write is lost, it is settled under its key: added once', async t => {
+    test('a write whose response is lost is resolved by its idempotency key and applied once', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let marker: string | undefined
@@ -195,7 +195,7 @@ forEachEngine(
       assert.match(text, /unknown_commits_resolved_total\{[^}]*\} 8\n/)
     })
 
-    test('the 503 page is whole: it needs no database', async t => {
+    test('the 503 page, the server page and the metrics render without a database', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startServer(t, env)
@@ -218,14 +218,14 @@ forEachEngine(
 forEachEngine(
   'behind a pgpool that has just lost the primary',
   engine => {
-    test('an add that gets an error of its own (XX000) runs again, and is on the list once', async t => {
+    test("an add that fails with pgpool's XX000 is retried and applied once", async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       const server = await startServer(t, { ...database.env })
       const client = await signedIn(t, server)
       const admin = new pg.Client({ connectionString: database.url })
       await admin.connect()
-      // A sequence goes on although the transaction is rolled back: the error comes once.
+      // A sequence advances even if the transaction is rolled back, so the error is raised only once.
       await admin.query(`
         create sequence adds;
         create function lose() returns trigger language plpgsql as $$ begin

@@ -32,7 +32,7 @@ const CONNECTIONS = 10
 /** Every transaction gets a session without our settings. With the default, that depends on which session PgBouncer picks. */
 const RESET_SESSIONS = ['server_reset_query_always = 1']
 
-/** A real PgBouncer before the database, which lends four sessions to whoever asks, for a transaction each; its port. */
+/** Starts PgBouncer in transaction mode, with a pool of four sessions, and returns its port. */
 async function startPgBouncer(t: Scope, databaseUrl: string, extraSettings: string[] = []): Promise<number> {
   const { hostname, port, username, password } = new URL(databaseUrl)
   const listenPort = await freePort()
@@ -48,7 +48,7 @@ async function startPgBouncer(t: Scope, databaseUrl: string, extraSettings: stri
     'pool_mode = transaction',
     'default_pool_size = 4',
     ...extraSettings,
-    // It refuses to be root.
+    // PgBouncer does not run as root.
     ...(process.getuid?.() === 0 ? ['user = nobody'] : [])
   ]
   await writeFile(file, settings.join('\n'))
@@ -57,8 +57,8 @@ async function startPgBouncer(t: Scope, databaseUrl: string, extraSettings: stri
   return listenPort
 }
 
-forEachEngine('behind a pooler that lends a session for one transaction', () => {
-  test('two web servers answer, and each statement does what it says', { skip }, async t => {
+forEachEngine('behind PgBouncer in transaction mode', () => {
+  test('two web servers serve concurrent writes without mixing up prepared statements', { skip }, async t => {
     const database = await createTestDatabase(t, 'postgres')
     assert.ok(database.url)
     const env = {
@@ -85,7 +85,7 @@ forEachEngine('behind a pooler that lends a session for one transaction', () => 
         Array.from({ length: 10 }, (_, round) => `${n}: ${round}`)
       )
     }
-    // What was in hand when the first name was found taken met the same; nothing did later.
+    // Only statements in flight at the first prepared statement name collision may fail that way, and none after it.
     for (const { logs } of servers) {
       const nameCollisions = logs.filter(line => line.includes('"cause":"42P05"'))
       assert.ok(nameCollisions.length <= CONNECTIONS, `${nameCollisions.length} prepared statement name collisions`)
@@ -155,7 +155,7 @@ forEachEngine('behind a pooler that lends a session for one transaction', () => 
       await blocker.connect()
       defer(t, () => blocker.end())
       await blocker.query(`begin; lock table ${table}`)
-      // It stands for the timeout that a web server has left in the session.
+      // Simulates the timeout that a web server has left in the pooled session.
       await database.query(`alter database "${new URL(url).pathname.slice(1)}" set statement_timeout = 1000`)
       const running = runCli([command], database.envWithPort(await startPgBouncer(t, url, RESET_SESSIONS)))
       const waiting = `select 1 from pg_locks where not granted and relation = '${table}'::regclass`

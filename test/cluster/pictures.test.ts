@@ -30,7 +30,7 @@ import {
   visibleText
 } from '../helper.ts'
 
-/** Somebody whose one item has a picture. */
+/** Signs up a user whose only item has a picture. */
 async function createUserWithPicture(t: Parameters<typeof signedIn>[0], server: TestServer) {
   const client = await signedIn(t, server)
   await client.addItem({ tipo: 'iogurte' })
@@ -42,7 +42,7 @@ async function createUserWithPicture(t: Parameters<typeof signedIn>[0], server: 
   return { client, id, page, path }
 }
 
-/** A program of theirs, with one more item that has a picture. */
+/** Creates an API client for the user and adds another item. `send` uploads a picture to that item. */
 async function createApiClientWithItem(
   server: TestServer,
   database: TestDatabase,
@@ -63,8 +63,8 @@ async function assertListWorks(server: TestServer, client: Client, type: string)
   assert.equal((await request(`${server.url}/health/ready`)).status, 200)
 }
 
-describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFuse()) ?? false }, () => {
-  test('stops pictures alone, which say so, and are back with it', async t => {
+describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()) ?? false }, () => {
+  test('only picture requests fail, with 503, and they recover with the folder', async t => {
     const folder = await createTempFolder(t)
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, { ...database.env, FILES_DIR: folder })
@@ -75,7 +75,7 @@ describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFu
     const { url } = first.json() as { url: string }
     const hanging = await hangFolder(t, folder)
 
-    // As many as there are threads that file access and password hashes would share.
+    // Enough requests to occupy the thread pool that file access would share with password hashing.
     const responses = await Promise.all(Array.from({ length: 12 }, () => client.get(path)))
     for (const response of responses) assert.equal(response.status, 503)
     assert.match(visibleText(responses[0]?.text ?? ''), /A lista funciona sem elas/)
@@ -97,12 +97,12 @@ describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFu
       assertProblem(reply, 503, 'pictures_away')
       assert.equal(reply.headers['retry-after'], '5')
     }
-    // What was done with a key is known without the folder, and so is what an item has.
+    // Replaying an idempotency key and listing an item's pictures do not need the folder.
     const repeated = await send(jpeg, 'first')
     assert.deepEqual([repeated.status, repeated.json()], [first.status, first.json()])
     assert.equal((await apiClient.get(pictures)).status, 200)
 
-    // Its server is dead, and whoever looks is told at once.
+    // Once the file server is dead, requests fail immediately.
     await hanging.killServer()
     assert.equal((await client.get(path)).status, 503)
     await assertListWorks(server, client, 'sal')
@@ -117,7 +117,7 @@ describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFu
     assert.equal(await server.stop(), 0)
   })
 
-  test('does not keep a server from starting, nor from ending', async t => {
+  test('does not block start-up or shutdown', async t => {
     const folder = await createTempFolder(t)
     const database = await createTestDatabase(t, 'sqlite')
     await hangFolder(t, folder)
@@ -128,8 +128,8 @@ describe('a folder of pictures that hangs', { skip: skipUnlessInCi(skipWithoutFu
   })
 })
 
-describe('a volume of pictures that is no longer mounted', () => {
-  test('keeps nothing in the empty folder in its place, and loses nothing', async t => {
+describe('an unmounted picture volume', () => {
+  test('nothing is written to the empty mount point, and no picture is lost', async t => {
     const [volume, empty, parent] = await Promise.all([createTempFolder(t), createTempFolder(t), createTempFolder(t)])
     const FILES_DIR = join(parent, 'mounted')
     const mountAs = async (folder: string) => {
@@ -158,8 +158,8 @@ describe('a volume of pictures that is no longer mounted', () => {
   })
 })
 
-describe('a folder of pictures without room', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
-  test('keeps what it has, and says at the field that there is no more', async t => {
+describe('a picture folder on a full disk', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
+  test('existing pictures are served, and uploads fail with a storage-full error', async t => {
     const disk = await mountSmallDisk(t, 2048)
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '60000' })
@@ -184,7 +184,7 @@ describe('a folder of pictures without room', { skip: skipUnlessInCi(skipWithout
 forEachEngine(
   'pictures on two web servers',
   engine => {
-    test('are there on the other one at once, and after a SIGKILL', async t => {
+    test('are available on the other server immediately, even after the first is killed', async t => {
       const FILES_DIR = await createTempFolder(t)
       const database = await createTestDatabase(t, engine)
       const [firstServer, secondServer] = await Promise.all(
@@ -204,7 +204,7 @@ forEachEngine(
       assert.deepEqual((await client.get(path)).body, original)
     })
 
-    test('start and leave at any moment, and never take each other for one with another folder', async t => {
+    test('servers that start and stop concurrently never report a FILES_DIR mismatch', async t => {
       const FILES_DIR = await createTempFolder(t)
       const database = await createTestDatabase(t, engine)
       const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
@@ -216,7 +216,7 @@ forEachEngine(
       }
     })
 
-    test('start after a server that stopped while the database could not delete its row', async t => {
+    test('a server starts after another stopped without being able to delete its file_folders row', async t => {
       const FILES_DIR = await createTempFolder(t)
       const database = await createTestDatabase(t, engine)
       const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
@@ -228,7 +228,7 @@ forEachEngine(
       assert.equal((await readdir(join(FILES_DIR, '.servers'))).length, 2)
     })
 
-    test('start beside a row without a mark, which an older release or a restored backup left', async t => {
+    test('a server starts despite a file_folders row without a marker file, from an older release or a backup', async t => {
       const database = await createTestDatabase(t, engine)
       await database.query(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', '', ${Date.now() - 18_000})`
@@ -240,7 +240,7 @@ forEachEngine(
       assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /web03/)
     })
 
-    test('have to be in one folder: a server with another is refused at its start, and `status` tells', async t => {
+    test('a server with a different FILES_DIR exits at start-up, and `status` reports a mismatch', async t => {
       const database = await createTestDatabase(t, engine)
       const folders = [await createTempFolder(t), await createTempFolder(t)] as const
       await startServer(t, { ...database.env, FILES_DIR: folders[0], SERVER_NAME: 'web01' })
@@ -252,7 +252,7 @@ forEachEngine(
       assert.equal(await other.exited, 2)
       assert.equal(other.logs.filter(line => line.startsWith('FILES_DIR: ')).length, 1, other.logs.join('\n'))
       assert.match(other.logs.join('\n'), /is not the folder that web01 keeps pictures in/)
-      // One that runs all the same, with a folder of its own, and so has not left its mark in this one.
+      // Simulate a server that is running anyway with its own folder, and so has no marker file in this one.
       await database.query(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', 'web01', ${Date.now() + 3_600_000})`
       )
@@ -263,7 +263,7 @@ forEachEngine(
       })
     })
 
-    test('are not there without a folder, and the site says so', async t => {
+    test('are disabled without FILES_DIR, which the pages, the API and `status` report', async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
@@ -286,7 +286,7 @@ forEachEngine(
 )
 
 describe('FILES_DIR', () => {
-  test('that is not there, or is a file, ends the start with 2 and one line', async t => {
+  test('start-up exits with 2 and one line if the path is missing or is a file', async t => {
     const folder = await createTempFolder(t)
     const database = await createTestDatabase(t, 'sqlite')
     for (const path of [join(folder, 'none'), '/dev/null']) {
@@ -296,7 +296,7 @@ describe('FILES_DIR', () => {
     }
   })
 
-  test('beside a server database is an absolute path', async () => {
+  test('must be an absolute path with a database server', async () => {
     const env = { DB_HOST: 'mysql://u:p@127.0.0.1/x', SESSION_SECRET: 'a-secret-of-many-letters', FILES_DIR: 'files' }
     const { code, stderr } = await runCli(['serve'], env)
     assert.equal(code, 2)

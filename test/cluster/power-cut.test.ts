@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { createPowerCutSimulator } from '../helper/power-cut.ts'
 import { assertAddedOnce, forEachEngine, legacyAddForm, signedIn, startServer } from '../helper.ts'
 
-/** Inserts ten rows, each a commit of its own, and then dies. */
+/** Inserts ten rows, each in its own commit, and then kills itself. */
 const WRITER_SCRIPT = `
   const { DatabaseSync } = require('@photostructure/sqlite')
   const [file, mode] = process.argv.slice(1)
@@ -28,8 +28,8 @@ const READER_SCRIPT = `
 const runNode = (script: string, args: string[], env: Record<string, string> = {}) =>
   promisify(execFile)(process.execPath, ['-e', script, ...args], { env: { ...process.env, ...env } })
 
-forEachEngine('a power cut in the middle of writing', () => {
-  test('takes what was not flushed: this test’s own disk does', async t => {
+forEachEngine('a power cut during writes', () => {
+  test('the simulated disk loses writes that were not flushed', async t => {
     const { createDisk, watch } = createPowerCutSimulator(t)
     const rowCounts: Record<string, string> = {}
     for (const mode of ['off', 'full']) {
@@ -47,7 +47,7 @@ forEachEngine('a power cut in the middle of writing', () => {
     assert.deepEqual(rowCounts, { off: '0', full: '10' })
   })
 
-  test('loses nothing acknowledged, 5 times over', async t => {
+  test('loses no acknowledged write, in 5 rounds', async t => {
     const { createDisk, watch } = createPowerCutSimulator(t)
     const secret = { SESSION_SECRET: randomBytes(24).toString('base64url') }
     let disk = createDisk()

@@ -32,13 +32,16 @@ import {
 
 type ServerEngine = Exclude<Engine, 'sqlite'>
 
-/** A server of the test's own, whose administrator may do to it what others would feel; undefined where there is none to start. */
+/**
+ * Creates a database on a private server, so that global settings affect no other test. Returns undefined if the engine
+ * is not installed.
+ */
 async function createPrivateDatabase(t: Scope, engine: ServerEngine, options: { password?: string } = {}) {
   const folder = await createTempFolder(t)
   const server = await startDedicatedDatabase(t, engine, folder, options)
   if (server === undefined) return undefined
   const database = await createTestDatabase(t, engine, { server, name: 'lists' })
-  // MariaDB's root may write whatever the server is told.
+  // MariaDB's root ignores read_only, so use another account.
   const statements =
     engine === 'mariadb'
       ? [`create user shop@127.0.0.1 identified by 'a password'`, 'grant all on lists.* to shop@127.0.0.1']
@@ -56,7 +59,7 @@ interface ReadOnlyMode {
   disable: string[]
 }
 
-/** How an administrator closes a database to writes while it serves, and opens it again. */
+/** Ways in which an administrator makes a running database read-only, and writable again. */
 const readOnlyModes: Record<ServerEngine, ReadOnlyMode[]> = {
   mariadb: [
     { title: 'read_only', enable: ['set global read_only = 1'], disable: ['set global read_only = 0'] },
@@ -80,7 +83,10 @@ const readOnlyModes: Record<ServerEngine, ReadOnlyMode[]> = {
   ]
 }
 
-/** A second account, and how one of the two is closed to writes, then the other, and both are opened. */
+/**
+ * Statements that create a second account, make each of the two accounts read-only in turn, and make both writable
+ * again.
+ */
 const secondAccountStatements: Record<ServerEngine, Record<'make' | 'closeOne' | 'closeOther' | 'open', string[]>> = {
   mariadb: {
     make: [
@@ -100,7 +106,7 @@ const secondAccountStatements: Record<ServerEngine, Record<'make' | 'closeOne' |
   }
 }
 
-/** Sessions that are there go on as they began. */
+/** Ends the application's sessions, because existing sessions keep their settings. */
 const endSessions: Record<ServerEngine, (database: TestDatabase) => Promise<unknown>> = {
   async mariadb(database) {
     const sessions = await database.query(
@@ -116,18 +122,18 @@ async function startSite(t: Scope, database: TestDatabase, env = {}) {
   const server = await startServer(t, { ...database.env, DB_REQUEST_MS: scaledTimeout(2000), ...env })
   const client = await signedIn(t, server)
   await client.addItem({ tipo: 'leite' })
-  // By a process of its own: this one would keep the embedded database's file open.
+  // Use a separate process, because this one would keep the embedded database's file open.
   const { stdout } = await runCli(['token', 'add', client.account.email, '--scope', 'write'], database.env)
   const apiClient = new ApiClient(server, stdout.trim())
   return { server, client, apiClient }
 }
 
 forEachEngine(
-  'a database that is closed to writes while it serves',
+  'a database that becomes read-only while serving',
   engine => {
     assert.ok(engine !== 'sqlite')
     for (const { title, enable, disable } of readOnlyModes[engine]) {
-      test(`is read, keeps what was typed, and takes it once it is open again: ${title}`, async t => {
+      test(`reads work, and a rejected form keeps its input and succeeds once writable: ${title}`, async t => {
         const database = await createPrivateDatabase(t, engine)
         if (!database) return t.skip(skipUnlessInCi(`no ${engine} to start`))
         const { server, client, apiClient } = await startSite(t, database)
@@ -139,7 +145,9 @@ forEachEngine(
       })
     }
 
-    test('is left for one that takes them, and nobody notices', { skip: skipWithoutHaproxy() ?? false }, async t => {
+    test('writes are retried on a writable node, and no request fails', {
+      skip: skipWithoutHaproxy() ?? false
+    }, async t => {
       const options = { password: 'the same everywhere' }
       const [readOnlyNode, writableNode] = [
         await createPrivateDatabase(t, engine, options),
@@ -161,7 +169,8 @@ forEachEngine(
         const item = { ...form, product_type: `item ${n}`, operation: `elsewhere-${n}` }
         assert.equal((await client.postRaw('/carrinho/', item)).status, 303, `item ${n}`)
       }
-      // Two at once need two connections, which lead to two nodes: one alone could always get the same.
+      // Two concurrent requests need two connections, which reach both nodes. A single one could always get the same
+      // node.
       for (let n = 0; n < 40; n += 2) await Promise.all([add(n), add(n + 1)])
       const count = async (database: TestDatabase) =>
         Number((await database.query('select count(*) as n from compras'))[0]?.n)
@@ -175,7 +184,7 @@ forEachEngine(
       assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] })
     })
 
-    test('makes a web server unready where another one can write, and none where none can', async t => {
+    test('a web server reports not ready only while a peer can write', async t => {
       const database = await createPrivateDatabase(t, engine)
       if (!database) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const run = async (statements: string[]) => {
@@ -187,7 +196,7 @@ forEachEngine(
       asOther.username = 'other'
       const first = await startServer(t, database.env)
       const other = await startServer(t, { ...database.env, DB_HOST: asOther.href })
-      // They know of each other: a balancer came by, and the database told of it.
+      // Wait until the servers are peers: each has had a health check, and has read the other from the database.
       await eventually(async () => {
         for (const { url } of [first, other]) {
           assert.match((await request(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
@@ -218,7 +227,7 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-/** A second server, which follows the first. */
+/** Starts a streaming standby of `primary` and returns its URL. */
 async function startStandby(
   t: Scope,
   primary: TestDatabase & { folder: string },
@@ -233,7 +242,7 @@ async function startStandby(
     { env: { ...process.env, PGPASSWORD: password }, encoding: 'utf8' }
   )
   if (status !== 0) throw new Error(`pg_basebackup: ${stderr}`)
-  // Both run as the same user.
+  // Both servers run as the same system user.
   if (process.getuid?.() === 0) spawnSync('chown', ['-R', `--reference=${primary.folder}`, data])
   return startDedicatedDatabase(t, 'postgres', folder, { options: ['-D', data], password })
 }
@@ -245,14 +254,14 @@ const skipWithoutBackup = skipUnlessInCi(
 forEachEngine(
   'a standby',
   engine => {
-    test('that reads go to is read, and once it is made the primary takes what was typed', {
+    test('serves reads, and accepts the rejected form once it is promoted', {
       skip: skipWithoutBackup ?? false
     }, async t => {
       const password = 'the same everywhere'
       const primary = await createPrivateDatabase(t, 'postgres', { password })
       if (!primary) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const first = await startSite(t, primary)
-      // One that can still write would be told of, and balancers led there.
+      // Stop the first server: as a peer that can write, it would make the new server report not ready.
       await first.server.stop()
       const standby = await startStandby(t, primary, password)
       assert.ok(standby)
@@ -274,7 +283,7 @@ forEachEngine(
 )
 
 describe('the embedded database', () => {
-  test('whose files may not be written any more is read, keeps what was typed, and takes it once they may be', async t => {
+  test('with unwritable files, reads work, and a rejected form succeeds once they are writable', async t => {
     const disk = await mountExt4Disk(t)
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
@@ -288,7 +297,7 @@ describe('the embedded database', () => {
     assert.equal(await server.stop(), 0)
   })
 
-  test('on a file system that the kernel made read-only is read, and has all once that is mended and the server starts again', async t => {
+  test('on a file system that the kernel made read-only, reads work, and writes resume after repair and restart', async t => {
     const disk = await mountExt4Disk(t)
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')

@@ -27,7 +27,7 @@ const tables = [
   'schema_migrations'
 ]
 
-/** Every row there is. On PostgreSQL with its version and place, which even a write that changes nothing moves. */
+/** Reads every row. On PostgreSQL this includes xmin and ctid, which change even on a write that alters no value. */
 async function readAllRows(database: TestDatabase): Promise<string[]> {
   const columns = database.engine === 'postgres' ? 'xmin::text as x, ctid::text as c, *' : '*'
   const rows: string[] = []
@@ -41,10 +41,10 @@ async function readAllRows(database: TestDatabase): Promise<string[]> {
 forEachEngine(
   'round trips to the database',
   engine => {
-    test('the list page makes at most 2, its forms and deleting at most 9', async t => {
+    test('the list page makes at most 2, and adding or deleting an item at most 9', async t => {
       const database = await createTestDatabase(t, engine)
       const counter = await startRoundTripCounter(t, database)
-      // One connection, so that warming up prepares every statement that will be used.
+      // Use a single connection, so that the warm-up prepares every statement on it.
       const server = await startServer(t, { ...counter.env, DB_POOL: '1' })
       const client = await signedIn(t, server)
       const send = async (form: Record<string, string>) => {
@@ -52,7 +52,7 @@ forEachEngine(
         assert.equal((await client.postRaw('/carrinho/', { ...form, operation })).status, 303)
       }
       let shopCount = 0
-      // In another shop it is another item, by a name that was bought before. The last round trip remembers that, after the answer.
+      // A known name in a new shop creates a new item. The last round trip updates the suggestions, after the response.
       const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
       const addForms = {
         'the full form': [() => addItemForm(client, itemInNewShop()), 9],
@@ -71,7 +71,7 @@ forEachEngine(
       await remove(items[0]?.id)
       await client.get('/conta')
 
-      // Health is looked after in between, on its own time: the least of several is the page's own.
+      // Health checks query the database in the background, so the minimum of several runs is the request's own count.
       const minRoundTrips = async (work: () => Promise<unknown>) => {
         const counts: number[] = []
         for (let n = 0; n < 8; n++) {
@@ -106,13 +106,13 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-forEachEngine('reading', engine => {
+forEachEngine('GET requests', engine => {
   const site = sharedSite(engine)
 
-  test('writes nothing to the database', async t => {
+  test('write nothing to the database', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
-    // Its name is remembered after the answer.
+    // The suggestion is recorded after the response, so wait for it.
     await eventually(async () =>
       assert.equal((await site.database.query('select account_id from remembered')).length, 1)
     )

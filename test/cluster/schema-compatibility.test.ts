@@ -32,7 +32,7 @@ const getReadiness = async ({ url }: TestServer) => {
   return { status, text }
 }
 
-/** Longer than a server needs to look at its schema again, each second. */
+/** Asserts that the server stays ready across several of its schema checks, which run every second. */
 async function assertStaysReady(server: TestServer): Promise<void> {
   const until = Date.now() + 2500
   while (Date.now() < until) {
@@ -62,11 +62,11 @@ const waitForHeartbeat = (database: TestDatabase, name: string, since = 0) =>
 const appliedMigrationNames = async (database: TestDatabase) =>
   (await database.query('select version, name from schema_migrations order by version')).map(({ name }) => String(name))
 
-forEachEngine('releases side by side on one schema', engine => {
+forEachEngine('different releases on one schema', engine => {
   const scope = suiteScope()
-  /** Adds a column, and takes it away when no server of a release before it is left. */
+  /** A release that adds a column, and drops it once no server of an older release is left. */
   let nextCli: string
-  /** Makes a step that serves nobody who does not know it. */
+  /** A release with a migration that is incompatible with all older releases. */
   let breakingCli: string
 
   before(async () => {
@@ -85,7 +85,7 @@ forEachEngine('releases side by side on one schema', engine => {
     return server
   }
 
-  test('expand, roll out, contract: the old server serves until it is stopped, and forms and sessions cross', async t => {
+  test('during expand, roll out and contract, the old server keeps serving and shares forms and sessions with the new', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
     const first = await migrate(nextCli, database)
@@ -119,7 +119,7 @@ forEachEngine('releases side by side on one schema', engine => {
     client.moveTo(newServer)
     assert.equal((await client.items()).length, 3)
 
-    // A file's servers note that they serve once a minute.
+    // Servers on the embedded database record a heartbeat only once a minute.
     if (engine !== 'sqlite') await waitForHeartbeat(database, 'old', migratedAt + 1500)
     await waitForHeartbeat(database, 'young')
     const status = await runCli(['status'], database.env)
@@ -139,7 +139,7 @@ forEachEngine('releases side by side on one schema', engine => {
     assert.equal((await client.items()).length, 3)
   })
 
-  test('a server that the schema has left behind is not ready and touches nothing, and its own migrate and status say why', async t => {
+  test('after an incompatible migration the old server is not ready and returns 503, and its migrate and status explain why', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
     const client = await signedIn(t, oldServer)
@@ -166,7 +166,7 @@ forEachEngine('releases side by side on one schema', engine => {
     }
   })
 
-  test("a newer release's commands leave the schema as it is, under the old server, and say what brings it up to date", async t => {
+  test("a newer release's commands leave the schema unchanged and say to run migrate", async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
     const client = await signedIn(t, oldServer)
@@ -188,7 +188,7 @@ forEachEngine('releases side by side on one schema', engine => {
     assert.equal((await client.addItem()).status, 303)
   })
 
-  test("the old release's migrate, run again beside a newer one that serves it, leaves everything as it is", async t => {
+  test("the old release's migrate changes nothing on a newer, compatible schema", async t => {
     const database = await createTestDatabase(t, engine)
     assert.equal((await migrate(nextCli, database)).code, 0)
     await database.query('delete from schema_migrations where version = 9002')
@@ -204,9 +204,9 @@ forEachEngine('releases side by side on one schema', engine => {
     assert.equal((await (await signedIn(t, server)).addItem()).status, 303)
   })
 
-  test('what this release takes away waits for servers of the one before, which count until they are not seen any more', async t => {
+  test('a contract migration is held back until the heartbeats of older servers have expired', async t => {
     const database = await createTestDatabase(t, engine, { migrate: false })
-    // As a server of 0.1.0 leaves it that was killed a moment ago.
+    // Leave the heartbeat row of a 0.1.0 server that has just been killed.
     const previousCli = await createFakeRelease(t, '0.1.0')
     const stoppedServer = await startServer(
       t,
@@ -220,7 +220,7 @@ forEachEngine('releases side by side on one schema', engine => {
     const first = await migrate(undefined, database)
     assert.equal(first.code, 0, first.output)
     assert.match(first.output, /held back 0006-drop-operations, .*: gone \(0\.1\.0\) still serving/)
-    // It serves without what it would take away.
+    // The current release serves while the contract migration is pending.
     const server = await startServer(t, database.env)
     assert.equal((await (await signedIn(t, server)).addItem()).status, 303)
     const { stdout, code } = await runCli(['status'], database.env)
@@ -233,7 +233,7 @@ forEachEngine('releases side by side on one schema', engine => {
     await assertStaysReady(server)
   })
 
-  test('a schema from before migrations said whom they serve is read, and told so by migrate', async t => {
+  test('a schema without schema_migrations.serves is usable, and migrate fills that column in', async t => {
     const database = await createTestDatabase(t, engine)
     if (engine === 'sqlite') assert.equal((await migrate(undefined, database)).code, 0)
     const server = engine === 'sqlite' ? undefined : await startServer(t, database.env)
@@ -257,7 +257,7 @@ forEachEngine('releases side by side on one schema', engine => {
 
   if (engine === 'sqlite') return
 
-  test('a new server that comes before its migration waits for it, while the old one serves', async t => {
+  test('a new server started before its migration waits for it, while the old one serves', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
     const newServer = await startServer(t, database.env, { cli: nextCli, waitFor: 'live' })
@@ -269,13 +269,13 @@ forEachEngine('releases side by side on one schema', engine => {
     assert.equal((await migrate(nextCli, database)).code, 0)
     await waitUntilReady(newServer)
     await assertStaysReady(oldServer)
-    // And back: the schema stays, the release before takes its place again.
+    // Roll back: the schema stays, and the previous release serves again.
     assert.equal(await newServer.stop(), 0)
     const rolledBack = await startServer(t, database.env)
     assert.equal((await (await signedIn(t, rolledBack)).addItem()).status, 303)
   })
 
-  test('a server that leaves is seen until it has left', async t => {
+  test('a draining server holds back a contract migration, and a stopped one does not', async t => {
     const database = await createTestDatabase(t, engine)
     const drainingServer = await startServer(t, { ...database.env, SERVER_NAME: 'leaving', DRAIN_MS: '600000' })
     const stoppedServer = await startOld(t, database, 'gone')

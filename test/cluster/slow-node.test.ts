@@ -27,7 +27,7 @@ import {
 
 const SLOW_NODE_LINE = /^all writes wait for a slow node: (.*) \(/m
 
-test('status and /cluster name the Galera node that is short of a processor, and none when all are well', async t => {
+test('status and /cluster name the CPU-starved Galera node, and no node in a healthy cluster', async t => {
   const nodes = await startGalera(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera') ?? skipWithoutHaproxy()
   if (!nodes || skipReason) return t.skip(skipReason)
@@ -49,7 +49,7 @@ test('status and /cluster name the Galera node that is short of a processor, and
   defer(t, () => second.end())
   const [rows] = await second.query('select @@pid_file as file')
   const pid = Number(await readFile((rows as { file: string }[])[0]?.file ?? '', 'utf8'))
-  // It has the others wait for few changes that it has not applied, as writers on a busy machine write little.
+  // Lower the flow control limit, because writers on a busy machine produce few changes.
   await second.query(`set global wsrep_provider_options = 'gcs.fc_limit=4'`)
   let isStopped = false
   const stop = () => {
@@ -74,7 +74,7 @@ test('status and /cluster name the Galera node that is short of a processor, and
   })
   await eventually(async () => assert.equal(SLOW_NODE_LINE.exec((await runCli(['status'], env)).stdout)?.[1], 'two'))
   await eventually(async () => assert.deepEqual(await getSlowNodes(), ['two']))
-  // As docs/operating.md has it: nobody waits for it any more, slow as it still is.
+  // The remedy from docs/operating.md: writes no longer wait for a desynced node, although it is still slow.
   await second.query({ sql: 'set global wsrep_desync = on', timeout: TIMEOUTS.recovery })
   await eventually(async () => assert.doesNotMatch((await runCli(['status'], env)).stdout, SLOW_NODE_LINE))
   stop()
@@ -113,7 +113,7 @@ test('status names the PostgreSQL standby that commits wait for', async t => {
 forEachEngine(
   'status',
   engine => {
-    test('says all else to an account that may not see who waits for whom', async t => {
+    test('succeeds for a database role that may not read pg_stat_replication', async t => {
       const database = await createTestDatabase(t, engine)
       const url = new URL(database.url ?? '')
       const account = `of_${url.pathname.slice(1)}`

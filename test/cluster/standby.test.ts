@@ -11,7 +11,7 @@ import {
   startTcpProxy
 } from '../helper.ts'
 
-/** PostgreSQL's answer to what this host is, changed from `in_hot_standby` off to on: to the server it is a standby. */
+/** Rewrites `in_hot_standby` from off to on in PostgreSQL's response, so that the web server sees a standby. */
 function asStandby(chunk: Buffer): Buffer {
   const off = Buffer.from('\0\0\0\x03off', 'latin1')
   const offset = chunk.indexOf(off)
@@ -29,7 +29,7 @@ function asStandby(chunk: Buffer): Buffer {
 forEachEngine(
   'a standby',
   engine => {
-    test('is not read from, as its lists may be old: not even when pgpool has no primary for a moment', async t => {
+    test('is not read from, because it may be stale, even while pgpool has no primary', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let isStandby = false
@@ -50,7 +50,7 @@ forEachEngine(
       await eventually(async () => assert.equal((await client.get('/carrinho/')).status, 200))
     })
 
-    test('has what is told as done: also what another request did, whose own wait for it may have been cut short', async t => {
+    test("a replayed or no-op write waits for replication, because the original request's wait may have been cut short", async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let sent = ''
@@ -70,12 +70,12 @@ forEachEngine(
       const [added] = await client.items()
       assert.ok(added)
       assert.equal(await countCommits(() => client.post('/apagar_artigo', { id: String(added.id) })), 0)
-      // That it is gone is told of that removal.
+      // Reporting the item as already gone depends on the earlier removal being replicated.
       assert.equal(await countCommits(() => client.post('/apagar_artigo', { id: String(added.id) })), 1)
       assert.equal((await client.items()).length, 0)
     })
 
-    test('is read from where that was asked for', async t => {
+    test('is read from with CAUSAL_READS=off', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       const proxy = await startTcpProxy(t, Number(new URL(database.url).port), undefined, asStandby)

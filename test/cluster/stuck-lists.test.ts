@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { createTestDatabase, forEachEngine, runCli, signedIn, startServer } from '../helper.ts'
 
 forEachEngine(
-  'a list that refuses every change, as its changes have numbers that it has not reached',
+  'a list whose version counter is behind its change log',
   engine => {
-    test('is told by status, and freed by migrate, which says so once', async t => {
+    test('is reported by status and repaired once by migrate', async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)

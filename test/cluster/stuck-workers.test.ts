@@ -18,7 +18,7 @@ import {
 
 const TIMEOUT_MS = Number(scaledTimeout(300))
 
-/** What becomes of so many files that are to be kept at once. */
+/** Stores `count` files concurrently and returns the outcome of each: 'kept' or an error code. */
 async function storeConcurrently(workers: FileWorkerPool, { folder }: Ext4Disk, count: number): Promise<string[]> {
   const jobs = Array.from({ length: count }, (_, n) =>
     workers.run('write', { folder, contents: [Buffer.from(`file ${n}`)], createFolder: true }, TIMEOUT_MS)
@@ -39,8 +39,8 @@ const waitForRecovery = (workers: FileWorkerPool, disk: Ext4Disk) =>
     assert.deepEqual(await storeConcurrently(workers, disk, 3), ['kept', 'kept', 'kept'])
   })
 
-describe('processes that wait for a disk and cannot be ended', () => {
-  test('are three at most: who comes fourth is told at once, and served once they have ended', async t => {
+describe('file workers that are stuck on a frozen disk', () => {
+  test('are limited to three: further jobs fail with ESTUCK until the disk recovers', async t => {
     const disk = await mountExt4Disk(t)
     if (!disk) return
     const workers = startWorkers(t)
@@ -57,7 +57,7 @@ describe('processes that wait for a disk and cannot be ended', () => {
     await waitForRecovery(workers, disk)
   })
 
-  test('are three at most where many come at once, too, and none of those waits for what will not come', async t => {
+  test('are limited to three for concurrent jobs too, and the queued jobs fail with ESTUCK', async t => {
     const disk = await mountExt4Disk(t)
     if (!disk) return
     const workers = startWorkers(t)
@@ -69,7 +69,7 @@ describe('processes that wait for a disk and cannot be ended', () => {
     await waitForRecovery(workers, disk)
   })
 
-  test('stop pictures alone, which are kept again by themselves; and do not keep the server from ending', async t => {
+  test('affect only pictures, which recover automatically, and do not block shutdown', async t => {
     const disk = await mountExt4Disk(t)
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
@@ -81,7 +81,7 @@ describe('processes that wait for a disk and cannot be ended', () => {
     const jpeg = await createPhoto()
     await eventually(async () => assert.equal((await submitPictureForm(client, id, jpeg)).status, 303))
     disk.freeze()
-    // One in two seconds is tried, until three are stuck.
+    // One job is attempted every two seconds, until three workers are stuck.
     await eventually(async () => {
       const rejected = await submitPictureForm(client, id, await createPhoto())
       assert.equal(rejected.status, 503)

@@ -25,17 +25,18 @@ forEachEngine('two web servers on one database', engine => {
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    // At once, as after a power cut: on the embedded database both make its folder, its secret and its schema.
+    // Start both at once, as after a power cut. On the embedded database, both create the folder, the secret and the
+    // schema.
     ;[serverA, serverB] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
   })
 
-  test('each answers under its own name', async () => {
+  test('each server sends its own name in x-served-by', async () => {
     for (const server of [serverA, serverB]) {
       assert.equal((await request(server.url)).headers['x-served-by'], server.name)
     }
   })
 
-  test('who signed in on one is signed in on the other, and the list is the same', async t => {
+  test('a session and its list are shared by both servers', async t => {
     const client = await signedIn(t, serverA)
     await client.addItem({ tipo: 'Added on A' })
     client.moveTo(serverB)
@@ -45,7 +46,7 @@ forEachEngine('two web servers on one database', engine => {
     assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Added on A', 'Added on B'])
   })
 
-  test('a form from one can be sent to the other', async t => {
+  test('a form from one server can be submitted to the other', async t => {
     const client = await signedIn(t, serverA)
     await client.get('/carrinho/')
     client.moveTo(serverB)
@@ -57,7 +58,7 @@ forEachEngine('two web servers on one database', engine => {
     assert.equal((await visitor.post('/login', { ...client.account })).status, 303)
   })
 
-  test('who signed out on one is signed out on the other', async t => {
+  test('logging out on one server ends the session on the other', async t => {
     const client = await signedIn(t, serverA)
     const sameSession = new Client(t, serverB)
     for (const [name, value] of client.cookies) sameSession.cookies.set(name, value)
@@ -66,7 +67,7 @@ forEachEngine('two web servers on one database', engine => {
     assert.equal(await sameSession.isSignedIn(), false)
   })
 
-  test('failures on either count for both', async t => {
+  test('failed logins on either server count towards one limit', async t => {
     const { account } = await signedIn(t, serverA)
     const attacker = new Client(t, serverA)
     for (let failure = 1; failure <= 5; failure++) {
@@ -78,7 +79,7 @@ forEachEngine('two web servers on one database', engine => {
     }
   })
 
-  test('one operation on both at the same moment adds once, 25 times over', async t => {
+  test('one idempotency key sent to both servers concurrently adds once, in 25 rounds', async t => {
     const onA = await signedIn(t, serverA)
     const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
@@ -96,7 +97,7 @@ forEachEngine('two web servers on one database', engine => {
     assertAddedOnce(items, 1)
   })
 
-  test('one item deleted on both at the same moment is deleted once', async t => {
+  test('an item deleted on both servers concurrently is deleted once', async t => {
     const onA = await signedIn(t, serverA)
     const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
@@ -111,7 +112,7 @@ forEachEngine('two web servers on one database', engine => {
     }
   })
 
-  test('one e-mail signed up on both at the same moment is one account', async t => {
+  test('concurrent sign-ups with one e-mail address create one account', async t => {
     for (let round = 1; round <= 5; round++) {
       const account = newAccount()
       const clients = [new Client(t, serverA), new Client(t, serverB)]
@@ -121,7 +122,7 @@ forEachEngine('two web servers on one database', engine => {
     }
   })
 
-  test('many writers on both lose nothing', async t => {
+  test('concurrent writers on both servers lose no item', async t => {
     const onA = await signedIn(t, serverA)
     const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
@@ -143,7 +144,7 @@ forEachEngine('two web servers on one database', engine => {
     assert.deepEqual((await onA.items()).map(item => item.tipo).sort(), expected.sort())
   })
 
-  test('many who add to the same thing on both are all counted', async t => {
+  test('concurrent additions to one item on both servers are all counted', async t => {
     const onA = await signedIn(t, serverA)
     const onB = new Client(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)

@@ -19,10 +19,12 @@ import {
   wait
 } from '../helper.ts'
 
-/** A statement may use up all of a request's time here: who waits for one that is not answered gets an error. */
+/** A statement may use up the whole request deadline here, so waiting on an unresponsive node fails the request. */
 const longTimeouts = { DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
 
-/** MariaDB's own name, changed in its answers without changing their length: one database, as two nodes of a cluster. */
+/**
+ * Rewrites MariaDB's host name in its responses, at the same length, so that one database looks like two cluster nodes.
+ */
 function rewriteHostname(letter: string): (chunk: Buffer) => Buffer {
   const name = hostname()
   const prefix = `hostname${String.fromCharCode(name.length)}`
@@ -38,7 +40,7 @@ async function nodeBehindProxy(t: Scope, database: TestDatabase, letter: string)
   return startTcpProxy(t, Number(new URL(database.url).port), undefined, rewriteHostname(letter))
 }
 
-/** Lists and adds without pause until told to stop. What took how long, in milliseconds. */
+/** Lists and adds items continuously until stopped. `stop` returns the number added and the longest request. */
 function startShopping(client: Client) {
   const durationsMs: number[] = []
   const failures: string[] = []
@@ -64,7 +66,10 @@ function startShopping(client: Client) {
   }
 }
 
-/** What people notice while `fault` happens. */
+/**
+ * Runs three clients while `fault` happens, asserts that no request fails, and returns the longest request in
+ * milliseconds.
+ */
 async function shopDuringFault(t: Scope, server: TestServer, nodeCount: number, fault: () => Promise<unknown>) {
   const clients = await Promise.all(Array.from({ length: 3 }, () => signedIn(t, server)))
   await Promise.all(clients.flatMap(client => [client.get('/carrinho/'), client.getJson('/carrinho/')]))
@@ -89,12 +94,12 @@ async function shopDuringFault(t: Scope, server: TestServer, nodeCount: number, 
 
 describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
-    'a node that falls silent',
+    'an unresponsive database node',
     engine => {
-      test('costs nobody a failure, and a pause much shorter than a statement may take', async t => {
+      test('is detected, and no request fails', async t => {
         const database = await createTestDatabase(t, engine)
         const nodes = [await nodeBehindProxy(t, database, 'a'), await nodeBehindProxy(t, database, 'b')] as const
-        // It does not look after its servers: half of all new connections go to the silent one.
+        // This balancer has no health checks, so half of all new connections go to the unresponsive node.
         const balancer = await startHaproxy(
           t,
           ({ port }) => `
@@ -118,7 +123,7 @@ listen database
         assert.match(text, /silent_nodes_total\{[^}]*node="a+"/)
       })
 
-      test('is left alone when it is only slow', async t => {
+      test('is not confused with a node that is only slow', async t => {
         const database = await createTestDatabase(t, engine)
         const server = await startServer(t, { ...database.env, ...longTimeouts })
         const client = await signedIn(t, server)
@@ -131,7 +136,8 @@ listen database
           const { text } = await request(`${server.url}/metrics`)
           return text.split('\n').filter(line => /(retries|silent_nodes)_total\{/.test(line))
         }
-        // On a machine with much else to do a node, or whoever listens to it, may really be silent for half a second.
+        // On a busy machine, the node or the web server may really be unresponsive for half a second, so try several
+        // times.
         let isUndisturbed = false
         for (let attempt = 1; attempt <= 5 && !isUndisturbed; attempt++) {
           const before = await readRetryMetrics()
@@ -151,9 +157,9 @@ listen database
 })
 
 forEachEngine(
-  'a balancer that vanishes',
+  'a database balancer that disappears without closing its connections',
   engine => {
-    test('leaves its connections without a word; new ones are made before anybody has waited long', async t => {
+    test('the connections are replaced, and no request fails', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       const proxy = await startTcpProxy(t, Number(new URL(database.url).port))

@@ -17,10 +17,10 @@ import {
 } from '../helper.ts'
 
 forEachEngine(
-  'a database that cannot store all text',
+  'a PostgreSQL database that is not in UTF-8',
   engine => {
     for (const encoding of ['LATIN1', 'SQL_ASCII', 'WIN1252']) {
-      test(`is refused by migrate and status before anything is made in it: ${encoding}`, async t => {
+      test(`is rejected by migrate and status before any table is created: ${encoding}`, async t => {
         const create = `encoding '${encoding}' template template0 lc_collate 'C' lc_ctype 'C'`
         const database = await createTestDatabase(t, engine, { migrate: false, create })
         for (const command of ['migrate', 'status']) {
@@ -36,14 +36,14 @@ forEachEngine(
   ['postgres']
 )
 
-/** Serve, migrate and status say this in a line, and go on saying nothing of the driver's. */
+/** Asserts that serve, migrate and status report `message`, without the driver's own error text. */
 async function assertReported(
   t: Scope,
   databaseEnv: Record<string, string | undefined>,
   message: RegExp,
   proxy?: TcpProxy
 ) {
-  // Where a connection takes longer than it may, there is nothing to tell but that.
+  // Allow a generous connect timeout, or the timeout would be the only error reported.
   const env = { ...databaseEnv, DB_CONNECT_MS: scaledTimeout(3000) }
   for (const command of ['migrate', 'status']) {
     const { code, stderr } = await runCli([command], env)
@@ -52,7 +52,7 @@ async function assertReported(
     assert.doesNotMatch(stderr, /TODO|^\s+at /m)
     assert.ok(!stderr.includes('secret'))
   }
-  // A server that is slow at first has been told of as one that does not answer, before it says what is wrong.
+  // A database that is slow at first is logged as unresponsive. The real cause must still be logged afterwards.
   proxy?.freeze()
   const server = await startServer(t, env, { waitFor: 'live' })
   if (proxy) await eventually(() => assert.match(server.logs.join('\n'), /no free connection in time/))
@@ -63,7 +63,7 @@ async function assertReported(
 }
 
 forEachEngine(
-  'an account that logs in as the driver cannot',
+  'a MariaDB account with an unsupported authentication plugin',
   engine => {
     for (const [library, identified, message] of [
       [
@@ -71,10 +71,11 @@ forEachEngine(
         "identified via ed25519 using password('secret')",
         /logs in with client_ed25519.*mysql_native_password/
       ],
-      // Not the newer auth_pam: it runs a program of its own, and where the server may not run it, the server ends, for all tests.
+      // Not the newer auth_pam: it runs a helper program, and if that is not allowed, the server that all tests share
+      // exits.
       ['auth_pam_v1', 'identified via pam', /logs in with dialog.*mysql_native_password/]
     ] as const) {
-      test(`is told in a line: ${library}`, async t => {
+      test(`is reported clearly by serve, migrate and status: ${library}`, async t => {
         const database = await createTestDatabase(t, engine)
         const hasPlugin = await queryAsMariadbAdmin(`install soname '${library}'`).then(
           () => true,
@@ -89,16 +90,16 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a server that asks for what the driver cannot',
+  'a PostgreSQL server that requests an unsupported authentication method',
   engine => {
     for (const [kind, name] of [
       [7, 'GSSAPI'],
       [9, 'SSPI'],
       [2, 'Kerberos']
     ] as const) {
-      test(`is told in a line: ${name}`, async t => {
+      test(`is reported clearly by serve, migrate and status: ${name}`, async t => {
         const database = await createTestDatabase(t, engine)
-        // The server's own request, for another way: `R`, a length, the kind.
+        // Replace the server's authentication request (`R`, length, method) with one for another method.
         const proxy = await startTcpProxy(t, getDatabasePort(database), undefined, chunk =>
           chunk[0] === 82 && chunk.readInt32BE(5) === 10 ? Buffer.from([82, 0, 0, 0, 8, 0, 0, 0, kind]) : chunk
         )
@@ -110,13 +111,13 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a server that lacks what the statements need',
+  'an unsupported database server',
   engine => {
     const older = engine === 'mariadb' ? '10.4' : '13'
     const cases: [string, (version: string) => [string, string], RegExp][] = [
       [
         'an old release',
-        // Of the same length, as the text stands in the server's packets behind its own.
+        // Keep the length, because the packet has a length prefix.
         version => [version, `${older}.`.padEnd(version.length, '9')],
         engine === 'mariadb'
           ? /MariaDB 10\.4\.\d+.*expects MariaDB 10\.5 or/
@@ -125,7 +126,7 @@ forEachEngine(
     ]
     if (engine === 'mariadb') cases.push(['MySQL', () => ['MariaDB', 'Percona'], /is MySQL.*expects MariaDB/])
     for (const [title, rename, message] of cases) {
-      test(`is told in a line: ${title}`, async t => {
+      test(`is reported clearly by serve, migrate and status: ${title}`, async t => {
         const database = await createTestDatabase(t, engine, { migrate: false })
         const [row] = await database.query(
           engine === 'mariadb' ? 'select version() as version' : "select current_setting('server_version') as version"

@@ -2,13 +2,15 @@ import { pbkdf2Sync } from 'node:crypto'
 import { newAccount } from './client.ts'
 import type { TestDatabase } from './databases.ts'
 
-/** The number of the account with this e-mail. */
+/** Returns the id of the account with this e-mail address. */
 export const getAccountIdByEmail = async (database: TestDatabase, email: string) => {
   const [row] = await database.query(`select id_cliente from clientes where email = '${email}'`)
   return Number(row?.id_cliente)
 }
 
-/** As the guide's Flask application stores it. */
+/**
+ * Inserts an account with two items, stored as the legacy Flask application stored them (with a Werkzeug PBKDF2 hash).
+ */
 export async function insertLegacyAccount(database: TestDatabase) {
   const account = newAccount()
   const hash = pbkdf2Sync(account.password, 'c2FsdHNhbHQ', 1000, 32, 'sha256').toString('hex')

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises'
 
-/** What Debian's has without being asked, as far as it is of any matter to a proxy. */
+/** The modules that Debian enables by default and that matter to a reverse proxy. */
 const DEFAULT_MODULES = ['mpm_event', 'authz_core', 'deflate', 'filter', 'reqtimeout']
 
-/** A module of Debian's Apache, after those that it names as needed. */
+/** Returns the dependencies that a Debian Apache module declares, followed by the module itself. */
 async function withDependencies(module: string): Promise<string[]> {
   const text = await readFile(`/etc/apache2/mods-available/${module}.load`, 'utf8')
   const dependencies = /^# Depends: (.+)$/m.exec(text)?.[1]?.split(/\s+/) ?? []
@@ -11,17 +11,17 @@ async function withDependencies(module: string): Promise<string[]> {
 }
 
 interface ApacheSite {
-  /** For what it writes. */
+  /** The folder for Apache's PID and log files. */
   folder: string
   ports: number[]
-  /** As `a2enmod` is told. */
+  /** Module names, as passed to `a2enmod`. */
   modules: string[]
   site: string
 }
 
 /**
- * The whole configuration of an Apache with one site, which compresses what the API answers, too. It keeps connections for longer
- * than its usual 5 s, in which a busy machine's client may not send the next request.
+ * Builds a complete Apache configuration with one site, which also compresses JSON responses. The keep-alive timeout is
+ * above the default of 5 s, because a client on a busy machine may take longer to send its next request.
  */
 export async function buildApacheConfig({ folder, ports, modules, site }: ApacheSite): Promise<string> {
   const allModules = new Set((await Promise.all([...DEFAULT_MODULES, ...modules].map(withDependencies))).flat())

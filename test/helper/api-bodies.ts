@@ -16,16 +16,16 @@ interface Operation {
   requestBody?: { content: Record<string, { schema: Schema }> }
 }
 
-/** As much of `/api/v1/openapi.json` as says what may be sent. */
+/** The parts of `/api/v1/openapi.json` that describe requests. */
 export interface OpenApiRequestDocument {
   paths: Record<string, Record<string, Operation>>
   components: { schemas: Record<string, Schema> }
 }
 
-/** Where in a body a value stands. */
+/** The location of a value in a JSON body, as property names and array indexes. */
 export type JsonPath = (string | number)[]
 
-/** What a body of the API may hold, and an ordinary one. */
+/** Returns functions that build a valid sample body for a request schema, and list the path of every value in it. */
 export function createSchemaSampler({ components: { schemas } }: OpenApiRequestDocument) {
   const resolve = (schema: Schema): Schema =>
     schema.$ref ? resolve(schemas[schema.$ref.split('/').at(-1) as string] as Schema) : schema

@@ -3,7 +3,7 @@ import type { ApiCallOptions, ApiClient } from './api.ts'
 import type { ApiPicture } from './api-site.ts'
 import type { TestResponse } from './requests.ts'
 
-/** A picture by the API. */
+/** Uploads a picture through the API, as `image/jpeg` unless the headers override it. */
 export const uploadPictureViaApi = (
   apiClient: ApiClient,
   path: string,
@@ -21,5 +21,5 @@ export const parseAddedPicture = (response: TestResponse): ApiPicture & { list: 
   return response.json() as ApiPicture & { list: string; version: number }
 }
 
-/** The path of what an answer names. */
+/** Converts a URL from an API response to the path that `ApiClient` takes. */
 export const stripApiPrefix = (url: string): string => url.replace('/api/v1', '')

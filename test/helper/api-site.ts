@@ -54,7 +54,10 @@ export const parseListResponse = (response: TestResponse): ApiList => {
 export const IF_MATCH_ANY = { headers: { 'if-match': '*' } }
 export const toNames = (items: { name: string }[]) => items.map(({ name }) => name)
 
-/** Which file sees every good answer of which operations; together they are all that there are. */
+/**
+ * The OpenAPI operations whose documented responses each test file must cover. Together the groups contain every
+ * operation.
+ */
 export const OPERATIONS_BY_TEST_FILE = {
   account: ['getAccount', 'listSuggestions'],
   items: ['listItems', 'addItem', 'getItem', 'editItem', 'adjustItem', 'removeItem'],
@@ -67,7 +70,9 @@ export const OPERATIONS_BY_TEST_FILE = {
   changes: ['listChanges', 'listHistory', 'undoChange', 'undoSince']
 } as const
 
-/** A server whose API programs of several accounts use. */
+/**
+ * Starts a site for a suite of API tests, and returns helpers that create users with API clients and read their data.
+ */
 export function sharedApiSite(
   engine: Engine,
   operationGroup?: keyof typeof OPERATIONS_BY_TEST_FILE,
@@ -93,9 +98,9 @@ export function sharedApiSite(
     changesSince: async (apiClient: ApiClient, since: number, list = 'first') =>
       (await apiClient.get(`/lists/${list}/changes?since=${since}`)).json() as ApiChanges,
     countRows: async (table: string) => Number((await site.database.query(`select count(*) as n from ${table}`))[0]?.n),
-    /** To be called last: that each answer was seen which the document promises of these operations. */
+    /** Adds a test that fails if the suite missed a documented response of its operations. Call it last. */
     testResponseCoverage() {
-      test('each answer that the document promises of these was seen here', async () => {
+      test('the suite received every documented 200, 201, 304, 404, 412 and 428 response of its operations', async () => {
         assert.ok(operationGroup)
         const document = await fetchOpenApiDocument(site.server.url)
         const names: readonly string[] = OPERATIONS_BY_TEST_FILE[operationGroup]

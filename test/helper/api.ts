@@ -21,7 +21,7 @@ export interface OpenApiDocument {
 export interface ApiCallOptions {
   body?: unknown
   headers?: Record<string, string | string[] | undefined>
-  /** Sent as it is, instead of `body`. */
+  /** Sent unchanged, instead of `body`. */
   raw?: string | Buffer
 }
 
@@ -34,11 +34,11 @@ export const fetchOpenApiDocument = (url: string): Promise<OpenApiDocument> => {
   return cached
 }
 
-/** A program with a token. Each answer that it gets is held against the document. */
+/** An API client with a bearer token. It validates every response against the OpenAPI document. */
 export class ApiClient {
   readonly #url: string
   readonly token: string | undefined
-  /** Operations and statuses that it saw. */
+  /** The responses received so far, each as `<operationId> <status>`. */
   readonly observedResponses = new Set<string>()
 
   constructor({ url }: { url: string }, token: string | undefined) {
@@ -98,7 +98,7 @@ export class ApiClient {
       const isConditional =
         /^(Link|Idempotency-Replayed)$/.test(name) ||
         (name === 'Retry-After' && response.status === 409) ||
-        // A role on the list is no matter of the token.
+        // A 403 that is caused by the role on the list has nothing to do with the token.
         (name === 'WWW-Authenticate' && response.status === 403)
       if (!isOptional && !isConditional) {
         assert.ok(response.headers[name.toLowerCase()] !== undefined, `${label} without ${name}`)
@@ -117,7 +117,7 @@ type SchemaCompiler = (schema: object) => ValidateFunction
 
 const compilers = new WeakMap<OpenApiDocument, Promise<SchemaCompiler>>()
 
-/** Loaded here, as it takes a while and few tests need it; each schema is compiled once. */
+/** Imports Ajv lazily, because it is slow to load and few tests need it. Each schema is compiled once. */
 async function createSchemaCompiler({ components }: OpenApiDocument): Promise<SchemaCompiler> {
   const { Ajv2020 } = await import('ajv/dist/2020.js')
   const ajv = new Ajv2020({ strict: false, allErrors: true, validateFormats: false })
@@ -140,7 +140,7 @@ async function assertMatches(document: OpenApiDocument, schema: object, value: u
   assert.fail(`${label}: ${errors.join(', ')} in ${JSON.stringify(value)}`)
 }
 
-/** What `carrinho token add` does, without starting a process for it: tests make many tokens. */
+/** Creates an API token like `carrinho token add`, but in this process, because tests create many tokens. */
 export async function createApiToken(
   { database }: Pick<Site, 'database'>,
   email: string,
@@ -177,7 +177,7 @@ interface ProblemDetails {
   current?: Record<string, unknown>
 }
 
-/** That an answer is this problem; what it says. */
+/** Asserts that the response is an `application/problem+json` error with this status and code, and returns its body. */
 export function assertProblem(response: TestResponse, status: number, code: string): ProblemDetails {
   assert.equal(response.status, status, response.text)
   assert.match(response.headers['content-type'] ?? '', /^application\/problem\+json/)

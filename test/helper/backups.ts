@@ -7,7 +7,7 @@ import { type Engine, skipUnlessInCi } from './engines.ts'
 import { CLI_PATH, runCli } from './processes.ts'
 import { createTempFolder, type Scope } from './scope.ts'
 
-/** What docs/operating.md tells operators to type, for the server that a URL names. */
+/** The dump and restore commands from docs/operating.md, for the database at a URL. */
 const commands = {
   mariadb: {
     dump: (url: URL) => ['mariadb-dump', ...mariadbOptions(url), '--single-transaction', url.pathname.slice(1)],
@@ -39,14 +39,16 @@ export function runWithRedirects(
   assert.equal(status, 0, `${program}: ${stderr}`)
 }
 
-/** Why no backup of such a database can be made here; undefined when it can. */
+/** Returns a skip reason if the engine's backup program is not installed, otherwise undefined. */
 export function skipWithoutBackup(engine: Engine): string | undefined {
   const program = { sqlite: process.execPath, mariadb: 'mariadb-dump', postgres: 'pg_dump' }[engine]
   const isInstalled = spawnSync(program, ['--version']).status === 0
   return skipUnlessInCi(isInstalled ? undefined : `${program} is not installed`)
 }
 
-/** Another database, into which a backup of this one was put. `program` is the release that backs up an embedded one. */
+/**
+ * Backs up a database and restores it into a new one, which it returns. `cliPath` is the build that backs up SQLite.
+ */
 export async function backUpAndRestore(t: Scope, database: TestDatabase, cliPath = CLI_PATH): Promise<TestDatabase> {
   const { engine } = database
   const file = join(await createTempFolder(t), 'backup')

@@ -26,7 +26,7 @@ export type Form = Record<string, string> | [string, string][]
 
 let accountNumber = 0
 
-/** An account nobody else uses; nothing is created. */
+/** Generates unique account details. It does not create the account. */
 export function newAccount(): Account {
   accountNumber += 1
   const unique = `${process.pid}-${accountNumber}-${randomBytes(3).toString('hex')}`
@@ -35,22 +35,28 @@ export function newAccount(): Account {
 
 let clientCount = 0
 
-/** Unique within the process. Each octet has three digits, so that no address is a prefix of another. */
+/**
+ * Returns an IP address that is unique within the process. Each octet has three digits, so that no address is a prefix
+ * of another.
+ */
 function nextClientAddress(): string {
   const index = clientCount++
   const octets = [index / 10_000, index / 100, index].map(part => 100 + (Math.floor(part) % 100))
   return `10.${octets.join('.')}`
 }
 
-/** What a browser without scripts does: keeps cookies, sends forms with the page's hidden fields, has one address. */
+/**
+ * An HTTP client that acts like a browser without JavaScript: it stores cookies, submits forms with the page's hidden
+ * fields, and has its own IP address.
+ */
 export class Client {
   url: string
   readonly cookies = new Map<string, string>()
   readonly address = nextClientAddress()
-  /** The last HTML page it saw, where the hidden fields come from. */
+  /** The last HTML page received, which supplies the hidden fields. */
   page = ''
   readonly #agent: http.Agent
-  /** From which an item was added: another one needs another key. */
+  /** The page from which an item was last added. The next addition needs a new page, for a new idempotency key. */
   #lastSubmittedPage = ''
 
   constructor(t: Scope, server: { url: string }) {
@@ -59,7 +65,7 @@ export class Client {
     defer(t, () => this.#agent.destroy())
   }
 
-  /** The same person's browser, now served by another web server. */
+  /** Sends later requests to another web server, with the same cookies. */
   moveTo(server: { url: string }): void {
     this.url = server.url
   }
@@ -98,7 +104,7 @@ export class Client {
     return this.get(path, { accept: 'application/json' })
   }
 
-  /** Exactly these fields, nothing added. */
+  /** Posts exactly these fields, without adding a CSRF token. */
   postRaw(path: string, form: Form, headers: Record<string, string> = {}): Promise<TestResponse> {
     return this.send('POST', path, {
       headers: { 'content-type': 'application/x-www-form-urlencoded', ...headers },
@@ -106,7 +112,7 @@ export class Client {
     })
   }
 
-  /** These fields with the last page's CSRF token, as the form on it would send them. */
+  /** Posts these fields with the last page's CSRF token, as a form on that page would. */
   post(path: string, form: Record<string, string> = {}, headers: Record<string, string> = {}): Promise<TestResponse> {
     const csrf_token = this.csrf()
     return this.postRaw(path, { ...(csrf_token ? { csrf_token } : {}), ...form }, headers)
@@ -124,7 +130,7 @@ export class Client {
     })
   }
 
-  /** A hidden field of the last page. */
+  /** Returns the value of a hidden field on the last page. */
   hidden(name: string): string | undefined {
     return findInput(this.page, name)?.value
   }
@@ -140,7 +146,7 @@ export class Client {
     return account
   }
 
-  /** Sends the login form and returns its answer, whatever it is. */
+  /** Submits the login form, and returns the response without checking it. */
   async tryLogin({ email, password }: { email: string; password: string }, next?: string): Promise<TestResponse> {
     const path = next === undefined ? '/login' : `/login?next=${encodeURIComponent(next)}`
     await this.get(path)
@@ -165,13 +171,16 @@ export class Client {
     return response.status === 200
   }
 
-  /** Sends the form of one item, opening the list for it where needed. `extra`: other fields of it, or another `operation`. */
+  /**
+   * Submits the add-item form, loading the list page first if necessary. `extra` adds or overrides fields, such as
+   * `operation`.
+   */
   async addItem(item: Partial<Item> = {}, extra: Record<string, string> = {}): Promise<TestResponse> {
     let form = this.page === this.#lastSubmittedPage ? undefined : findForm(this, 'add')
     if (!form) {
       const listResponse = await this.get('/carrinho/')
       form = findForm(this, 'add')
-      // Whoever does not get the list has no form to send.
+      // A client that cannot load the list has no form to submit.
       if (!form) return listResponse
     }
     const { page } = this
@@ -187,7 +196,7 @@ export class Client {
   }
 }
 
-/** Each is on the list once, and was added to once. */
+/** Asserts that no name occurs twice and that every item has this quantity, so that no addition was applied twice. */
 export function assertAddedOnce(items: Item[], quantity: number): void {
   const mismatched = items.filter(({ quantidade }) => quantidade !== quantity)
   assert.deepEqual(mismatched, [], 'added twice')
@@ -195,7 +204,7 @@ export function assertAddedOnce(items: Item[], quantity: number): void {
   assert.deepEqual([...new Set(names)], names, 'duplicate items')
 }
 
-/** A client with an account of its own, signed in. */
+/** Signs up a new account, and returns its signed-in client. */
 export async function signedIn(t: Scope, server: { url: string }): Promise<Client & { account: Account }> {
   const client = new Client(t, server)
   const account = await client.signup()
@@ -209,7 +218,7 @@ const toItemFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: 
   local
 })
 
-/** Of the page that was read last, as it is once its scripts have run. */
+/** Finds a form on the client's last page, as it would be after the page's scripts have run. */
 const findForm = (client: Client, id: 'add' | 'quick'): PageForm | undefined =>
   parseListPageForms(client.page, true).find(form => form.id === id)
 
@@ -217,25 +226,34 @@ function getForm(client: Client, id: 'add' | 'quick'): PageForm {
   return findForm(client, id) ?? assert.fail(`the last page has no form "${id}"`)
 }
 
-/** All that a form sends with this written in it: what it has hidden comes along. None of these has a name twice. */
+/**
+ * Returns the fields that a form submits with these values, including its hidden fields. No field name repeats in these
+ * forms.
+ */
 const fillForm = (form: PageForm, values: Record<string, string> = {}) =>
   form.buildSubmission(values).form as Record<string, string>
 
-/** What is sent for one item with a field for each thing. What is to buy already, by that name, unit and shop, stays as it is. */
+/**
+ * Returns the fields of the detailed add-item form. Submitting it does not change an unticked item with the same name,
+ * unit and shop.
+ */
 export const addItemForm = (client: Client, item: Partial<Item> = {}): Record<string, string> =>
   fillForm(getForm(client, 'add'), toItemFields(item))
 
-/** What the list's page sends for items as one writes them, a line each. */
+/** Returns the fields of the list page's quick-entry form, where `entry` has one item per line. */
 export const quickEntryForm = (client: Client, entry: string): Record<string, string> =>
   fillForm(getForm(client, 'quick'), { entry })
 
-/** What the first releases' form sent, and programs still send. Each addition is a row of its own: one that is done twice is seen. */
+/**
+ * Returns the add-item fields that early releases sent, and scripts still send. They are never merged, so an addition
+ * that is applied twice shows as two rows.
+ */
 export function legacyAddForm(client: Client, item: Partial<Item> = {}): Record<string, string> {
   const { csrf_token = '', operation = '' } = addItemForm(client)
   return { csrf_token, operation, ...toItemFields(item) }
 }
 
-/** The page that answered has a form of one item with all that was sent. Returns what that form sends. */
+/** Asserts that the last page has an add-item form that preserves all submitted values. Returns that form's fields. */
 export function assertFormPreserved(client: Client, sent: Record<string, string>): Record<string, string> {
   const form = parseForms(client.page, true).find(candidate => candidate.has('product_type'))
   const preserved = fillForm(form ?? assert.fail('the page has no form to resubmit'))

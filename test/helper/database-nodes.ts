@@ -5,7 +5,7 @@ const COPIED_COLUMNS = {
   sessions: ['id_hash', 'customer_id', 'created_at', 'last_seen_at', 'expires_at', 'made_on', 'user_agent', 'address']
 }
 
-/** Gives another node the accounts and sessions of this one. */
+/** Copies all accounts and sessions from one database to another, which stands in for a second node. */
 export async function copyAccounts(from: TestDatabase, to: TestDatabase): Promise<void> {
   for (const [table, columns] of Object.entries(COPIED_COLUMNS)) {
     for (const row of await from.query(`select ${columns.join(', ')} from ${table}`)) {
@@ -20,7 +20,9 @@ export async function copyAccounts(from: TestDatabase, to: TestDatabase): Promis
 
 const getHost = ({ url }: TestDatabase) => new URL(url ?? '').host
 
-/** As in front of a cluster: each connection leads to the next node. */
+/**
+ * Returns an HAProxy configuration that sends each new connection to the next database node, as in front of a cluster.
+ */
 export const roundRobinConfig = (port: number, nodes: TestDatabase[]) => `
 defaults
   mode tcp

@@ -7,16 +7,16 @@ import { createTempFolder, defer, type Scope } from './scope.ts'
 
 export interface TestDatabase {
   engine: Engine
-  /** What makes `carrinho` use it. */
+  /** The environment variables that make `carrinho` use this database. */
   env: Env
-  /** undefined for the embedded one. */
+  /** The connection URL; undefined for SQLite. */
   url: string | undefined
-  /** The same settings, reaching the database at another port of 127.0.0.1. */
+  /** Returns `env` with another port of 127.0.0.1, to connect through a proxy. */
   envWithPort(port: number): Env
   query(sql: string, values?: unknown[]): Promise<Record<string, unknown>[]>
 }
 
-/** Of its server, on 127.0.0.1. */
+/** Returns the port on 127.0.0.1 that the database server listens on. */
 export const getDatabasePort = ({ url }: TestDatabase): number => Number(new URL(String(url)).port)
 
 export async function adminQuery(engine: Engine, url: string, sql: string, values: unknown[] = []) {
@@ -52,13 +52,15 @@ async function sqliteQuery(file: string, sql: string, values: unknown[] = []) {
   }
 }
 
-/** The one secret of all test servers: any of them may be asked to verify what another signed. */
+/** All test servers share this secret, so that each can verify what another has signed. */
 export const TEST_SESSION_SECRET = 'a secret that only the tests know 0123456789'
 
 /**
- * A database of the test's own, gone when the test ends.
- * `options.migrate: false` leaves it empty; `options.create` adds to CREATE DATABASE, as in `character set latin1`;
- * `options.server` is the URL of a server of the test's own, with which it goes; `options.name` its name there.
+ * Creates a database that is dropped when the scope ends.
+ * - `migrate: false` leaves it empty.
+ * - `create` is appended to CREATE DATABASE, for example `character set latin1`.
+ * - `server` is the URL of a dedicated database server; the database then lasts as long as that server.
+ * - `name` replaces the random database name.
  */
 export async function createTestDatabase(
   t: Scope,
@@ -101,7 +103,7 @@ export async function createTestDatabase(
   return database
 }
 
-/** What `carrinho migrate` does, without starting a process for it: tests make many databases. */
+/** Runs the migrations like `carrinho migrate`, but in this process, because tests create many databases. */
 export async function migrate(env: Env): Promise<void> {
   const [{ readAdminCommandConfig }, { NOOP_STORE_EVENTS }, { openDialect }, migrations] = await Promise.all([
     import('../../src/config/config.ts'),

@@ -2,8 +2,8 @@ import type { Engine } from './engines.ts'
 import { defer, type Scope } from './scope.ts'
 
 /**
- * A database server of a test's own, with its data in `folder`; its URL, or undefined where its programs are not on this
- * machine. For what cannot be done to the servers that all tests share.
+ * Starts a database server for one test, with its data in `folder`, for faults that would disturb the shared servers.
+ * Returns its URL, or undefined if the engine is not installed.
  */
 export async function startDedicatedDatabase(
   t: Scope,
@@ -11,7 +11,7 @@ export async function startDedicatedDatabase(
   folder: string,
   options: { options?: string[]; password?: string } = {}
 ): Promise<string | undefined> {
-  // @ts-expect-error: plain JavaScript, as npm test needs it before anything is installed
+  // @ts-expect-error: plain JavaScript, because npm test needs it before anything is installed
   const { startDedicatedServer } = await import('../../scripts/servers.mjs')
   const server: { url: string; stop(): Promise<void> } | undefined = await startDedicatedServer(engine, folder, options)
   if (server) defer(t, () => server.stop())

@@ -3,7 +3,10 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { REPO_ROOT } from './processes.ts'
 
-/** What docs/operating.md has people copy to this place: the file of docs/files that begins with its name. */
+/**
+ * Reads the file in docs/files that docs/operating.md tells operators to copy to the path `name`. Its first line names
+ * that path.
+ */
 export async function readDocumentedFile(name: string): Promise<string> {
   const folder = join(REPO_ROOT, 'docs/files')
   const texts = await Promise.all((await readdir(folder)).map(file => readFile(join(folder, file), 'utf8')))

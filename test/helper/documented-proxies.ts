@@ -11,7 +11,7 @@ import { createTempFolder, type Scope } from './scope.ts'
 
 const run = promisify(execFile)
 
-/** Lets a file of docs/files be tried here: its ports, its host, its web servers and its certificate are this test's. */
+/** The local folder, ports and web server that replace those in a file of docs/files, so that a test can run it. */
 interface LocalSetup {
   folder: string
   http: number
@@ -31,7 +31,10 @@ async function readAdaptedConfig(name: string, { folder, http, https, server }: 
     .replace(/\/etc\/\w+\/carrinho\.(pem|key)/g, `${folder}/carrinho.$1`)
 }
 
-/** What stands around the file on Debian, and the program's arguments. Each compresses what it may. */
+/**
+ * For each proxy, builds the configuration that surrounds the documented file on Debian, and the command-line
+ * arguments. Compression is on wherever possible.
+ */
 const configBuilders = {
   async haproxy(setup: LocalSetup) {
     const text = await readAdaptedConfig('/etc/haproxy/haproxy.cfg', setup)
@@ -59,7 +62,7 @@ ${text}}`,
   async caddy(setup: LocalSetup) {
     const text = await readAdaptedConfig('/etc/caddy/Caddyfile', setup)
     return {
-      // It would ask an authority for a certificate.
+      // By default Caddy would request a certificate from a certificate authority.
       text: `{
   admin off
   auto_https disable_certs
@@ -76,7 +79,7 @@ ${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setu
 export type DocumentedProxy = keyof typeof configBuilders
 export const documentedProxies = Object.keys(configBuilders) as DocumentedProxy[]
 
-/** The proxy as docs/operating.md sets it up, before this web server, which is both of its; `url` is that of its TLS. */
+/** Starts a proxy configured as in docs/operating.md, with `server` as both of its backends. `url` is its HTTPS URL. */
 export async function startDocumentedProxy(
   t: Scope,
   name: DocumentedProxy,
@@ -85,7 +88,7 @@ export async function startDocumentedProxy(
   const program = process.env[`CARRINHO_TEST_${name.toUpperCase()}`]
   assert.ok(program, `no ${name} to test with`)
   const folder = await createTempFolder(t)
-  // Some of them serve as another user.
+  // Some proxies run their workers as another user.
   await chmod(folder, 0o755)
   const setup = { folder, http: await freePort(), https: await freePort(), server }
   const [key, certificate] = [join(folder, 'carrinho.key'), join(folder, 'carrinho.pem')]
@@ -93,7 +96,7 @@ export async function startDocumentedProxy(
     ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=localhost'],
     ...['-addext', 'subjectAltName=DNS:localhost', '-keyout', key, '-out', certificate]
   ])
-  // HAProxy wants both in one file; the others take the certificate out of it.
+  // HAProxy needs the certificate and key in one file; the other proxies read only the certificate from it.
   await appendFile(certificate, await readFile(key))
   const { text, args } = await configBuilders[name](setup)
   const file = join(folder, 'config')

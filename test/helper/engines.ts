@@ -1,7 +1,7 @@
 import { describe } from 'node:test'
 import { isQuickRun } from './quick-run.ts'
 
-/** Where nothing may be skipped: `npm run test:all` of CI. */
+/** True for `npm run test:all` in CI, where no test may be skipped. */
 const isFullCiRun = Boolean(process.env.CI) && !isQuickRun
 
 export type Engine = 'sqlite' | 'mariadb' | 'postgres'
@@ -14,7 +14,7 @@ export const adminUrls: Record<Engine, string | undefined> = {
 
 export interface EngineInfo {
   engine: Engine
-  /** Why it cannot be tested here; undefined when it can. */
+  /** The reason why this engine cannot be tested on this machine; undefined if it can. */
   skip: string | undefined
 }
 
@@ -32,7 +32,7 @@ function skipReasonIfUnset(value: string | undefined, variable: string): string 
   return reason
 }
 
-/** Why something cannot be tested on this machine, if it cannot; where nothing may be skipped that is an error. */
+/** Returns the skip reason unchanged, but throws it in a full CI run, where no test may be skipped. */
 export function skipUnlessInCi(reason: string | undefined): string | undefined {
   if (reason !== undefined && isFullCiRun) throw new Error(reason)
   return reason
@@ -42,10 +42,10 @@ const skipWithoutVariable = (variable: string) => skipReasonIfUnset(process.env[
 export const skipWithoutHaproxy = () => skipWithoutVariable('CARRINHO_TEST_HAPROXY')
 export const skipWithoutProxy = (name: string) => skipWithoutVariable(`CARRINHO_TEST_${name.toUpperCase()}`)
 
-/** `npm test` runs on the embedded database alone: whatever keeps to the store's contract does the same with each. */
+/** `npm test` uses only SQLite: code that relies on the store's contract behaves the same on every engine. */
 const skippedInQuickRun = isQuickRun ? ENGINE_NAMES.slice(1) : []
 
-/** One suite per engine, skipped with its reason where the engine is not at hand. */
+/** Defines one suite per database engine. An unavailable engine's suite is skipped with the reason. */
 export function forEachEngine(
   title: string,
   suite: (engine: Engine) => void,
@@ -59,6 +59,6 @@ export function forEachEngine(
   }
 }
 
-/** The same, and with `npm test`, too: for that contract. */
+/** Like `forEachEngine`, but uses every engine in `npm test` too. For tests of the store's contract. */
 export const forEveryEngine = (title: string, suite: (engine: Engine) => void): void =>
   forEachEngine(title, suite, ENGINE_NAMES, [])

@@ -13,19 +13,24 @@ const run = (command: string, ...args: string[]): string => {
 
 export interface Ext4Disk {
   folder: string
-  /** An error is found on the disk: the kernel makes the file system read-only, under whoever has files open. */
+  /**
+   * Triggers a file system error, so that the kernel remounts the disk read-only, even for files that are already open.
+   */
   fail(): void
-  /** Whoever writes waits in the kernel, where nothing ends it, as while a snapshot is made that never gets done. */
+  /** Blocks every writer uninterruptibly in the kernel, like a snapshot that never finishes. */
   freeze(): void
   thaw(): void
-  /** What may be written to, and what may not, of the files there: the kernel's own mark, which binds root, too. */
+  /** Sets the immutable attribute on these files, which also stops root from writing to them. */
   lock(...names: string[]): void
   unlock(...names: string[]): void
-  /** Checked and mounted again, which needs everybody to have left. */
+  /** Runs e2fsck and mounts the disk again. No process may have a file open on it. */
   repair(): void
 }
 
-/** An ext4 file system in a file, gone when the test ends. Where none can be mounted the test is skipped, in CI an error. */
+/**
+ * Mounts an ext4 image until the test ends. If that is impossible, skips the test and returns undefined; in CI it
+ * throws.
+ */
 export async function mountExt4Disk(t: TestContext): Promise<Ext4Disk | undefined> {
   const base = await createTempFolder(t)
   const image = join(base, 'image')

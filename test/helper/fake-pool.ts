@@ -6,7 +6,7 @@ import { ConnectionLost, StatementTimeout } from '../../src/store/pool/errors.ts
 import { ConnectionPool, type ConnectionPoolOptions } from '../../src/store/pool/pool.ts'
 import { ManualClock } from './manual-clock.ts'
 
-/** A connection to nowhere, whose behaviour each test decides: what is tested here is the pool's, not a database's. */
+/** A connection without a database, controlled by the test, for testing the pool in isolation. */
 export class FakeConnection implements DbConnection {
   readonly node: string
   readonly role = 'primary'
@@ -14,7 +14,7 @@ export class FakeConnection implements DbConnection {
   checks = 0
   isDead = false
   passesChecks = true
-  /** The node is frozen: what it is asked it never answers. */
+  /** Simulates a frozen node: statements never return, and checks time out. */
   isUnresponsive = false
   #isClosed = false
   #onClose = () => {}
@@ -65,7 +65,7 @@ export class FakeConnection implements DbConnection {
 }
 
 interface FakePoolOptions extends Partial<ConnectionPoolOptions<DbConnection>> {
-  /** Where the n-th connection leads, from 0. */
+  /** Returns the node that the n-th connection reaches, counting from 0. */
   nodeForConnection?: (n: number) => string
 }
 
@@ -77,7 +77,7 @@ beforeEach(() => {
 })
 
 const pools: ConnectionPool<DbConnection>[] = []
-// Also after a failure: a pool that goes on trying would keep the process.
+// Close the pools after a failed test too: a pool that keeps reconnecting would keep the process alive.
 afterEach(async () => void (await advanceUntilSettled(Promise.all(pools.splice(0).map(pool => pool.close(0))))))
 
 export function createFakePool({ nodeForConnection = n => `node${n + 1}`, ...options }: FakePoolOptions = {}) {
@@ -105,20 +105,20 @@ export function createFakePool({ nodeForConnection = n => `node${n + 1}`, ...opt
   return { pool, connections }
 }
 
-/** Opens `n` connections and gives all of them back. */
+/** Acquires `n` connections and releases them all, so that they are idle. */
 export async function fillPool(pool: ConnectionPool<DbConnection>, n: number) {
   const connections = await Promise.all(Array.from({ length: n }, () => pool.acquire(deadlineInOneSecond())))
   for (const connection of connections) pool.release(connection)
 }
 
-/** Takes the trust in whatever is idle. */
+/** Discards one connection as lost, which makes the pool distrust its idle connections. */
 export function loseConnection(pool: ConnectionPool<DbConnection>) {
   return pool.acquire(deadlineInOneSecond()).then(connection => pool.discard(connection, 'lost'))
 }
 
 export const deadlineInOneSecond = () => clock.now() + 1000
 
-/** What comes of it while time passes, up to a minute. */
+/** Advances the manual clock until the promise settles, and returns its result. Fails after one simulated minute. */
 export async function advanceUntilSettled<T>(promise: Promise<T>): Promise<T> {
   let isSettled = false
   const onSettled = () => {

@@ -8,21 +8,21 @@ import { eventually } from './timeouts.ts'
 const english = { 'accept-language': 'en' }
 
 export interface RejectedAddition {
-  /** What was acknowledged before. */
+  /** The names of the items that were acknowledged before the rejection. */
   added: string[]
-  /** The fields of the page that came back. */
+  /** The fields of the form on the error page. */
   form: Record<string, string>
 }
 
 /**
- * Adds items until there is no room for one, and looks at that answer; at most `most`. Where a large write found no room a
- * smaller one may: those come after it, until they find none either.
+ * Adds up to `maxItems` items until one is rejected because the storage is full, and checks that response. A small
+ * write may fit where a large one did not, so it then adds small items until one of those is rejected too.
  */
 export async function addUntilFull(client: Client, maxItems: number): Promise<RejectedAddition> {
   const added: string[] = []
   while (added.length < maxItems) {
     await client.get('/carrinho/', english)
-    // Long ones, as a short one often finds room in a page that is there.
+    // Use long values, because a short row often fits into an existing database page.
     const tipo = `${added.length} `.padEnd(20, '.') + '🥖'.repeat(100)
     const sent = addItemForm(client, { tipo, local: 'Praça'.padEnd(140, '.') })
     const response = await client.postRaw('/carrinho/', sent, english)
@@ -53,7 +53,7 @@ export function assertStorageFullResponse(response: TestResponse): void {
   } else assert.match(visibleText(response.text), /no room to save/)
 }
 
-/** Not ready, alive, and what is on the list can be read. */
+/** Asserts that the server is live but not ready because its storage is full, and that the list can still be read. */
 export async function assertServerReportsFull(server: TestServer, client: Client, added: string[]): Promise<void> {
   const ready = await request(`${server.url}/health/ready`)
   assert.equal(ready.status, 503)
@@ -63,7 +63,10 @@ export async function assertServerReportsFull(server: TestServer, client: Client
   assert.deepEqual((await client.items()).map(item => item.tipo).toSorted(), added.toSorted())
 }
 
-/** Ready by itself, and what was refused is added by the page that kept it, once. */
+/**
+ * Asserts that the server becomes ready without a restart, and that submitting the rejected form twice adds its item
+ * once.
+ */
 export async function assertRecovers(
   server: TestServer,
   client: Client,

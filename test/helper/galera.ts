@@ -3,10 +3,10 @@ import { startDedicatedDatabase } from './dedicated-database.ts'
 import { freePort } from './ports.ts'
 import { createTempFolder, type Scope } from './scope.ts'
 
-/** Where Debian's and Red Hat's packages put it; a MariaDB from Debian's packages brings it along. */
+/** The Galera library, at Debian's or Red Hat's path. Debian's MariaDB package installs it as a dependency. */
 const PROVIDER = ['/usr/lib/galera/libgalera_smm.so', '/usr/lib64/galera-4/libgalera_smm.so'].find(existsSync)
 
-/** Two nodes of a Galera cluster, as URLs; undefined where this machine's MariaDB has no Galera. */
+/** Starts a two-node Galera cluster and returns the nodes' URLs, or undefined if Galera is not installed. */
 export async function startGalera(t: Scope): Promise<[string, string] | undefined> {
   if (!PROVIDER) return undefined
   const password = 'the same on both nodes'

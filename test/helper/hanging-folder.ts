@@ -2,25 +2,28 @@ import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { defer, type Scope } from './scope.ts'
 
-/** Why there can be no folder that hangs; undefined where there can. */
+/** Returns a skip reason if FUSE file systems cannot be mounted here, otherwise undefined. */
 export function skipWithoutFuse(): string | undefined {
   if (process.platform !== 'linux') return 'a hanging folder needs a FUSE mount, which needs Linux'
   const probe = spawnSync('unshare', ['--mount', 'sh', '-c', hangingMountCommand('/mnt', 'true')], { encoding: 'utf8' })
   return probe.status === 0 ? undefined : `cannot mount a FUSE file system: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
-/** A file system whose server never says a word: who looks into it waits, as on a brick that froze. */
+/**
+ * Returns a shell command that mounts a FUSE file system whose server never responds. Every access blocks, as on a
+ * frozen GlusterFS brick.
+ */
 const hangingMountCommand = (folder: string, whileMounted: string) =>
   `exec 3<>/dev/fuse && mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hanging ${folder} && ${whileMounted}`
 
 export interface HangingFolder {
-  /** Its server dies: who looks is told that there is none. */
+  /** Kills the FUSE server, so that every access fails instead of blocking. */
   killServer(): Promise<void>
-  /** The folder below is there again. */
+  /** Removes the mount, which uncovers the original folder. */
   unmount(): void
 }
 
-/** Whatever looks into this folder hangs, until the test ends. */
+/** Makes every access to the folder block until the test ends. */
 export async function hangFolder(t: Scope, folder: string): Promise<HangingFolder> {
   const server = spawn('sh', ['-c', hangingMountCommand(`'${folder}'`, 'echo mounted && exec cat')], {
     stdio: ['pipe', 'pipe', 'inherit']

@@ -13,7 +13,10 @@ export interface Haproxy {
   logs: string[]
 }
 
-/** A real HAProxy that listens on all that its file binds on 127.0.0.1. `config` gets a free port for it. */
+/**
+ * Starts a real HAProxy, and waits until it listens on every 127.0.0.1 port that it binds. `config` receives a free
+ * port.
+ */
 export async function startHaproxy(t: Scope, config: (ports: { port: number }) => string): Promise<Haproxy> {
   const program = process.env.CARRINHO_TEST_HAPROXY
   assert.ok(program, 'no HAProxy to test with')
@@ -33,8 +36,9 @@ interface Backend {
 }
 
 /**
- * For `startHaproxy`: web servers by turns, away from who says that it is not ready, unless `isChecked` is false. A check that is
- * late on a busy machine is no failure. `defaults` and `frontend` are further lines, and win over these.
+ * Returns a configuration for `startHaproxy` that balances web servers round-robin. Servers that are not ready are
+ * taken out, unless `isChecked` is false. The check timeout is long, so that a busy machine causes no failure.
+ * `defaults` and `frontend` are extra lines, which override the built-in ones.
  */
 export const webBalancerConfig =
   (
@@ -68,7 +72,7 @@ export const webBalancerConfig =
       ''
     ].join('\n')
 
-/** Waits until two requests in a row are answered by two servers. */
+/** Waits until two consecutive requests are served by different servers. */
 export const waitForRoundRobin = ({ url }: { url: string }): Promise<void> =>
   eventually(async () => {
     const names = [await request(url), await request(url)].map(response => response.headers['x-served-by'])

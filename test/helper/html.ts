@@ -10,7 +10,7 @@ export function decodeHtml(html: string): string {
 
 export type Attributes = Record<string, string>
 
-/** The start tags of one kind, each as its decoded attributes. */
+/** Returns the decoded attributes of every start tag with this tag name. */
 export function findTags(html: string, tag: string): Attributes[] {
   return [...html.matchAll(new RegExp(`<${tag}\\b((?:[^>"']|"[^"]*"|'[^']*')*)>`, 'gi'))].map(
     ([, attributeText = '']) => {
@@ -25,18 +25,18 @@ export function findTags(html: string, tag: string): Attributes[] {
   )
 }
 
-/** The first input of that name, as its attributes. */
+/** Returns the attributes of the first `<input>` with this name. */
 export function findInput(html: string, name: string): Attributes | undefined {
   return findTags(html, 'input').find(input => input.name === name)
 }
 
-/** What a person reads: the page without its tags. */
+/** Returns a page's text without tags, scripts, styles and `<head>`, with whitespace collapsed. */
 export function visibleText(html: string): string {
   const body = html.replace(/<(script|style|head)\b[\s\S]*?<\/\1>/gi, ' ').replace(/<[^>]*>/g, ' ')
   return decodeHtml(body).replace(/\s+/g, ' ')
 }
 
-/** The texts that a page hands its scripts, by their keys. */
+/** Returns the translated texts that a page embeds for its scripts, by message key. */
 export function parseScriptTexts(html: string): Record<string, string> {
   const [, json = '{}'] = /<script type="application\/json" id="texts">(.*?)<\/script>/s.exec(html) ?? []
   return JSON.parse(json)

@@ -11,18 +11,21 @@ export interface ProxyResponse {
 
 export interface HttpProxy {
   url: string
-  /** The port of the server behind it. */
+  /** The port of the upstream server. */
   target: number
-  /** Each request that it received, as `POST /path`. */
+  /** The requests received so far, each as `POST /path`. */
   requests: string[]
   /**
-   * Decides on each later request: a response of the proxy's own, `drop` to close the connection, or undefined to forward it.
-   * Open event streams are closed.
+   * Sets the handler for later requests. It returns a response for the proxy to send, `drop` to close the connection,
+   * or undefined to forward the request. Open event streams are closed.
    */
   intercept(decide?: (request: IncomingMessage) => ProxyResponse | 'drop' | undefined): void
 }
 
-/** A reverse proxy that can respond in the server's place. Unlike Playwright's routes it also sees a service worker's requests. */
+/**
+ * Starts a reverse proxy that can respond in the server's place. Unlike Playwright's routes, it also sees a service
+ * worker's requests.
+ */
 export async function startHttpProxy(t: Scope, target: number): Promise<HttpProxy> {
   let decide: Parameters<HttpProxy['intercept']>[0]
   const streams = new Set<IncomingMessage>()

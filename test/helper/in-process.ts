@@ -13,13 +13,13 @@ import { eventually, TIMEOUTS } from './timeouts.ts'
 
 type BuiltModules = typeof import('../../src/server.ts') & typeof import('../../src/config/config.ts')
 
-/** What `npm run build` made, as web servers with a process of their own run it. */
+/** Imports the output of `npm run build`, which is the code that servers in their own process run. */
 const importBuild = async (): Promise<BuiltModules> => ({
   ...(await import(`${REPO_ROOT}/dist/server.js`)),
   ...(await import(`${REPO_ROOT}/dist/config.js`))
 })
 
-/** A web server in this process, which nobody can kill. */
+/** Starts a web server inside the test process. It cannot be signalled: `kill` closes it gracefully. */
 export async function startInProcessServer(t: Scope, env: Env): Promise<TestServer> {
   const { createWebServer, readConfig } = await importBuild()
   const name = env.SERVER_NAME ?? 'web-here'
@@ -55,7 +55,9 @@ export async function startInProcessServer(t: Scope, env: Env): Promise<TestServ
   }
 }
 
-/** Starts an in-process server on a new database. `made` receives the Fastify instance before it has any route. */
+/**
+ * Starts an in-process server on a new database. `onInstance` receives the Fastify instance before it has any route.
+ */
 export async function startInProcessSite(
   t: Scope,
   onInstance: (app: FastifyInstance) => void,

@@ -3,7 +3,7 @@ import { type Account, Client, newAccount } from './client.ts'
 import { visibleText } from './html.ts'
 import type { Scope } from './scope.ts'
 
-/** Somebody of this name who has just signed up. */
+/** Signs up a new account with this name, and returns its signed-in client. */
 export async function signedInAs(
   t: Scope,
   server: { url: string },
@@ -13,7 +13,10 @@ export async function signedInAs(
   return Object.assign(client, { account: await client.signup({ ...newAccount(), name }) })
 }
 
-/** The path of a link that invites to a list; with `guest` in the form, of one that shows it without an account. */
+/**
+ * Creates an invitation on the sharing page, and returns the link's path. With `guest` in the form, creates a guest
+ * link instead.
+ */
 export async function createInvitationLink(
   owner: Client,
   form: Record<string, string> = {},
@@ -33,7 +36,9 @@ export async function acceptInvitation(invitee: Client, link: string) {
   return invitee.post(link, { operation: invitee.hidden('operation') ?? '' })
 }
 
-/** Lets somebody in on an owner's first list. @returns where its pages are for them */
+/**
+ * Invites a user to the owner's first list and accepts the invitation. Returns the list's base path for the new member.
+ */
 export async function joinList(owner: Client, invitee: Client, form: Record<string, string> = {}): Promise<string> {
   const response = await acceptInvitation(invitee, await createInvitationLink(owner, form))
   assert.equal(response.status, 303, visibleText(response.text))

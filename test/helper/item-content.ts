@@ -1,6 +1,6 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
 
-/** An item's content, plain where nothing is said of it. */
+/** Builds an item's content, with defaults for the fields that are not given. */
 export const buildItemContent = (overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,
   type: 'Leite',

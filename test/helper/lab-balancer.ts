@@ -9,11 +9,17 @@ import { createTempFolder, type Scope } from './scope.ts'
 
 const run = promisify(execFile)
 
-/** The lab's own function: the authority stays in the folder, the certificate and its key go to the file. */
+/**
+ * Runs the lab's certificate script. The certificate authority is stored in `folder`, the certificate and its key in
+ * `file`.
+ */
 export const createLabCertificate = (folder: string, file: string, ...names: string[]) =>
   run(join(LAB_DIR, 'images/balancer/make-certificate'), [folder, file, ...names])
 
-/** A real HAProxy with the lab's file as it is, but for where it listens, whom it asks and where its own files are. */
+/**
+ * Starts a real HAProxy with one of the lab's configuration files. Only its listen addresses, backends and file paths
+ * are replaced.
+ */
 export async function startLabBalancer(
   t: Scope,
   name: string,
@@ -32,7 +38,7 @@ export async function startLabBalancer(
     await createLabCertificate(folder, join(folder, 'lab.pem'), 'DNS:localhost', `IP:${loopback}`)
   const balancer = await startHaproxy(t, ({ port }) =>
     text
-      // Its own address and the virtual one are the same here.
+      // The balancer's own IP address and the virtual one are the same here.
       .replace(/^\s*(stats socket|bind \$\{VIRTUAL_IP\}).*$/gm, '')
       .replace(/\$\{LAB_NET\}\.\d+:\d+/g, `${loopback}:${serverPort}`)
       .replace(/^(\s*bind) \S+:(80|3306)( transparent)?$/gm, `$1 ${loopback}:${port}`)

@@ -1,5 +1,5 @@
-// What web servers of `npm test` load first: argon2 with the least work it takes, as nearly each test signs somebody up, and the work
-// that keeps attackers away would be a fifth of the processor's time. Those of `npm run test:all` hash as people's servers do.
+// Preloaded by the web servers of `npm test`, to run argon2 at its minimum cost. Nearly every test signs up a user, and
+// full-cost hashing would take a fifth of the CPU time. The servers of `npm run test:all` hash as in production.
 
 import argon2 from 'argon2'
 

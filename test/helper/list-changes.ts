@@ -4,14 +4,14 @@ import { listWriter } from '../../src/lists/changes/list-writer.ts'
 import type { Store } from '../../src/open-store.ts'
 import type { DbSession } from '../../src/store/db-session.ts'
 
-/** One item more on an account's first list, without the rules of adding. */
+/** Adds an item to an account's first list through the change log, bypassing the item service and its checks. */
 export const applyAddChange = ({ changes }: Store, db: DbSession, changeRequest: ChangeRequest, item: ItemContent) =>
   changes.applyToList(db, changeRequest, { ownerId: changeRequest.actorId, id: 'first' }, async (tx, list) => ({
     kind: 'add',
     detail: { items: [{ id: (await listWriter.add(tx, list, [item]))[0] as number, before: null, after: item }] }
   }))
 
-/** One less, where it is there. */
+/** Removes an item, if it exists, from an account's first list through the change log. */
 export const applyRemoveChange = ({ changes }: Store, db: DbSession, changeRequest: ChangeRequest, id: number) =>
   changes.applyToList(db, changeRequest, { ownerId: changeRequest.actorId, id: 'first' }, async (tx, list) => ({
     kind: 'remove',

@@ -15,7 +15,7 @@ export const buildItem = (type: string, overrides: Partial<NewItem> = {}): NewIt
   ...overrides
 })
 
-/** A device: its rules, on one of two web servers. */
+/** Returns the store, database session and services through which a device uses one of the two web servers. */
 const createDevice = (site: TwoStores, server: 0 | 1) => ({
   get store() {
     return site.stores[server]
@@ -34,7 +34,7 @@ const createDevice = (site: TwoStores, server: 0 | 1) => ({
   }
 })
 
-/** Two devices on two web servers, and what tests ask of lists. */
+/** Sets up two devices on two web servers that share a database, with helpers to create and read lists and items. */
 export function twoServerFixture(engine: Engine) {
   const site = sharedTwoStores(engine)
   const [deviceA, deviceB] = [createDevice(site, 0), createDevice(site, 1)]
@@ -55,14 +55,14 @@ export function twoServerFixture(engine: Engine) {
     deviceB,
     view,
     add,
-    /** What is kept of what was asked for under a key. */
+    /** Returns the request digest that is stored for an idempotency key. */
     async findDigest(accountId: number, key: string) {
       const [row] = await site.database.query(
         `select digest from changes where account_id = ${accountId} and change_key = '${key}'`
       )
       return row?.digest
     },
-    /** An account's first list with these on it, and their numbers. */
+    /** Creates an account with these items on its first list. Returns the list access and the item ids. */
     async createAccountWithItems(...names: string[]) {
       const access: ListAccess = createOwnerAccess(await site.addAccount())
       return { access, ids: names.length > 0 ? await add(access, ...names.map(type => buildItem(type))) : [] }
@@ -79,7 +79,7 @@ export function twoServerFixture(engine: Engine) {
       const { isShared: _, ...item } = found
       return item
     },
-    /** As people see a list, top to bottom. */
+    /** Returns the items in display order, each as its name and quantity, with `✓` in front if it is ticked. */
     async describeItems(access: ListAccess) {
       return (await view(access)).items.map(
         ({ type, thousandths, doneAt }) => `${doneAt === null ? '' : '✓'}${type} ${thousandths / 1000}`
@@ -88,7 +88,7 @@ export function twoServerFixture(engine: Engine) {
   }
 }
 
-/** The number of the change that an outcome tells of. */
+/** Asserts that a write was applied, and returns the version of its change. */
 export function getChangeVersion(outcome: { status: string }): number {
   assert.ok('version' in outcome, JSON.stringify(outcome))
   return outcome.version as number

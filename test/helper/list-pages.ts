@@ -39,7 +39,7 @@ export const getAccountId = async (site: Site, client: { account: { email: strin
   return Number(row?.id_cliente)
 }
 
-/** The names of a list's items, read from the database. */
+/** Returns the names of a list's items, read from the database. */
 export const queryItemNames = async (site: Site, client: Client & { account: { email: string } }, list: number) => {
   const rows = await site.database.query(
     `select tipo from compras where id_cliente = ${await getAccountId(site, client)} and list_id = ${list} order by tipo`
@@ -49,7 +49,7 @@ export const queryItemNames = async (site: Site, client: Client & { account: { e
 
 export const getItemIds = async (client: Client) => (await client.items()).map(({ id }) => String(id))
 
-/** Sends a form with the key of the page `from`. */
+/** Loads the page `from`, and posts a form with that page's idempotency key. */
 export const submitForm = async (
   client: Client,
   path: string,

@@ -4,7 +4,7 @@ import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import type { AnyForm, RawForm } from '../../src/shared/form-schema.ts'
 
 const VALUE_BYTES = 60_000
-/** What patterns and normalizing take long for, as much of it as a request may have. */
+/** Texts that are slow for regular expressions and Unicode normalisation, each as long as a request allows. */
 const worstCases = Object.entries({
   spaces: ' ',
   'ticks after spaces': `${' '.repeat(30)}✓`,
@@ -24,7 +24,7 @@ const forms: Record<string, AnyForm & { check(raw: RawForm): unknown }> = {
   entryForm: itemFieldsForm
 }
 
-/** Each worst-case text in each field, as a call of the function that parses it. */
+/** One parser call for each combination of a worst-case text and a field. */
 export const longValueCalls: { label: string; run(): unknown }[] = worstCases.flatMap(({ name, text }) => [
   ...Object.entries(forms).flatMap(([formName, form]) =>
     Object.values(form.fields).map(field => ({

@@ -21,14 +21,14 @@ import { createMailbox } from './mailbox.ts'
 import { startOpenIdProvider } from './openid.ts'
 import { seed } from './seed.ts'
 
-/** What a body and the headers of a request may have, with some room for the rest of them. */
+/** The size limits of a request's body and headers, less some space for their other content. */
 const BODY_BYTES = 62_000
 const HEADER_BYTES = 28_000
 
-/** What patterns stumble over: ends that are not there, and what may be read in several ways. */
+/** Characters that make regular expressions backtrack: unclosed delimiters and ambiguous input. */
 const CHARACTERS = Array.from('  \t\n\nab1½.,:;@#"()[]~*-x×/>%=✓🗹\u0301\u0316\u200d\u200f\u00ad\ufeff\u3000')
 const characterRun = fc.tuple(fc.constantFrom(...CHARACTERS), fc.constantFrom(1, 1, 2, 30, 1900, 100_000))
-/** Begins with one text, and then has these characters again and again, each so many times. */
+/** A text that starts with `prefix`, followed by the runs of characters, repeated until it is long enough. */
 interface InputPattern {
   prefix: string
   runs: [character: string, times: number][]
@@ -57,7 +57,7 @@ const knownWorstCases: InputPattern[] = [
   }
 ]
 
-/** So many bytes of it once it is escaped, with a letter behind. */
+/** Expands a pattern to about `bytes` bytes after encoding, ending in a letter. */
 function expandPattern({ prefix, runs }: InputPattern, bytes: number, encode: (text: string) => string): string {
   let remainingBytes = bytes - Buffer.byteLength(encode(prefix)) - 1
   let filled = prefix
@@ -72,7 +72,7 @@ function expandPattern({ prefix, runs }: InputPattern, bytes: number, encode: (t
   return encode(`${filled}b`)
 }
 
-/** Notes which names are asked for. */
+/** Wraps an object in a proxy that adds the name of every property that is read to `names`. */
 const recordReads = <T extends object>(target: T, names: Set<string>): T =>
   new Proxy(target, {
     get(source, name, self) {
@@ -81,7 +81,7 @@ const recordReads = <T extends object>(target: T, names: Set<string>): T =>
     }
   })
 
-/** A request with another one of these is none, or another. */
+/** Headers that are not varied, because changing them would make the request invalid or change its framing. */
 const CONNECTION_HEADERS = new Set(['connection', 'content-length', 'transfer-encoding', 'expect', 'upgrade'])
 
 const escapeJson = (value: string) => JSON.stringify(value).slice(1, -1)
@@ -122,7 +122,7 @@ export async function forEachLongestInput(
     fieldsByRoute.set(key, names)
     return names
   }
-  // With them all routes are there. A mail that could not be sent is tried again.
+  // With OpenID and mail configured, every route is registered. A mail that cannot be sent is retried.
   const [provider, mailbox] = [await startOpenIdProvider(t), await createMailbox()]
   const instrument = (app: FastifyInstance) => {
     app.addHook('onRoute', route => void routes.push(route))
@@ -169,7 +169,7 @@ export async function forEachLongestInput(
 
   for (const { method, url, config } of pageRoutes) {
     const path = toPath(url)
-    // A stream has no end, and nothing to fill in.
+    // The event stream never ends and takes no input.
     if (url === '/eventos') continue
     if (method === 'GET') {
       await anonymous.get(path)
@@ -204,7 +204,7 @@ export async function forEachLongestInput(
       await measureTarget(`POST ${url} ${name}`, async input => {
         if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await signedIn(t, site)
         const sender = isPublic ? anonymous : member
-        // The text of an import is a file, with limits of its own: test/unit/formats/limits.test.ts.
+        // The text of an import counts as a file and has its own limits: see test/unit/formats/limits.test.ts.
         if (config.hasFileUpload && name !== 'text') {
           const { type, body } = buildMultipartForm(
             { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: expandPattern(input, BODY_BYTES, String) },
@@ -260,9 +260,9 @@ export async function forEachLongestInput(
     if (CONNECTION_HEADERS.has(name)) continue
     for (const path of ['/carrinho/', '/login', '/api/v1/lists']) {
       await measureTarget(`${name} of GET ${path}`, async input => {
-        // What a header may hold, a byte a character.
+        // Use only characters that are valid in a header, one byte each.
         const sent = expandPattern(input, HEADER_BYTES, String).replace(/[^ -~]/g, '\u00a0')
-        // `Forwarded` is read only where there is none of the other kind.
+        // `Forwarded` is read only if there is no `X-Forwarded-For`.
         const others = {
           ...(name === 'forwarded' && { 'x-forwarded-for': '' }),
           ...(name !== 'authorization' && { authorization })

@@ -12,7 +12,7 @@ import { type Site, startServer } from './servers.ts'
 import { eventually } from './timeouts.ts'
 
 export interface ReceivedMail {
-  /** As the mail server was told. */
+  /** The recipient in the SMTP envelope. */
   to: string
   headers: Map<string, string>
   text: string
@@ -21,13 +21,13 @@ export interface ReceivedMail {
 
 export const MAIL_PUBLIC_URL = 'https://lista.example'
 
-/** A mail server of a test's own. */
+/** An SMTP server for one test or suite, which stores the mails that it receives. */
 export class Mailbox {
   readonly port: number
   readonly mails: ReceivedMail[] = []
-  /** Asked for each mail: what it does not take, and how, or something to wait for first. */
+  /** Called for each mail. Return an SMTP error to reject the mail, or resolve late to delay its acceptance. */
   onMail: (to: string) => Promise<{ code: number; text: string } | undefined> = async () => undefined
-  /** How many came whole, taken or not. */
+  /** The number of mails that were transferred completely, whether accepted or rejected. */
   attemptCount = 0
   #server: SMTPServer | undefined
 
@@ -35,7 +35,7 @@ export class Mailbox {
     this.port = port
   }
 
-  /** What makes `carrinho` send mail here. */
+  /** The environment variables that make `carrinho` send its mail here. */
   get env(): Env {
     const SMTP_URL = `smtp://127.0.0.1:${this.port}`
     return { SMTP_URL, MAIL_FROM: 'carrinho <lista@example.org>', PUBLIC_URL: MAIL_PUBLIC_URL }
@@ -59,7 +59,7 @@ export class Mailbox {
         receive().catch(done)
       }
     })
-    // Whoever sends may be killed while doing so.
+    // The sender may be killed in the middle of a transfer.
     server.on('error', () => {})
     this.#server = server
     defer(t, () => this.close())
@@ -72,7 +72,7 @@ export class Mailbox {
     if (server) await new Promise<void>(resolve => server.close(resolve))
   }
 
-  /** The mails to an address, once there are as many. */
+  /** Waits until exactly `count` mails to this e-mail address have arrived, and returns them. */
   async waitForMails(address: string, count = 1): Promise<ReceivedMail[]> {
     return eventually(() => {
       const found = this.mails.filter(({ to }) => to === address)
@@ -81,7 +81,7 @@ export class Mailbox {
     })
   }
 
-  /** The path of the link in the latest mail to an address. */
+  /** Waits for `count` mails to this e-mail address, and returns the path of the password reset link in the latest. */
   async waitForResetLink(address: string, count = 1): Promise<string> {
     const mail = (await this.waitForMails(address, count)).at(-1)
     const [, path] = new RegExp(`${MAIL_PUBLIC_URL}(/recuperar/[\\w-]+)`).exec(mail?.text ?? '') ?? []
@@ -89,18 +89,18 @@ export class Mailbox {
   }
 }
 
-/** One that nobody has opened yet. */
+/** Creates a mailbox on a free port. It does not listen until `open` is called. */
 export const createMailbox = async (): Promise<Mailbox> => new Mailbox(await freePort())
 
 /**
- * Ends the wait of mails whose first tries failed. A mail that a server is sending is due in two minutes and is left alone: a second
- * server would send it, too.
+ * Makes mails that are waiting for an early retry due now. A mail that a server is sending is due in two minutes and is
+ * left alone, or a second server would send it too.
  */
 export async function skipRetryWait(database: TestDatabase): Promise<void> {
   await database.query(`update mails set due_at = 0 where due_at < ${Date.now() + 60_000}`)
 }
 
-/** As `sharedSite`, with a mail server. */
+/** Like `sharedSite`, with a mailbox that receives the site's mail. */
 export function sharedSiteWithMail(engine: Engine, env: Env = {}): Site & { mailbox: Mailbox } {
   const scope = suiteScope()
   const site = { scope } as Site & { mailbox: Mailbox }
@@ -129,7 +129,7 @@ function parsePart(raw: string): MimePart {
   return { headers, body: rest.join('\r\n\r\n') }
 }
 
-/** A mail of two alternatives, as RFC 2045 and 2047 write it. */
+/** Parses a multipart/alternative mail with a text and an HTML part (RFC 2045 and 2047). */
 function parseMail(raw: string): Omit<ReceivedMail, 'to'> {
   const { headers, body } = parsePart(raw)
   const [, boundary = ''] = /boundary="?([^";]+)/.exec(headers.get('content-type') ?? '') ?? []

@@ -1,7 +1,7 @@
 import { setImmediate as flushPromises } from 'node:timers/promises'
 import type { Clock, Timer } from '../../src/store/pool/clock.ts'
 
-/** A clock that stands still but for `advance`. */
+/** A fake clock whose time moves only when `advance` is called. */
 export class ManualClock implements Clock {
   #now = 1_000_000
   readonly #timers = new Set<{ at: number; callback: () => void }>()
@@ -21,7 +21,7 @@ export class ManualClock implements Clock {
     return new Promise(resolve => this.after(ms, resolve))
   }
 
-  /** Whatever is due within `ms` happens, each at its time, and what follows from it. */
+  /** Moves time forward by `ms`. Fires each due timer at its own time, and lets promise callbacks run in between. */
   async advance(ms: number): Promise<void> {
     const until = this.#now + ms
     for (;;) {

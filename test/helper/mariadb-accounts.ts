@@ -6,7 +6,10 @@ import { defer, type Scope } from './scope.ts'
 
 export const queryAsMariadbAdmin = (sql: string) => adminQuery('mariadb', String(adminUrls.mariadb), sql)
 
-/** An account of its own that owns this database, made by `identified`; gone with the test. */
+/**
+ * Creates a MariaDB user with all privileges on this database, dropped when the test ends. Returns the environment that
+ * connects as that user.
+ */
 export async function createMariadbUser(t: Scope, database: TestDatabase, identifiedClause: string): Promise<Env> {
   const name = `u_${randomBytes(5).toString('hex')}`
   const url = new URL(String(database.url))

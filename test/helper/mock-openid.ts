@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers'
 import type { Env } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
 
-/** Shaped like Google's, with the `~` that Entra ID's secrets have. */
+/** The client credentials are shaped like Google's, and the secret contains a `~` as Entra ID's do. */
 const CLIENT_ID = '1234-abc_def.apps.example.com'
 const CLIENT_SECRET = 'GOCSPX-a_b.c~0123456789'
 
@@ -25,8 +25,8 @@ export interface MockProvider {
 const encode = (json: object): string => Buffer.from(JSON.stringify(json)).toString('base64url')
 
 /**
- * A provider with the deviations that oidc-provider cannot be configured to have: it compares Basic credentials without
- * decoding them, ignores `prompt` and `max_age`, and sends only the claims that it is given.
+ * Starts an OpenID provider with the deviations that oidc-provider cannot be configured to have: it compares Basic
+ * credentials without decoding them, ignores `prompt` and `max_age`, and sends only the claims that it is given.
  */
 export async function startMockProvider(t: Scope): Promise<MockProvider> {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { createTempFolder, defer, type Scope } from './scope.ts'
 
-/** What the kernel asks of a file system (linux/fuse.h), as far as this one, an empty folder, answers. */
+/** A minimal FUSE server (see linux/fuse.h) that serves one empty folder. */
 const FUSE_SERVER_SOURCE = `
   const { readSync, writeSync } = require('node:fs')
   const [GETATTR, INIT, FORGET] = [3, 26, 2]
@@ -27,7 +27,7 @@ const FUSE_SERVER_SOURCE = `
   }
 `
 
-/** An empty folder that the kernel knows as one of another machine's, over sshfs; gone when the test ends. */
+/** Mounts an empty folder that the kernel reports as an sshfs network drive, until the test ends. */
 export async function mountFakeNetworkDrive(t: Scope): Promise<string> {
   const folder = await createTempFolder(t)
   const mount = `exec 3<>/dev/fuse && mount -i -t fuse.sshfs -o fd=3,rootmode=40000,user_id=0,group_id=0 host:/ '${folder}'`

@@ -7,11 +7,11 @@ import { Client } from './client.ts'
 import type { Env } from './processes.ts'
 import { defer, type Scope } from './scope.ts'
 
-/** Where the site under test says that it is, unless a browser really goes there. */
+/** The `PUBLIC_URL` of the site under test, unless a real browser has to reach it. */
 const DEFAULT_SITE_URL = 'https://lista.example'
 const CLIENT = { client_id: 'carrinho', client_secret: 'a secret of the provider, 0123456789' }
 
-/** What the provider tells of somebody. */
+/** The claims that the provider returns for a user. */
 interface UserClaims {
   email?: string
   email_verified?: boolean | undefined
@@ -20,9 +20,9 @@ interface UserClaims {
 
 export interface OpenIdProvider {
   issuer: string
-  /** What makes carrinho use it. */
+  /** The environment variables that make carrinho use this provider. */
   env: Env
-  /** Somebody whom it knows from now on, by what they type there, which is returned. */
+  /** Registers a user under a login name, and returns that name. */
   add(login: string, claims: UserClaims): string
 }
 
@@ -30,8 +30,8 @@ const LOGIN_PAGE = `<!doctype html><html lang="en"><title>Provider</title><link 
 <form method="post"><label>User <input name="login"></label> <button>Continue</button> <button name="cancel" value="1">Cancel</button></form></html>`
 
 /**
- * oidc-provider on a port of its own, with a page that asks who one is and believes it. It is another site than the one under test:
- * browsers tell `localhost` from 127.0.0.1.
+ * Starts oidc-provider with a login page that needs only a user name. It listens on `localhost`, which browsers treat
+ * as a different site from 127.0.0.1, where the site under test runs.
  */
 export async function startOpenIdProvider(t: Scope, siteUrl = DEFAULT_SITE_URL): Promise<OpenIdProvider> {
   const users = new Map<string, UserClaims>()
@@ -51,7 +51,7 @@ export async function startOpenIdProvider(t: Scope, siteUrl = DEFAULT_SITE_URL):
       const claims = users.get(sub)
       return claims && { accountId: sub, claims: () => ({ sub, ...claims }) }
     },
-    // Nobody is asked what the site may know.
+    // Skip the consent screen.
     async loadExistingGrant({ oidc }) {
       const grant = new oidc.provider.Grant({ accountId: oidc.session?.accountId, clientId: oidc.client?.clientId })
       grant.addOIDCScope('openid email profile')
@@ -88,8 +88,8 @@ export async function startOpenIdProvider(t: Scope, siteUrl = DEFAULT_SITE_URL):
 }
 
 /**
- * Goes to the provider by the address that our site led to, and says there who one is, or cancels. Returns the path on our site to
- * which it sends people back.
+ * Follows an authorization URL to the provider, and logs in or cancels there. Returns the callback path that the
+ * provider redirects to.
  */
 export async function completeProviderLogin(
   t: Scope,

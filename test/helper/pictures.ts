@@ -12,7 +12,7 @@ import type { Scope } from './scope.ts'
 import { sharedSite } from './servers.ts'
 import { buildMultipartForm, type UploadedFile } from './uploads.ts'
 
-/** The form of the page of an item's pictures, sent as a browser without scripts does. */
+/** Submits the upload form on an item's pictures page, like a browser without JavaScript. */
 export async function submitPictureForm(
   client: Client,
   item: number | string,
@@ -26,34 +26,34 @@ export async function submitPictureForm(
   return client.send('POST', path, { headers: { 'content-type': type, ...headers }, body })
 }
 
-/** The same, done. */
+/** Uploads a picture with `submitPictureForm`, and asserts that it was accepted. */
 export async function addPictureViaForm(client: Client, item: number, file: Buffer | UploadedFile): Promise<void> {
   const response = await submitPictureForm(client, item, file)
   assert.equal(response.status, 303, visibleText(response.text).slice(0, 600))
 }
 
-/** What a picture is called by. */
+/** Returns the SHA-256 hash that identifies a picture. */
 export const hashPicture = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex')
 
-/** The paths of the pictures that the last page shows, large. */
+/** Returns the paths of the full-size pictures that a page links to. */
 export const findPicturePaths = (page: string): string[] =>
   [...page.matchAll(/href="([^"]*\/fotografia\/[0-9a-f]{64})"/g)].map(([, path = '']) => path)
 
-/** The names of the pictures in a folder of files. */
+/** Returns the file names of the pictures in a `FILES_DIR` folder. */
 export const listPictureFiles = async (folder: string) =>
   (await readdir(folder, { recursive: true })).filter(name => /^..\/.{64}/.test(name)).map(name => name.slice(3))
 
-/** Empty, and of its own. */
+/** Creates an empty temporary folder to use as `FILES_DIR`. */
 export const createFilesDir = (): string => mkdtempSync(join(tmpdir(), 'carrinho-'))
 
-/** A site that keeps pictures in a folder of its own. */
+/** Like `sharedSite`, with a temporary folder for pictures. */
 export function sharedSiteWithFiles(engine: Engine) {
   const folder = createFilesDir()
   const site = sharedSite(engine, { FILES_DIR: folder, FILES_MS: '60000' })
   return { site, folder }
 }
 
-/** Somebody with one item. */
+/** Signs up a user and adds one item. Returns the client, the item's id and the path of its pictures page. */
 export async function signedInWithItem(t: Scope, site: { url: string }) {
   const client = await signedIn(t, site)
   await client.addItem({ tipo: 'iogurte' })

@@ -8,8 +8,8 @@ import type { Scope } from './scope.ts'
 const SOURCE = fileURLToPath(new URL('power-cut.c', import.meta.url))
 
 /**
- * What a power cut would leave of a folder: the files as they were last flushed, and no more. A killed process does not
- * show this, as what it wrote is in the kernel's memory.
+ * Simulates a power cut by maintaining a copy of a folder that has only the flushed data. Killing a process is not
+ * enough, because its unflushed writes survive in the page cache.
  */
 export function createPowerCutSimulator(t: Scope) {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'carrinho-power-cut-')))
@@ -24,10 +24,12 @@ export function createPowerCutSimulator(t: Scope) {
   }
   return {
     createDisk,
-    /** The environment of a program that writes to `from`, and the folder that a power cut leaves. */
+    /**
+     * Returns the environment for a process that writes to `from`, and the folder with what would survive a power cut.
+     */
     watch(from: string) {
       const flushedDir = createDisk()
-      cpSync(from, flushedDir, { recursive: true }) // what is there has been flushed
+      cpSync(from, flushedDir, { recursive: true }) // existing files count as flushed
       return { flushedDir, env: { LD_PRELOAD: library, POWER_CUT_FROM: from, POWER_CUT_TO: flushedDir } }
     }
   }

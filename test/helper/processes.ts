@@ -11,13 +11,16 @@ export const CLI_PATH = join(REPO_ROOT, 'dist/cli.js')
 
 export type Env = Record<string, string | undefined>
 
-/** Only these come from our own environment, so that a developer's DB_HOST never reaches a test. */
+/**
+ * Builds a child process's environment. It inherits only a few variables, so that a developer's DB_HOST never reaches a
+ * test.
+ */
 export function buildChildEnv(env: Env): NodeJS.ProcessEnv {
   const { PATH, HOME, TMPDIR, LANG } = process.env
   return { PATH, HOME, TMPDIR, LANG, NODE_ENV: 'production', ...env }
 }
 
-/** The limits that a program has by itself, as much longer as this machine may be slower. */
+/** The application's default timeouts, scaled for a slow machine. */
 const scaledTimeouts: Env = {
   DB_CONNECT_MS: scaledTimeout(1000),
   DB_STATEMENT_MS: scaledTimeout(2000),
@@ -25,13 +28,13 @@ const scaledTimeouts: Env = {
   FILES_MS: scaledTimeout(1500)
 }
 
-/** What web servers of tests are told, unless a test says otherwise. */
+/** The environment of every web server in tests, unless a test overrides it. */
 export const DEFAULT_SERVER_ENV: Env = {
   HOST: '127.0.0.1',
-  // So that clients have addresses of their own.
+  // Lets each test client have its own IP address, through X-Forwarded-For.
   TRUST_PROXY: '127.0.0.1',
   DRAIN_MS: '0',
-  // Browsers and programs of a test all come from one address.
+  // The browsers and API clients of a test all share one IP address.
   SIGNUP_LIMIT: '10000',
   // Load tests and the simulation write much faster than a person.
   WRITE_LIMIT: '1000000',
@@ -42,7 +45,7 @@ const children = new Set<ChildProcess>()
 process.on('exit', () => {
   for (const child of children) child.kill('SIGKILL')
 })
-// Without a listener these end the process before its 'exit' handlers run.
+// Without a listener, these signals end the process before its 'exit' handlers run.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(1))
 
 export function killOnExit(child: ChildProcess): ChildProcess {
@@ -57,7 +60,7 @@ export interface CliResult {
   stderr: string
 }
 
-/** Runs `carrinho` to its end. Standard input is empty unless given; `program` is another build's. */
+/** Runs `carrinho` until it exits. Standard input is empty by default; `cliPath` selects another build. */
 export async function runCli(args: string[], env: Env = {}, stdin = '', cliPath = CLI_PATH): Promise<CliResult> {
   assert.ok(!isQuickRun, 'a test that runs a command must use the needsOwnProcess options')
   const child = killOnExit(
@@ -70,7 +73,7 @@ export async function runCli(args: string[], env: Env = {}, stdin = '', cliPath 
   child.stderr?.on('data', chunk => {
     result.stderr += chunk
   })
-  // A command that reads nothing may be gone before it is written to.
+  // A command that reads no input may exit before stdin is written.
   child.stdin?.on('error', () => {})
   child.stdin?.end(stdin)
   const timer = setTimeout(() => child.kill('SIGKILL'), TIMEOUTS.command)

@@ -15,7 +15,10 @@ const tryConnect = async (port: number): Promise<void> => {
   }
 }
 
-/** A proxy's own program, until the scope ends; there once it listens on all of these ports. What it writes is in `logs`. */
+/**
+ * Runs a proxy executable until the scope ends. Resolves once it listens on all `ports`. Its output is collected in
+ * `logs`.
+ */
 export async function startProxyProcess(
   t: Scope,
   [program, ...args]: [string, ...string[]],
@@ -36,7 +39,7 @@ export async function startProxyProcess(
   })
   await eventually(async () => {
     if (child.exitCode !== null) return
-    // It begins to listen on one after the other.
+    // A proxy opens its ports one after another.
     for (const port of ports) await tryConnect(port)
   })
   assert.equal(child.exitCode, null, `${program} exited:\n${logs.join('')}`)

@@ -1,14 +1,17 @@
-/** `npm test`, which leaves out what only `npm run test:all` runs: by which rules, is in docs/tests.md. */
+/** True under `npm test`, which skips the tests that only `npm run test:all` runs. docs/tests.md has the criteria. */
 export const isQuickRun = Boolean(process.env.CARRINHO_TEST_FAST)
 
-/** Options of a test that it leaves out. */
+/** Returns test options that skip the test under `npm test`. */
 const skipInQuickRun = (reason: string) => ({ skip: isQuickRun && `only with npm run test:all: ${reason}` })
 
-/** Of one that starts a process for itself alone: a server with other settings, a second one, a command. */
+/**
+ * Test options that limit a test to `npm run test:all` because it starts its own process: an extra server or a CLI
+ * command.
+ */
 export const needsOwnProcess = skipInQuickRun('it starts a process of its own')
 
-/** Of one that fills a database with more than a family has. */
+/** Test options that limit a test to `npm run test:all` because it writes more rows than a household would have. */
 export const needsManyRows = skipInQuickRun('it writes many rows')
 
-/** How many cases of a kind are tried, made up at random: with `npm test` a tenth. */
+/** Returns how many random cases to generate: `count` in a full run, a tenth of it under `npm test`. */
 export const scaledCaseCount = (count: number): number => (isQuickRun ? Math.ceil(count / 10) : count)

@@ -9,7 +9,7 @@ import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
 
-/** All that a shopper can look at. */
+/** Every page that a shopper can view. */
 const PAGES = [
   ...['/', '/carrinho/', '/carrinho/opcoes', '/carrinho/historico', '/carrinho/imprimir', '/carrinho/texto'],
   ...[
@@ -30,10 +30,13 @@ export const getReadiness = async ({ url }: TestServer) => {
   return { status, reasons: (JSON.parse(text) as { reasons: string[] }).reasons }
 }
 
-/** The form of an addition that was refused, as the page that came back has it. */
+/** The fields of a rejected add-item form, as the error page preserves them. */
 export type PreservedForm = Record<string, string>
 
-/** Pages are read; what is written comes back with what was typed, and nothing of it is done. */
+/**
+ * Asserts that pages still load, and that writes return 503, preserve the input and change nothing. Returns the
+ * preserved form.
+ */
 export async function assertReadOnlyMode(
   t: Scope,
   server: TestServer,
@@ -85,7 +88,9 @@ export async function assertReadOnlyMode(
   return form
 }
 
-/** By itself: what was refused is added by the page that kept it, once. */
+/**
+ * Asserts that the server recovers without a restart, and that submitting the rejected form twice adds its item once.
+ */
 export async function assertWritesRecover(server: TestServer, client: Client, form: PreservedForm): Promise<void> {
   const before = (await client.items()).map(item => item.tipo)
   await eventually(async () => assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] }))

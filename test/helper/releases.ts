@@ -8,8 +8,8 @@ import { REPO_ROOT } from './processes.ts'
 import { createTempFolder, type Scope } from './scope.ts'
 
 /**
- * This build as another release, with further migrations, the same for every database: file name to text. The program that
- * `startServer` and `cli` take.
+ * Copies the current build as a release with another version and extra migrations (file name to SQL, the same for every
+ * engine). Returns its CLI path, for `startServer` and `runCli`.
  */
 export async function createFakeRelease(
   t: Scope,
@@ -31,7 +31,10 @@ export async function createFakeRelease(
   return join(folder, 'dist/cli.js')
 }
 
-/** The program of an earlier release: its commit checked out and installed, once on a machine, as that takes a minute. */
+/**
+ * Checks out and installs an earlier commit, and returns its CLI path. The result is cached, because installing takes a
+ * minute.
+ */
 export async function installEarlierRelease(commit: string): Promise<string> {
   const folder = join(REPO_ROOT, 'node_modules/.cache/carrinho', commit)
   const cliPath = join(folder, 'dist/cli.js')
@@ -43,7 +46,7 @@ export async function installEarlierRelease(commit: string): Promise<string> {
   return cliPath
 }
 
-/** Why an earlier release cannot be started here; undefined when it can. */
+/** Returns a skip reason if the commit is missing from this clone, otherwise undefined. */
 export const skipWithoutCommit = (commit: string): string | undefined =>
   skipUnlessInCi(
     spawnSync('git', ['cat-file', '-e', commit], { cwd: REPO_ROOT }).status === 0

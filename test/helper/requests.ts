@@ -6,16 +6,16 @@ export interface TestResponse {
   status: number
   headers: http.IncomingHttpHeaders
   text: string
-  /** The statuses of what was said before the answer, as `102 Processing`. */
+  /** The status codes of the interim responses, such as `102 Processing`. */
   interim: number[]
-  /** As sent over the wire, compressed or not. */
+  /** The body as it was received, without decompression. */
   body: Buffer
-  /** Its length. */
+  /** The length of `body`. */
   bytes: number
   json(): unknown
 }
 
-/** Several values of a name are sent as several lines. */
+/** Request headers. An array is sent as one header line per value. */
 export type RequestHeaders = Record<string, string | string[]>
 
 export interface RequestOptions {
@@ -25,7 +25,7 @@ export interface RequestOptions {
   agent?: http.Agent
 }
 
-/** One request, redirects not followed. */
+/** Sends one HTTP request, without following redirects. */
 export function request(
   url: string,
   { method = 'GET', headers, body, agent }: RequestOptions = {}
@@ -33,7 +33,7 @@ export function request(
   return new Promise((resolve, reject) => {
     const interim: number[] = []
     const isTls = url.startsWith('https:')
-    // The certificates of tests are their own.
+    // Test certificates are self-signed.
     const options = { method, headers, agent, maxHeaderSize: 256 * 1024, ...(isTls && { rejectUnauthorized: false }) }
     const outgoing = (isTls ? https : http).request(url, options, incoming => {
       const chunks: Buffer[] = []

@@ -5,8 +5,8 @@ import type { Scope } from './scope.ts'
 import { startTcpProxy } from './tcp-proxy.ts'
 
 /**
- * Counts what a web server asks of its database and waits for: commands of MySQL's protocol,
- * simple queries and syncs of PostgreSQL's.
+ * Starts a proxy that counts a web server's round trips to its database: commands in MySQL's protocol, simple queries
+ * and syncs in PostgreSQL's. `take` returns the count and resets it.
  */
 export async function startRoundTripCounter(t: Scope, database: TestDatabase): Promise<{ env: Env; take(): number }> {
   assert.ok(database.url)
@@ -35,7 +35,10 @@ export async function startRoundTripCounter(t: Scope, database: TestDatabase): P
   }
 }
 
-/** Cuts a byte stream into packets whose whole length `lengthOf` tells, undefined while it cannot yet. */
+/**
+ * Splits a byte stream into packets. `getPacketLength` returns the next packet's total length, or undefined if it needs
+ * more bytes.
+ */
 function splitPackets(getPacketLength: (pending: Buffer) => number | undefined, onPacket: (packet: Buffer) => void) {
   let pending: Buffer = Buffer.alloc(0)
   return (chunk: Buffer) => {
@@ -55,7 +58,9 @@ function mysqlPackets(onPacket: (packet: Buffer) => void) {
 
 const comStmtClose = 0x19
 
-/** The first packet of a command has sequence number 0. Closing a statement is not answered. */
+/**
+ * The first packet of a command has sequence number 0. Closing a statement has no response, so it is not a round trip.
+ */
 function isMysqlCommand(packet: Buffer): boolean {
   return packet[3] === 0 && packet[4] !== comStmtClose
 }

@@ -21,7 +21,10 @@ export const getItemRows = async (client: Client) => (await client.items()) as u
 export const findItemRow = async (client: Client, type: string) =>
   (await getItemRows(client)).find(({ tipo }) => tipo === type)
 
-/** The form of the list's rows, as a browser without scripts would send it with these boxes ticked. */
+/**
+ * Loads a list page, and returns the fields that its row form submits without JavaScript when the named items are
+ * checked.
+ */
 export async function buildRowForm(client: Client, ...[path, ...ticked]: string[]): Promise<[string, string][]> {
   const { text } = await client.get(path ?? '/carrinho/')
   const [form = ''] = /<form id="items"[\s\S]*?<\/form>/.exec(text) ?? []
@@ -37,7 +40,7 @@ export const submitRowForm = async (client: Client, path: string, form: [string,
   assert.equal(response.status, 303, visibleText(response.text))
   return response
 }
-/** What the page says was done, with its button to take it back. */
+/** Submits the undo button of the list page's message, and returns the visible text of the list page afterwards. */
 export async function submitUndo(client: Client): Promise<string> {
   const { text } = await client.get('/carrinho/')
   const [form = ''] = /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec(text) ?? []
@@ -48,7 +51,7 @@ export async function submitUndo(client: Client): Promise<string> {
   return visibleText((await client.get('/carrinho/')).text)
 }
 
-/** Presses the other button of the last page's message, which has to say this. */
+/** Submits the follow-up button in the last page's message, after asserting that its label is `text`. */
 export async function submitFollowUp(client: Client, text: string): Promise<void> {
   const form = parseForms(client.page, true).find(({ action }) => /\/(?:mais|quantidade)$/.test(action))
   assert.ok(form, visibleText(client.page))
@@ -58,13 +61,13 @@ export async function submitFollowUp(client: Client, text: string): Promise<void
   await submitRowForm(client, submission.path, Object.entries(submission.form) as [string, string][])
 }
 
-/** The number of the one list beside the first. */
+/** Returns the id of the account's only list other than its first list. */
 export const getOtherListId = async (client: Client) =>
   findTags((await client.get('/listas/')).text, 'a')
     .flatMap(({ href = '' }) => /^\/listas\/(\d+)\/$/.exec(href)?.[1] ?? [])
     .at(-1) ?? ''
 
-/** Somebody with these on their list, two of each. */
+/** Signs up a user and adds these items, each with quantity 2. Returns the client. */
 export async function signedInWithItems(t: Scope, { server }: Site, ...names: string[]) {
   const client = await signedIn(t, server)
   for (const tipo of names) await client.addItem({ tipo, quantidade: 2 })

@@ -3,14 +3,19 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after } from 'node:test'
 
-/** A test's context, or a suite's (see `suiteScope`): what is begun in it ends with it. */
+/**
+ * The lifetime of test resources: a test's context, or a suite's (see `suiteScope`). Resources are cleaned up when it
+ * ends.
+ */
 export interface Scope {
   after(fn: () => unknown): void
 }
 
 const cleanups = new WeakMap<Scope, (() => unknown)[]>()
 
-/** At the scope's end. Runs last things first, so that a server is stopped before its database goes. */
+/**
+ * Runs `fn` when the scope ends. Cleanups run in reverse order, so that a server stops before its database is dropped.
+ */
 export function defer(scope: Scope, fn: () => unknown): void {
   const existing = cleanups.get(scope)
   if (existing) {
@@ -32,7 +37,7 @@ export function defer(scope: Scope, fn: () => unknown): void {
   })
 }
 
-/** To be called in the body of a `describe`, for what all of its tests share. */
+/** Returns a scope for resources that all tests of a suite share. Call it in the body of a `describe`. */
 export function suiteScope(): Scope {
   const fns: (() => unknown)[] = []
   after(async () => {

@@ -17,29 +17,32 @@ export interface TestServer {
   port: number
   name: string
   process: ChildProcess
-  /** Lines of standard output and standard error, as they came. */
+  /** The lines of standard output and standard error, in order of arrival. */
   logs: string[]
-  /** Resolves with the exit code, null when a signal ended it. */
+  /** Resolves with the exit code, or null if a signal ended the process. */
   exited: Promise<number | null>
-  /** SIGTERM unless said otherwise; resolves with the exit code. */
+  /** Sends a signal (SIGTERM by default), and resolves with the exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>
   kill(): Promise<void>
 }
 
 export interface ServerOptions {
-  /** `none`: returns as soon as the process runs. */
+  /** The health check to wait for; `none` returns as soon as the process is spawned. */
   waitFor?: 'ready' | 'live' | 'none'
-  /** The program of another build. */
+  /** The CLI path of another build. */
   cli?: string
 }
 
 /**
- * With `npm test` a server is asked too little for it to be worth while that V8 makes its code faster, which takes a quarter of the
- * processor's time of a start.
+ * Under `npm test` a server handles too few requests to benefit from V8's optimising compiler, which takes a quarter of
+ * the CPU time at start-up.
  */
 const QUICK_RUN_NODE_FLAGS = isQuickRun ? ['--no-opt', '--import', join(REPO_ROOT, 'test/helper/light-hashes.mjs')] : []
 
-/** A running `carrinho serve`, which believes X-Forwarded-For from 127.0.0.1 so that clients have addresses of their own. */
+/**
+ * Starts `carrinho serve` in a child process. It trusts X-Forwarded-For from 127.0.0.1, so that each client has its own
+ * IP address.
+ */
 export async function startServer(t: Scope, env: Env, options: ServerOptions = {}): Promise<TestServer> {
   assert.ok(!isQuickRun || isSuiteScope(t), 'a test that starts its own server must use the needsOwnProcess options')
   const port = env.PORT ? Number(env.PORT) : await freePort()
@@ -83,7 +86,7 @@ export async function startServer(t: Scope, env: Env, options: ServerOptions = {
   defer(t, () => server.kill())
   const waitFor = options.waitFor ?? 'ready'
   if (waitFor === 'none') return server
-  // It says so when it listens: asking before takes the processor that it starts with.
+  // The server prints a line when it listens. Polling before that would take CPU time from its start-up.
   await Promise.race([firstOutput, exited, sleep(TIMEOUTS.start, undefined, { ref: false })])
   const hasExited = () => child.exitCode !== null || child.signalCode !== null
   const isUp = async () => {
@@ -103,8 +106,8 @@ export interface Site {
 }
 
 /**
- * One database and one web server for all tests of a file, or in the body of a `describe` for all of its; there once they run.
- * With `npm test` the server is in the process of the tests, which takes less of a processor, unless `start` is `startServer`.
+ * Sets up one database and one web server for all tests of a file or `describe`. The fields are filled in before the
+ * first test. Under `npm test` the server runs in the test process to save CPU time, unless `start` is `startServer`.
  */
 export function sharedSite(engine: Engine, env: Env = {}, start?: typeof startServer): Site {
   const scope = suiteScope()

@@ -5,8 +5,8 @@ import { request } from './requests.ts'
 import { eventually } from './timeouts.ts'
 
 /**
- * Adds "Sent slowly" with a request that is in flight while `interrupt` ends the server: the rest of it is sent when
- * nothing new is accepted any more. Resolves with its status.
+ * Adds the item "Sent slowly" with a request that is in flight while `interrupt` shuts the server down. The rest of the
+ * body is sent once the server refuses new connections. Resolves with the response status.
  */
 export function addItemDuringShutdown(client: Client, url: string, interrupt: () => void): Promise<number> {
   const body = new URLSearchParams(addItemForm(client, { tipo: 'Sent slowly' })).toString()
@@ -17,7 +17,7 @@ export function addItemDuringShutdown(client: Client, url: string, interrupt: ()
       headers: {
         'content-type': 'application/x-www-form-urlencoded',
         'content-length': String(body.length),
-        // Answered as soon as the server has read the headers: from then on the request is in flight.
+        // The server sends 100 Continue once it has read the headers; from then on the request is in flight.
         expect: '100-continue',
         origin: url,
         cookie: [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')

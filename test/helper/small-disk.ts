@@ -5,20 +5,20 @@ import { createTempFolder, defer, type Scope } from './scope.ts'
 
 export interface SmallDisk {
   folder: string
-  /** Takes what room there is. */
+  /** Fills all free space with a ballast file. */
   fill(): void
-  /** Gives that room back. */
+  /** Deletes the ballast file. */
   free(): void
 }
 
-/** Why there can be no file system of a test's own; undefined where there can. */
+/** Returns a skip reason if a tmpfs cannot be mounted here, otherwise undefined. */
 export function skipWithoutMount(): string | undefined {
   if (process.platform !== 'linux') return 'a small disk is a tmpfs, which only Linux has'
   const probe = spawnSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { encoding: 'utf8' })
   return probe.status === 0 ? undefined : `cannot mount a tmpfs: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
-/** A file system of `kilobytes`, gone when the test ends. */
+/** Mounts a tmpfs of `kilobytes` until the test ends. */
 export async function mountSmallDisk(t: Scope, kilobytes: number): Promise<SmallDisk> {
   const folder = await createTempFolder(t)
   const run = (command: string, ...args: string[]) => {
@@ -26,7 +26,7 @@ export async function mountSmallDisk(t: Scope, kilobytes: number): Promise<Small
     if (status !== 0) throw new Error(`${command}: ${stderr}`)
   }
   run('mount', '-t', 'tmpfs', '-o', `size=${kilobytes}k,mode=0777`, 'tmpfs', folder)
-  // Detached from the name at once, and gone when its last user is.
+  // A lazy unmount detaches the folder at once, and frees it when its last user exits.
   defer(t, () => run('umount', '--lazy', folder))
   const ballast = join(folder, 'ballast')
   return {

@@ -8,13 +8,13 @@ import { defer, type Scope } from './scope.ts'
 
 export interface StoreFixture {
   store: Store
-  /** Whose first list tests change. */
+  /** The account whose first list the tests write to. */
   accountId: number
-  /** Why the database was asked again, each time. */
+  /** The cause of each retry of a database operation, in order. */
   retried: string[]
 }
 
-/** A web server's way to its database, with one connection. */
+/** Opens a store with a pool of one connection, and creates an account in it. */
 export async function createStoreFixture(t: Scope, env: Env): Promise<StoreFixture> {
   const retried: string[] = []
   const config = readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET, DB_POOL: '1' })

@@ -5,26 +5,32 @@ import { defer, type Scope } from './scope.ts'
 
 export interface TcpProxy {
   port: number
-  /** Ends every connection and refuses new ones. */
+  /** Closes every connection and refuses new ones. */
   cut(): Promise<void>
-  /** Keeps every connection and passes nothing on, as when a host vanishes without a word. */
+  /** Keeps all connections open but forwards nothing, as when a host disappears without closing them. */
   freeze(): void
-  /** Keeps the connections there are and passes nothing on; new ones work, as when an address moved to another host. */
+  /** Stops forwarding on existing connections while new ones work, as when an IP address has moved to another host. */
   freezeExisting(): void
-  /** Loses these packets where they are of full size, as behind a wrong MTU: one is sent again for ever, and what comes after it waits. */
+  /**
+   * Drops full-size packets in one direction, as a wrong MTU does: the packet is retransmitted forever and blocks all
+   * later data.
+   */
   dropLargePackets(droppedDirection: 'responses' | 'requests'): void
   restore(): Promise<void>
 }
 
-/** What fits into a packet of Ethernet, beside the headers of IP and TCP. */
+/** The TCP payload of one Ethernet packet, without the IP and TCP headers. */
 const MAX_SEGMENT_BYTES = 1448
 
-/** What a proxy does after a chunk: by default nothing; `lose` passes it on, and breaks the connection in place of the answer. */
+/**
+ * The proxy's action on a chunk from the client. `setPacketLoss` forwards it, then closes the connection instead of
+ * returning the response; undefined just forwards it.
+ */
 export type ProxyAction = 'lose' | undefined
 
 /**
- * Stands between a server and its database, so that the way to it can be lost with the database itself unharmed.
- * `onClientData` sees what the client sends, connection by connection; `rewrite` changes what the server answers.
+ * Starts a proxy between a server and its database, to simulate network faults while the database stays healthy.
+ * `onClientData` receives the client's data, per connection; `rewrite` changes the database's responses.
  */
 export async function startTcpProxy(
   t: Scope,

@@ -1,4 +1,4 @@
-/** Every patience in one place; a slow machine sets the multiplier. */
+/** Multiplies all test timeouts. Set CARRINHO_TEST_PATIENCE on a slow machine. */
 const multiplier = Number(process.env.CARRINHO_TEST_PATIENCE ?? 1)
 export const TIMEOUTS = {
   start: 60_000 * multiplier,
@@ -8,12 +8,12 @@ export const TIMEOUTS = {
   recovery: 30_000 * multiplier
 }
 
-/** A deadline of the server under test, in its environment: as much longer as this machine may be slower. */
+/** Scales a timeout of the server under test for a slow machine, and formats it for an environment variable. */
 export const scaledTimeout = (ms: number) => String(ms * multiplier)
 
 export const wait = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
-/** Tries until `fn` returns without throwing; at the deadline throws what it threw last. */
+/** Retries `fn` until it returns without throwing. After the timeout, rethrows its last error. */
 export async function eventually<T>(
   fn: () => T | Promise<T>,
   options: { timeoutMs?: number; intervalMs?: number } = {}

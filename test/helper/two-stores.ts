@@ -8,13 +8,13 @@ import { suiteScope } from './scope.ts'
 
 export interface TwoStores {
   database: TestDatabase
-  /** Two web servers on one database. */
+  /** Two stores on one database, like those of two web servers. */
   stores: [Store, Store]
   dbSessions: [DbSession, DbSession]
   addAccount(): Promise<number>
 }
 
-/** Filled in before the suite's first test. */
+/** Sets up two stores on one database for a suite. The fields are filled in before its first test. */
 export function sharedTwoStores(engine: Engine): TwoStores {
   const scope = suiteScope()
   const fixture = {} as TwoStores

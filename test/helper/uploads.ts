@@ -1,15 +1,21 @@
 import { randomBytes } from 'node:crypto'
 import { createRandom } from './seed.ts'
 
-/** The size that a phone gives a picture, for where it matters: such a one takes ten times as long. */
+/**
+ * The dimensions of a phone's photo. Use them only where size matters: such a picture takes ten times as long to
+ * process.
+ */
 export const PHONE_PHOTO_SIZE = { width: 2400, height: 1800 }
 
 const random = createRandom('photo')
 const randomChannel = () => Math.floor(random() * 256)
 
-/** A picture as a phone takes it, but smaller: lying on its side, with where and when, and no other like it. */
+/**
+ * Creates a unique JPEG that resembles a small phone photo: rotated by its EXIF orientation, with GPS position and
+ * date.
+ */
 export async function createPhoto({ width = 480, height = 360 } = {}): Promise<Buffer> {
-  // Loaded here: it takes a tenth of a second, and few tests need it.
+  // Import lazily: sharp takes 100 ms to load, and few tests need it.
   const { default: sharp } = await import('sharp')
   const [red, green, blue] = [randomChannel(), randomChannel(), randomChannel()]
   const left = { create: { width: width / 2, height, channels: 3 as const, background: { r: red, g: green, b: blue } } }
@@ -26,13 +32,13 @@ export async function createPhoto({ width = 480, height = 360 } = {}): Promise<B
 
 export interface UploadedFile {
   bytes: Buffer
-  /** What the browser says it is called, and is. */
+  /** The file name that the browser reports; `type` is the media type that it reports. */
   name?: string
   type?: string
   field?: string
 }
 
-/** A form with files, as browsers send it. */
+/** Builds a multipart/form-data body with these fields and files, as browsers send it. */
 export function buildMultipartForm(
   fields: Record<string, string>,
   files: UploadedFile[]

@@ -16,7 +16,7 @@ export interface TestUser {
   apiClient: ApiClient
 }
 
-/** The version of the change that a successful API response reports. */
+/** Asserts that an API response is successful, and returns the version of the change that it reports. */
 export function parseVersionResponse(response: TestResponse): number {
   assert.ok([200, 201].includes(response.status), response.text)
   return (response.json() as { version: number }).version
@@ -25,14 +25,14 @@ export function parseVersionResponse(response: TestResponse): number {
 export const createListViaApi = async ({ apiClient }: TestUser, name = 'Casa'): Promise<string> =>
   parseListResponse(await apiClient.post('/lists', { name })).id
 
-/** Creates a link and returns its token. */
+/** Creates an invitation or guest link through the API, and returns its token. */
 export async function createShareLink({ apiClient }: TestUser, list: string, terms: object = {}, kind = 'invitations') {
   const response = await apiClient.post(`/lists/${list}/${kind}`, terms)
   assert.equal(response.status, 201, response.text)
   return (response.json() as { url: string }).url.split('/').at(-1) ?? ''
 }
 
-/** Lets somebody in on a list, and returns the list's id. */
+/** Invites a user to a list and accepts the invitation. Returns the list's id. */
 export const shareList = async (
   owner: TestUser,
   list: string,
@@ -41,7 +41,10 @@ export const shareList = async (
 ): Promise<string> =>
   parseListResponse(await apiClient.post(`/invitations/${await createShareLink(owner, list, { role })}/accept`)).id
 
-/** Sets a member's role on the sharing page, as a client that reads JSON. `owner` hands the list over, `none` removes. */
+/**
+ * Sets a member's role on the sharing page, and returns the JSON response. The role `owner` transfers the list; `none`
+ * removes the member.
+ */
 export async function postRole(
   { client }: TestUser,
   list: string,
@@ -77,7 +80,10 @@ export async function deleteAccount({ client }: TestUser): Promise<void> {
   assert.equal((await client.post('/conta/apagar', { password: client.account.password })).status, 303)
 }
 
-/** A site with pictures, and people who use it by its pages and its API. */
+/**
+ * Starts an API site with picture storage for a suite. `createTestUser` adds a user with a page client and an API
+ * client.
+ */
 export function sharedSiteWithUsers(engine: Engine, env: Record<string, string> = {}) {
   const api = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000', ...env })
   const createTestUser = async (t: Scope): Promise<TestUser> => {

@@ -41,7 +41,7 @@ interface DataExport {
   sessions: Row[]
 }
 
-/** How many rows of each table are an account's, or of lists that were. */
+/** Counts, per table, the rows that belong to the account or to its (former) lists. */
 async function countOwnedRows(database: TestDatabase, id: number, lists: number[]): Promise<Record<string, number>> {
   const count = async (table: string, column: string, ids: number[]) => {
     const [row] = await database.query(`select count(*) as n from ${table} where ${column} in (${ids.join(', ')})`)
@@ -62,7 +62,7 @@ const getOwnedListIds = async (database: TestDatabase, id: number) =>
 
 const zeroCounts = (counts: Record<string, number>) => Object.fromEntries(Object.keys(counts).map(name => [name, 0]))
 
-/** Waits until all is gone: a server that is slow, or has much to delete, answers before that. */
+/** Waits until all rows are deleted. A server that is slow, or has much to delete, responds before that. */
 const waitUntilPurged = (database: TestDatabase, id: number, lists: number[]): Promise<void> =>
   eventually(
     async () => {
@@ -72,7 +72,7 @@ const waitUntilPurged = (database: TestDatabase, id: number, lists: number[]): P
     { timeoutMs: 2 * TIMEOUTS.recovery }
   )
 
-/** As an import does, and a table that was made without AUTOINCREMENT. */
+/** Makes the database reuse account ids, as happens after an import or in a table created without AUTOINCREMENT. */
 const resetAccountIdSequence = (database: TestDatabase, nextId: number) =>
   database.query(
     {
@@ -82,7 +82,7 @@ const resetAccountIdSequence = (database: TestDatabase, nextId: number) =>
     }[database.engine]
   )
 
-/** Rows as the shopping of years leaves them. */
+/** Inserts as many items and changes as years of shopping would leave. */
 async function insertItemsAndChanges(
   database: TestDatabase,
   id: number,
@@ -106,8 +106,8 @@ async function insertItemsAndChanges(
   await database.query(`update lists set version = ${changeCount + 200} where id = ${list}`)
 }
 
-describe('what an account has', () => {
-  test('is known of every table that says whose its rows are', () => {
+describe('the registry of account-owned and list-owned tables', () => {
+  test('includes every table that has an account, owner or list id column', () => {
     const registered = [...ACCOUNT_TABLES, ...LIST_TABLES, ...AUTHORED_ROW_TABLES].map(
       ({ table, ownerColumn }) => `${getTableName(table)}.${ownerColumn.name}`
     )
@@ -130,10 +130,10 @@ describe('what an account has', () => {
   })
 })
 
-forEachEngine('the copy of one’s data', engine => {
+forEachEngine('account data export', engine => {
   const site = sharedSite(engine)
 
-  test('has the account, lists, items, changes and sessions, and nothing secret or of others', async t => {
+  test('contains the account, lists, items, changes and sessions, but no secrets or other accounts’ data', async t => {
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'segredo de outra' })
     const client = await signedIn(t, site.server)
@@ -183,7 +183,7 @@ forEachEngine('the copy of one’s data', engine => {
     assert.doesNotMatch(response.text, /argon2|digest/)
   })
 
-  test('is whole for a long list and a long history', async t => {
+  test('is complete for a long list and a long history', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     await insertItemsAndChanges(
@@ -198,7 +198,7 @@ forEachEngine('the copy of one’s data', engine => {
     assert.equal(new Set(exported.changes.map(({ version }) => version)).size, 2407)
   })
 
-  test('is for who is signed in', async t => {
+  test('redirects an anonymous client to the login page', async t => {
     const anonymous = new Client(t, site.server)
     const response = await anonymous.get('/conta/copia.json')
     assert.equal(response.status, 302)
@@ -206,7 +206,7 @@ forEachEngine('the copy of one’s data', engine => {
   })
 })
 
-forEachEngine('deleting an account', engine => {
+forEachEngine('account deletion', engine => {
   const site = sharedSite(engine)
 
   const postDeletion = async (client: Client, password: string) => {
@@ -214,7 +214,7 @@ forEachEngine('deleting an account', engine => {
     return client.post('/conta/apagar', { password })
   }
 
-  test('asks first, and needs the password', async t => {
+  test('shows a confirmation page, and requires the password and a CSRF token', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     const account = await client.get('/conta')
@@ -235,7 +235,7 @@ forEachEngine('deleting an account', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('leaves nothing of it, ends its sessions everywhere and frees the e-mail', async t => {
+  test('deletes all of the account’s rows, ends all its sessions and frees the e-mail address', async t => {
     const other = await signedIn(t, site.server)
     await other.addItem()
     const client = await signedIn(t, site.server)
@@ -268,7 +268,7 @@ forEachEngine('deleting an account', engine => {
     assert.deepEqual(await newcomer.items(), [])
   })
 
-  test('an account of another application goes as well', async t => {
+  test('also deletes an account created by the Flask application', async t => {
     const flask = await insertLegacyAccount(site.database)
     const client = new Client(t, site.server)
     await client.login(flask)
@@ -278,64 +278,64 @@ forEachEngine('deleting an account', engine => {
     await waitUntilPurged(site.database, flask.id, lists)
   })
 
-  test('an id that is given again inherits nothing, whoever deleted the account', needsOwnProcess, async t => {
-    const database = await createTestDatabase(t, engine)
-    const server = await startServer(t, database.env)
-    const first = await signedIn(t, server)
-    await first.addItem({ tipo: 'do primeiro' })
-    const id = await getAccountIdByEmail(database, first.account.email)
-    assert.equal((await postDeletion(first, first.account.password)).status, 303)
-    await waitUntilPurged(database, id, [])
-    await resetAccountIdSequence(database, id)
-    const second = await signedIn(t, server)
-    assert.equal(await getAccountIdByEmail(database, second.account.email), id)
-    assert.deepEqual(await second.items(), [])
-    assert.equal(await first.isSignedIn(), false)
-
-    // By hand, as the guide's tables invite to: what is not in them stays.
-    await second.addItem({ tipo: 'da segunda' })
-    await database.query(`delete from compras where id_cliente = ${id}`)
-    await database.query(`delete from clientes where id_cliente = ${id}`)
-    await resetAccountIdSequence(database, id)
-    const third = await signedIn(t, server)
-    assert.equal(await getAccountIdByEmail(database, third.account.email), id)
-    const exported = await third.get('/conta/copia.json')
-    assert.doesNotMatch(exported.text, /da segunda/)
-    assert.equal((exported.json() as DataExport).changes.length, 0)
-
-    await third.addItem({ tipo: 'da terceira' })
-    await database.query(`delete from compras where id_cliente = ${id}`)
-    await database.query(`delete from clientes where id_cliente = ${id}`)
-    await resetAccountIdSequence(database, id)
-    const flask = await insertLegacyAccount(database)
-    assert.equal(flask.id, id)
-    const fourth = new Client(t, server)
-    await fourth.login(flask)
-    assert.equal((await fourth.items()).length, 2, 'the items inserted with the account remain')
-    assert.equal(((await fourth.get('/conta/copia.json')).json() as DataExport).changes.length, 0)
-    assert.equal(await third.isSignedIn(), false)
-  })
-
   test(
-    '10,000 items and 100,000 changes go, too, and the answer does not wait for all of them',
-    needsManyRows,
+    'a reused account id inherits no data, whether the account was deleted in the application or by SQL',
+    needsOwnProcess,
     async t => {
-      const client = await signedIn(t, site.server)
-      await client.addItem()
-      const id = await getAccountIdByEmail(site.database, client.account.email)
-      const lists = await getOwnedListIds(site.database, id)
-      await insertItemsAndChanges(site.database, id, 10_000, 100_000)
-      assert.equal((await postDeletion(client, client.account.password)).status, 303)
-      assert.equal(await client.isSignedIn(), false)
-      await waitUntilPurged(site.database, id, lists)
+      const database = await createTestDatabase(t, engine)
+      const server = await startServer(t, database.env)
+      const first = await signedIn(t, server)
+      await first.addItem({ tipo: 'do primeiro' })
+      const id = await getAccountIdByEmail(database, first.account.email)
+      assert.equal((await postDeletion(first, first.account.password)).status, 303)
+      await waitUntilPurged(database, id, [])
+      await resetAccountIdSequence(database, id)
+      const second = await signedIn(t, server)
+      assert.equal(await getAccountIdByEmail(database, second.account.email), id)
+      assert.deepEqual(await second.items(), [])
+      assert.equal(await first.isSignedIn(), false)
+
+      // Delete by SQL from the legacy tables only. Rows in the other tables remain.
+      await second.addItem({ tipo: 'da segunda' })
+      await database.query(`delete from compras where id_cliente = ${id}`)
+      await database.query(`delete from clientes where id_cliente = ${id}`)
+      await resetAccountIdSequence(database, id)
+      const third = await signedIn(t, server)
+      assert.equal(await getAccountIdByEmail(database, third.account.email), id)
+      const exported = await third.get('/conta/copia.json')
+      assert.doesNotMatch(exported.text, /da segunda/)
+      assert.equal((exported.json() as DataExport).changes.length, 0)
+
+      await third.addItem({ tipo: 'da terceira' })
+      await database.query(`delete from compras where id_cliente = ${id}`)
+      await database.query(`delete from clientes where id_cliente = ${id}`)
+      await resetAccountIdSequence(database, id)
+      const flask = await insertLegacyAccount(database)
+      assert.equal(flask.id, id)
+      const fourth = new Client(t, server)
+      await fourth.login(flask)
+      assert.equal((await fourth.items()).length, 2, 'the items inserted with the account remain')
+      assert.equal(((await fourth.get('/conta/copia.json')).json() as DataExport).changes.length, 0)
+      assert.equal(await third.isSignedIn(), false)
     }
   )
+
+  test('purges an account with 10,000 items and 100,000 changes', needsManyRows, async t => {
+    const client = await signedIn(t, site.server)
+    await client.addItem()
+    const id = await getAccountIdByEmail(site.database, client.account.email)
+    const lists = await getOwnedListIds(site.database, id)
+    await insertItemsAndChanges(site.database, id, 10_000, 100_000)
+    assert.equal((await postDeletion(client, client.account.password)).status, 303)
+    assert.equal(await client.isSignedIn(), false)
+    await waitUntilPurged(site.database, id, lists)
+  })
 })
 
 forEachEngine(
-  'deleting an account on a cluster',
+  'account deletion on a cluster',
   engine => {
-    test('leaves no change that was being written while the account was closed', async t => {
+    test('also deletes a change that is committed while the deletion is running', async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
@@ -343,7 +343,7 @@ forEachEngine(
       const id = await getAccountIdByEmail(database, client.account.email)
       const lists = await getOwnedListIds(database, id)
       const [list] = lists
-      // As each change does: first its list's number, and then, before it is committed, what was done.
+      // Like every change: first increment the list's version, then insert the change row before the commit.
       const transaction = await beginOpenTransaction(
         t,
         engine,
@@ -352,7 +352,7 @@ forEachEngine(
       )
       await client.get('/conta/apagar')
       const response = client.post('/conta/apagar', { password: client.account.password })
-      // All that was written before is gone; then it waits for the list.
+      // The deletion has removed all earlier changes and now waits for the lock on the list.
       await eventually(async () => {
         const [row] = await database.query(`select count(*) as n from changes where list_id = ${list}`)
         assert.equal(Number(row?.n), 0)
@@ -364,7 +364,7 @@ forEachEngine(
       await waitUntilPurged(database, id, lists)
     })
 
-    test('goes on where a server died in the middle, and lets nobody in meanwhile', {
+    test('blocks login after a server is killed during the deletion, and pruning completes the purge', {
       skip: engine === 'sqlite'
     }, async t => {
       const database = await createTestDatabase(t, engine)
@@ -399,7 +399,7 @@ forEachEngine(
       const { pruneExpiredData } = await import('../../src/pruning.ts')
       const store = await openStore(readAdminCommandConfig(database.env), NOOP_STORE_EVENTS)
       t.after(() => store.dialect.close(0))
-      // What every server does now and then.
+      // Every server runs this periodically.
       await pruneExpiredData(store)
       const after = await countOwnedRows(database, id, lists)
       assert.deepEqual(after, zeroCounts(after))
@@ -408,7 +408,7 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-/** A transaction of somebody else, begun with this statement. */
+/** Begins a transaction on a separate connection, runs `firstStatement` and leaves the transaction open. */
 async function beginOpenTransaction(t: TestContext, engine: Engine, url: string, firstStatement: string) {
   const open = async (): Promise<{ run(statement: string): Promise<unknown> }> => {
     if (engine === 'mariadb') {

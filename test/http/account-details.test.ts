@@ -12,7 +12,7 @@ import {
   visibleText
 } from '../helper.ts'
 
-forEachEngine('the name and the e-mail', engine => {
+forEachEngine('changing an account’s name and e-mail address', engine => {
   const site = sharedSite(engine, { SIGNUP_LIMIT: '10000' })
 
   const postIdentity = async (client: Client, form: Record<string, string>) => {
@@ -23,7 +23,7 @@ forEachEngine('the name and the e-mail', engine => {
     return client.post('/conta/identidade', { ...shown, ...form })
   }
 
-  test('are changed with the password, and from then on the new e-mail logs in and the old one does not', async t => {
+  test('keeps the sessions, moves the login to the new e-mail address and frees the old one', async t => {
     const client = await signedIn(t, site.server)
     const phone = new Client(t, site.server)
     await phone.login(client.account)
@@ -56,7 +56,7 @@ forEachEngine('the name and the e-mail', engine => {
     assert.deepEqual(await newcomer.items(), [])
   })
 
-  test('are changed one without the other: a page that is older takes nothing back', async t => {
+  test('changing the name from a stale page does not revert a newer e-mail address', async t => {
     const client = await signedIn(t, site.server)
     const { password, email: oldEmail, name } = client.account
     const staleClient = new Client(t, site.server)
@@ -70,14 +70,14 @@ forEachEngine('the name and the e-mail', engine => {
     assert.ok(text.includes('Outro Nome') && text.includes(email) && !text.includes(oldEmail))
   })
 
-  test('a spelling of one’s own e-mail is not taken', async t => {
+  test('accepts the account’s own e-mail address in a different case', async t => {
     const client = await signedIn(t, site.server)
     const { password, email } = client.account
     assert.equal((await postIdentity(client, { email: email.toUpperCase(), password })).status, 303)
     await new Client(t, site.server).login({ email, password })
   })
 
-  test('an e-mail that another has is refused at its field, whoever made that account and however it is spelt', async t => {
+  test('rejects another account’s e-mail address with a field error, ignoring case and spaces, also for a Flask account', async t => {
     const client = await signedIn(t, site.server)
     const { account: other } = await signedIn(t, site.server)
     const flask = await insertLegacyAccount(site.database)
@@ -94,7 +94,7 @@ forEachEngine('the name and the e-mail', engine => {
     await new Client(t, site.server).login(flask)
   })
 
-  test('two accounts that want one e-mail at the same moment do not both get it', async t => {
+  test('only one of two concurrent requests for the same e-mail address succeeds', async t => {
     for (let round = 0; round < 5; round++) {
       const clients = [await signedIn(t, site.server), await signedIn(t, site.server)]
       const email = newAccount().email
@@ -105,7 +105,7 @@ forEachEngine('the name and the e-mail', engine => {
     }
   })
 
-  test('what is wrong is told at its field, and nothing changes', async t => {
+  test('invalid input gets a field error and changes nothing', async t => {
     const client = await signedIn(t, site.server)
     const { password } = client.account
     for (const [field, form] of [
@@ -128,7 +128,7 @@ forEachEngine('the name and the e-mail', engine => {
     assert.ok(text.includes(client.account.email) && text.includes(client.account.name))
   })
 
-  test('are asked about before a mistyped e-mail takes the place of one that works', async t => {
+  test('asks for confirmation of an e-mail address that looks mistyped', async t => {
     const client = await signedIn(t, site.server)
     const { password, email: oldEmail } = client.account
     const email = `${oldEmail.split('@')[0]}@gmial.com`
@@ -144,11 +144,11 @@ forEachEngine('the name and the e-mail', engine => {
     await new Client(t, site.server).login({ email: corrected, password })
   })
 
-  test('an account of another application changes its own, also where its e-mail is none', async t => {
+  test('works for a Flask account, even if its stored e-mail address is invalid', async t => {
     const flask = await insertLegacyAccount(site.database)
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
     const client = new Client(t, site.server)
-    // Sign-ups refuse such an e-mail, and log-ins too: somebody who is signed in may have one.
+    // Sign-up and login both reject such an address, but an account that is already signed in may have one.
     await site.database.query(`update clientes set email = '${flask.email}' where id_cliente = ${flask.id}`)
     await client.login(flask)
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
@@ -161,10 +161,10 @@ forEachEngine('the name and the e-mail', engine => {
   })
 })
 
-forEachEngine('guesses at the account page', engine => {
+forEachEngine('throttling on the account page', engine => {
   const site = sharedSite(engine, { SIGNUP_LIMIT: '10' })
 
-  test('wrong passwords in any of its forms are counted together, and then all of them have to wait', async t => {
+  test('wrong passwords are counted across forms, and then every form returns 429', async t => {
     const client = await signedIn(t, site.server)
     const password = 'a wrong guess'
     const forms = [
@@ -186,7 +186,7 @@ forEachEngine('guesses at the account page', engine => {
     assert.ok(await client.isSignedIn())
   })
 
-  test('who is told of many e-mails that they are taken has to wait, and sign-ups of that network with them', async t => {
+  test('repeated attempts to use a taken e-mail address return 429, as do sign-ups from that network', async t => {
     const client = await signedIn(t, site.server)
     const taken = (await signedIn(t, site.server)).account.email
     const { password } = client.account
@@ -194,7 +194,7 @@ forEachEngine('guesses at the account page', engine => {
       await client.get('/conta')
       return client.post('/conta/identidade', { name: client.account.name, email, password })
     }
-    // A fifth of the sign-ups that a network may make.
+    // The limit is a fifth of the sign-ups allowed per network.
     for (let attempt = 0; attempt < 2; attempt++) assert.equal((await changeEmail(taken)).status, 400)
     for (const email of [taken, newAccount().email]) {
       const response = await changeEmail(email)

@@ -26,7 +26,7 @@ import {
 
 const DAY_MS = 86_400_000
 
-forEachEngine('the limits of an account', engine => {
+forEachEngine('account quotas', engine => {
   const { site, createTestUser, getItems } = sharedSiteWithUsers(engine)
 
   let serial = 0
@@ -48,7 +48,7 @@ forEachEngine('the limits of an account', engine => {
     uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await createPhoto())
   const getStatusAndError = (response: TestResponse) => [response.status, (response.json() as { error: string }).error]
 
-  test('pictures: a copy, a move, a template and a hand-over are refused if the new owner has no room', async t => {
+  test('pictures: copy, move, fill from a template and ownership transfer are rejected if they exceed the new owner’s quota', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const [anaList, ruiList] = [
       await shareList(ana, await createListViaApi(ana), rui),
@@ -74,7 +74,7 @@ forEachEngine('the limits of an account', engine => {
     assert.deepEqual([await countPictures(ana), await getItems(ana.apiClient, anaList)], [498, []])
   })
 
-  test('pictures: what a writer adds counts against the writer, and after a month against the owner if it stayed', async t => {
+  test('pictures: an editor’s upload counts against the editor’s quota, and after a month against the owner’s if still in use', async t => {
     const [ana, rui, eva] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
     const other = await shareList(eva, await createListViaApi(eva), rui)
@@ -93,7 +93,7 @@ forEachEngine('the limits of an account', engine => {
     parseAddedPicture(await upload(ana, list, 'milk'))
   })
 
-  test('pictures: a list that somebody hands over or leaves behind does not use up the new owner’s quota', async t => {
+  test('pictures: a list received from an account that is then deleted does not use up the new owner’s quota', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(rui, await createListViaApi(rui), ana)
     await addItemWithPictures(rui, list, 'beer', 2)
@@ -103,7 +103,7 @@ forEachEngine('the limits of an account', engine => {
     await addItemWithPictures(ana, list, 'milk', 2)
   })
 
-  test('an inheritance succeeds beyond every limit, and the heir can read, edit and delete all of it', async t => {
+  test('a list is inherited even beyond the heir’s quotas, and the heir can read, edit, delete and restore it', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(rui, await createListViaApi(rui), ana)
     const [hash] = await addItemWithPictures(rui, list, 'milk')
@@ -126,7 +126,7 @@ forEachEngine('the limits of an account', engine => {
     parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
   })
 
-  test('deleted lists: they limit new lists for 30 days, but neither deleting nor restoring', async t => {
+  test('deleted lists: the quota blocks new lists for 30 days, but not deleting or restoring', async t => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
     await fillLists(ana, 999, Date.now() - 29 * DAY_MS)
@@ -141,7 +141,7 @@ forEachEngine('the limits of an account', engine => {
     await createListViaApi(ana)
   })
 
-  test('joined lists: the 201st is refused without using up the invitation, and so is a hand-over', async t => {
+  test('joined lists: the 201st is rejected without consuming the invitation, and so is an ownership transfer', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const token = await createShareLink(ana, await createListViaApi(ana))
     const own = await shareList(rui, await createListViaApi(rui), ana)
@@ -157,7 +157,7 @@ forEachEngine('the limits of an account', engine => {
     parseListResponse(await rui.apiClient.post(`/invitations/${token}/accept`))
   })
 
-  test('shops: the 201st order is refused, whether or not the shops themselves have an order', async t => {
+  test('shops: the 201st item order is rejected, whether or not an order of the shops is stored', async t => {
     const ana = await createTestUser(t)
     const columns = 'shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)'
     await insert(columns, 200, n => `${ana.id}, 's${n}', 's${n}', '[]', 0, '[]', 1, 1`)

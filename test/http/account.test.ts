@@ -20,7 +20,7 @@ import {
 forEachEngine('accounts', engine => {
   const site = sharedSite(engine)
 
-  test('who signs up is signed in, and sees an empty list', async t => {
+  test('sign-up signs the user in, with an empty list', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
     const account = newAccount()
@@ -30,7 +30,7 @@ forEachEngine('accounts', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('the list asks who is signed out to sign in, and leads there afterwards', async t => {
+  test('the list redirects an anonymous client to the login page, and back after login', async t => {
     const { account } = await signedIn(t, site.server)
     const client = new Client(t, site.server)
     const redirect = await client.get('/carrinho/')
@@ -42,7 +42,7 @@ forEachEngine('accounts', engine => {
     assert.ok(await client.isSignedIn())
   })
 
-  test('an account that another application adds while servers run can log in at once, and its e-mail is taken', async t => {
+  test('an account inserted by another application at run time can log in at once, and its e-mail address is taken', async t => {
     const password = 'escrito à mão 77'
     const hash = `pbkdf2:sha256:1000$c2FsdHNhbHQ$${pbkdf2Sync(password, 'c2FsdHNhbHQ', 1000, 32, 'sha256').toString('hex')}`
     const email = newAccount().email
@@ -69,34 +69,30 @@ forEachEngine('accounts', engine => {
     await new Client(t, site.server).login({ email, password })
   })
 
-  test(
-    'who was signed in to an account that was deleted is not signed in to the next one with its id',
-    needsOwnProcess,
-    async t => {
-      const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, database.env)
-      const deletedClient = await signedIn(t, server)
-      await database.query('delete from clientes')
-      // As after an import, or in a table that was made without AUTOINCREMENT.
-      await database.query(
-        {
-          sqlite: `delete from sqlite_sequence where name = 'clientes'`,
-          mariadb: 'alter table clientes auto_increment = 1',
-          postgres: `select setval(pg_get_serial_sequence('clientes', 'id_cliente'), 1, false)`
-        }[engine]
-      )
-      const newClient = await signedIn(t, server)
-      const rows = await database.query('select id_cliente from clientes')
-      assert.deepEqual(
-        rows.map(row => Number(row.id_cliente)),
-        [1]
-      )
-      assert.ok(await newClient.isSignedIn())
-      assert.ok(!(await deletedClient.isSignedIn()))
-    }
-  )
+  test('a deleted account’s session is not valid for a new account with the same id', needsOwnProcess, async t => {
+    const database = await createTestDatabase(t, engine)
+    const server = await startServer(t, database.env)
+    const deletedClient = await signedIn(t, server)
+    await database.query('delete from clientes')
+    // Reuse the id, as happens after an import or in a table created without AUTOINCREMENT.
+    await database.query(
+      {
+        sqlite: `delete from sqlite_sequence where name = 'clientes'`,
+        mariadb: 'alter table clientes auto_increment = 1',
+        postgres: `select setval(pg_get_serial_sequence('clientes', 'id_cliente'), 1, false)`
+      }[engine]
+    )
+    const newClient = await signedIn(t, server)
+    const rows = await database.query('select id_cliente from clientes')
+    assert.deepEqual(
+      rows.map(row => Number(row.id_cliente)),
+      [1]
+    )
+    assert.ok(await newClient.isSignedIn())
+    assert.ok(!(await deletedClient.isSignedIn()))
+  })
 
-  test('after signing in a person is where they wanted to go, never on another site', async t => {
+  test('login redirects to a local next path, and never to another site', async t => {
     const { account } = await signedIn(t, site.server)
     for (const [next, expected] of [
       ['/conta', '/conta'],
@@ -124,7 +120,7 @@ forEachEngine('accounts', engine => {
     }
   })
 
-  test('a wrong password and an unknown account get the same answer', async t => {
+  test('a wrong password and an unknown account get the same response', async t => {
     const { account } = await signedIn(t, site.server)
     const results = []
     for (const email of [account.email, newAccount().email]) {
@@ -139,11 +135,11 @@ forEachEngine('accounts', engine => {
     assert.notEqual(results[0]?.status, 303)
   })
 
-  test('a wrong password and an unknown account take the same work, and so the same time', async t => {
+  test('a wrong password and an unknown account take about the same CPU time', async t => {
     const { account } = await signedIn(t, site.server)
     const client = new Client(t, site.server)
     await client.get('/login')
-    // The processor's time, which other programs do not lengthen.
+    // Measure CPU time, which other processes do not inflate.
     const readCpuSeconds = async () => {
       const { text } = await request(`${site.server.url}/metrics`)
       return Number(/^process_cpu_user_seconds_total\S* (\S+)$/m.exec(text)?.[1])
@@ -154,7 +150,7 @@ forEachEngine('accounts', engine => {
       return (await readCpuSeconds()) - before
     }
     let [wrongPasswordCpu, unknownAccountCpu] = [0, 0]
-    // Fewer than the throttle counts for one account.
+    // Stay below the login throttle's limit for one account.
     for (let round = 0; round < 4; round++) {
       wrongPasswordCpu += await measureLoginCpu(account.email)
       unknownAccountCpu += await measureLoginCpu(newAccount().email)
@@ -163,7 +159,7 @@ forEachEngine('accounts', engine => {
     assert.ok(ratio > 0.5 && ratio < 2, `unknown takes ${ratio.toFixed(2)} times the CPU time of a wrong password`)
   })
 
-  test('e-mail addresses are the same in upper and lower case', async t => {
+  test('e-mail addresses are case-insensitive at login and sign-up', async t => {
     const { account } = await signedIn(t, site.server)
     await new Client(t, site.server).login({ ...account, email: account.email.toUpperCase() })
     const second = new Client(t, site.server)
@@ -173,7 +169,7 @@ forEachEngine('accounts', engine => {
     assert.equal(findInput(response.text, 'email')?.['aria-invalid'], 'true')
   })
 
-  test('two people who sign up with one e-mail at the same moment get one account', async t => {
+  test('two concurrent sign-ups with the same e-mail address create one account', async t => {
     const account = newAccount()
     const clients = [new Client(t, site.server), new Client(t, site.server)]
     for (const client of clients) await client.get('/signup')
@@ -181,7 +177,7 @@ forEachEngine('accounts', engine => {
     assert.deepEqual(responses.map(response => response.status).sort(), [303, 400])
   })
 
-  test('what is wrong with a sign-up is told at its field, with what was typed kept', async t => {
+  test('an invalid sign-up gets a field error and preserves the input, except the password', async t => {
     const valid = newAccount()
     for (const [field, value] of [
       ['email', ''],
@@ -210,7 +206,7 @@ forEachEngine('accounts', engine => {
     }
   })
 
-  test('whoever signs up with an email that looks mistyped is asked first, and has a button for either', async t => {
+  test('sign-up asks for confirmation of an e-mail address that looks mistyped, with a button for each spelling', async t => {
     const tag = newAccount().email.split('@')[0]
     for (const [chosen, entered] of [
       [`${tag}.a@gmail.com`, `${tag}.a@gmail`],
@@ -232,19 +228,19 @@ forEachEngine('accounts', engine => {
     }
   })
 
-  test('a program, or a page from before an upgrade, signs up with any email', async t => {
+  test('sign-up without the ask field (a script or a pre-upgrade page) skips the e-mail typo check', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
     const account = { ...newAccount(), email: `${newAccount().email.split('@')[0]}@localhost` }
     assert.equal((await client.post('/signup', account)).status, 303)
   })
 
-  test('the login says what to do with a forgotten password', async t => {
+  test('the login page explains what to do about a forgotten password', async t => {
     const { text } = await new Client(t, site.server).get('/login')
     assert.ok(visibleText(text).includes(getTranslatorForLanguage('pt')('login.forgotten')))
   })
 
-  test('a change of password needs the current one, and the new one twice', async t => {
+  test('a password change requires the current password, and the new one twice', async t => {
     const client = await signedIn(t, site.server)
     const { password } = client.account
     const newPassword = 'uma frase bem comprida'
@@ -273,7 +269,7 @@ forEachEngine('accounts', engine => {
     await other.login({ ...client.account, password: newPassword })
   })
 
-  test('the account’s page has its forms in closed sections that say what is there, and opens the one that was refused', async t => {
+  test('the account page has collapsed sections with summaries, and expands the one whose form was rejected', async t => {
     const client = await signedIn(t, site.server)
     await new Client(t, site.server).login(client.account)
     const getOpenStates = (html: string) => findTags(html, 'details').map(({ open }) => open !== undefined)
@@ -294,7 +290,7 @@ forEachEngine('accounts', engine => {
     }
   })
 
-  test('who signs out does so at the end of the account’s page', async t => {
+  test('the account page has a working logout form', async t => {
     const client = await signedIn(t, site.server)
     const { text } = await client.get('/conta')
     const [, main = ''] = text.split('<main')
@@ -303,7 +299,7 @@ forEachEngine('accounts', engine => {
     assert.equal(await client.isSignedIn(), false)
   })
 
-  test('a change of password ends the other sessions', async t => {
+  test('a password change ends the other sessions', async t => {
     const client = await signedIn(t, site.server)
     const other = new Client(t, site.server)
     await other.login(client.account)
@@ -314,7 +310,7 @@ forEachEngine('accounts', engine => {
     assert.equal(await other.isSignedIn(), false)
   })
 
-  test('pages of an account are for who is signed in', async t => {
+  test('account and list routes redirect an anonymous client to the login page', async t => {
     const client = new Client(t, site.server)
     const page = await client.get('/conta')
     assert.equal(page.status, 302)
@@ -327,7 +323,7 @@ forEachEngine('accounts', engine => {
     }
   })
 
-  test('programs that are signed out get a 401 as JSON', async t => {
+  test('JSON requests without a session get 401 as JSON', async t => {
     const client = new Client(t, site.server)
     const list = await client.getJson('/carrinho/')
     assert.equal(list.status, 401)
@@ -340,11 +336,11 @@ forEachEngine('accounts', engine => {
 })
 
 forEachEngine(
-  'closed sign-up',
+  'SIGNUP=closed',
   engine => {
     const site = sharedSite(engine, { SIGNUP: 'closed' })
 
-    test('nobody can sign up', async t => {
+    test('rejects sign-ups and hides the links to the sign-up page', async t => {
       const client = new Client(t, site.server)
       const page = await client.get('/signup')
       assert.ok([403, 404].includes(page.status), `status ${page.status}`)

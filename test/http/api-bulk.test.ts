@@ -32,16 +32,16 @@ const parseOkJson = <T>(response: TestResponse): T => {
 }
 const withKey = (key: string) => ({ headers: { 'idempotency-key': key } })
 
-forEachEngine('the API of several items at once', engine => {
+forEachEngine('API: bulk operations', engine => {
   const { site, createUser, getItems, countRows, testResponseCoverage } = sharedApiSite(engine, 'many')
 
-  /** A program with these on its first list, and a list beside it. */
+  /** Creates an account with these items on its first list, and a second, empty list. */
   const createUserWithItems = async (t: Scope, ...names: string[]) => {
     const { client, apiClient } = await createUser(t)
     const other = parseListResponse(await apiClient.post('/lists', { name: 'Outra' }))
     const added: ApiItem[] = []
     for (const name of names) {
-      // Every second with an id of the program's own.
+      // Every other item gets a client-chosen id.
       const id = added.length % 2 === 0 ? { id: randomUUID() } : {}
       added.push(parseItemResponse(await apiClient.post('/lists/first/items', { name, ...id })))
     }
@@ -50,7 +50,7 @@ forEachEngine('the API of several items at once', engine => {
   const getSortedNames = async (apiClient: ApiClient, ...lists: string[]) =>
     Promise.all(lists.map(async list => toNames(await getItems(apiClient, list)).sort()))
 
-  test('up to 200 are added as one change, all or none, in their order', async t => {
+  test('POST /add adds up to 200 items atomically, in order, as one change', async t => {
     const { apiClient } = await createUser(t)
     const key = randomUUID()
     const clientId = randomUUID()
@@ -132,7 +132,7 @@ forEachEngine('the API of several items at once', engine => {
     assert.deepEqual((await getSortedNames(apiClient, 'first'))[0], ['Broa', 'Ovos'])
   })
 
-  test('what is there already becomes more where that is asked for, and what is named twice is one', async t => {
+  test('POST /add with merge increases existing items, and combines duplicates within the request', async t => {
     const { apiClient, added } = await createUserWithItems(t, 'Leite')
     const key = randomUUID()
     const body = {
@@ -152,7 +152,7 @@ forEachEngine('the API of several items at once', engine => {
     assertProblem(await apiClient.post('/lists/first/add', tooMuch), 409, 'out_of_bounds')
   })
 
-  test('what was ticked is cleared as it was seen: what anybody changed meanwhile stays', async t => {
+  test('POST /clear removes ticked items at the given versions, and keeps those that have changed since', async t => {
     const { apiClient, ids } = await createUserWithItems(t, 'Um', 'Dois', 'Três', 'Quatro', 'Cinco')
     const tickedVersions: { id: string; version: number }[] = []
     for (const id of ids) {
@@ -199,7 +199,7 @@ forEachEngine('the API of several items at once', engine => {
     assert.equal(await countRows('changes'), before)
   })
 
-  test('items move to another list and back, and are copied there, all or none', async t => {
+  test('POST /move and /copy transfer items to another list atomically, and a move can be undone', async t => {
     const { apiClient, other, ids } = await createUserWithItems(t, 'Um', 'Dois', 'Três')
     const key = randomUUID()
     const move = { items: ids.slice(0, 2), to: other.id }
@@ -264,7 +264,7 @@ forEachEngine('the API of several items at once', engine => {
     assert.equal((await getItems(apiClient, other.id)).length, 3)
   })
 
-  test('a template fills a list, again and again, and stays as it is', async t => {
+  test('POST /fill adds a template’s items to a list, repeatedly, without changing the template', async t => {
     const { apiClient, other, ids } = await createUserWithItems(t, 'Leite', 'Pão')
     await apiClient.post('/lists/first/move', { items: ids, to: other.id })
     await apiClient.patch(`/lists/${other.id}`, { isTemplate: true }, IF_MATCH_ANY)
@@ -291,7 +291,7 @@ forEachEngine('the API of several items at once', engine => {
     assertProblem(await apiClient.post('/lists/first/fill', {}), 400, 'invalid')
   })
 
-  test('a list is told by shop, in the order that the account set', async t => {
+  test('GET /lists/:id/shops groups items by shop, in the account’s order', async t => {
     const { client, apiClient } = await createUser(t)
     const added = parseAddResult(
       await apiClient.post('/lists/first/add', {
@@ -345,7 +345,7 @@ forEachEngine('the API of several items at once', engine => {
     ])
   })
 
-  test('another’s lists and items are nobody’s, as source and as destination, and the log has who tried', async t => {
+  test('bulk operations reject another account’s lists and items, and log the attempt', async t => {
     const owner = await createUserWithItems(t, 'Segredo', 'Surpresa')
     const otherUser = await createUserWithItems(t, 'Meu')
     const [ownItemId] = otherUser.ids
@@ -387,7 +387,7 @@ forEachEngine('the API of several items at once', engine => {
       states
     )
 
-    // The second one of the owner's has its number for a name.
+    // The owner's second item has no client-chosen id, so its id is numeric.
     const numericId = Number(owner.ids[1])
     const path = `/lists/first/items/${numericId}`
     const getLogLines = () =>

@@ -11,10 +11,10 @@ import {
   sharedApiSite
 } from '../helper.ts'
 
-describe('the API of what happened', () => {
+describe('API: changes, history and undo', () => {
   const { site, createUser, getItems, changesSince, testResponseCoverage } = sharedApiSite('sqlite', 'changes')
 
-  test('tells what happened since a version, with what was removed, and all where it cannot', async t => {
+  test('GET /changes returns the changed and removed items since a version, or all items if it cannot compute the difference', async t => {
     const { client, apiClient } = await createUser(t)
     assert.deepEqual(await changesSince(apiClient, 0), { version: 0, full: false, items: [] })
     const item = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Arroz', id: randomUUID() }))
@@ -46,14 +46,14 @@ describe('the API of what happened', () => {
       const { errors } = assertProblem(await apiClient.get(`/lists/first/changes?since=${invalid}`), 400, 'invalid')
       assert.equal(errors?.[0]?.field, 'since', invalid)
     }
-    // As after a year, when changes are pruned.
+    // Simulate the pruning of changes after a year.
     const { lists } = (await apiClient.get('/lists')).json() as { lists: ApiList[] }
     await site.database.query(`delete from changes where list_id = ${lists[0]?.id} and version <= ${version + 1}`)
     assert.equal((await changesSince(apiClient, version)).full, true, 'too old')
     assert.equal((await changesSince(apiClient, version + 1)).full, false)
   })
 
-  test('a program that follows the changes has at each moment what the list has', async t => {
+  test('a client that applies GET /changes always has the same items as the list', async t => {
     const { apiClient } = await createUser(t)
     const replica = new Map<string, ApiItem>()
     let version = 0
@@ -87,7 +87,7 @@ describe('the API of what happened', () => {
     await sync()
   })
 
-  test('has the history of a list, and takes changes back', async t => {
+  test('GET /history pages through the changes, and undo reverts one unless it is undone, overtaken or too old', async t => {
     const { client, apiClient } = await createUser(t)
     const item = parseItemResponse(
       await apiClient.post('/lists/first/items', { name: 'Azeite', quantity: 1, id: randomUUID() })
@@ -146,7 +146,7 @@ describe('the API of what happened', () => {
     )
   })
 
-  test('goes back to a version as one change, which can be taken back itself', async t => {
+  test('POST /undo reverts to a version in a single change, which can itself be undone', async t => {
     const { apiClient } = await createUser(t)
     const item = parseItemResponse(
       await apiClient.post('/lists/first/items', { name: 'Arroz', quantity: 2, id: randomUUID() })
@@ -197,7 +197,7 @@ describe('the API of what happened', () => {
     assert.equal(parseListResponse(await apiClient.get('/lists/first')).version, currentVersion)
   })
 
-  test('a body where none is wanted is refused, unless it says nothing', async t => {
+  test('routes that take no body reject any body except an empty object', async t => {
     const { apiClient } = await createUser(t)
     const item = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Arroz' }))
     const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))

@@ -16,7 +16,10 @@ import {
   uploadPictureViaApi
 } from '../helper.ts'
 
-/** An ETag as it comes back through proxies, and in the lists that RFC 9110 allows. Several of one name are several lines. */
+/**
+ * Returns the header values that must match an ETag: as proxies rewrite it, and in the lists that RFC 9110 allows. An
+ * array is sent as several header lines.
+ */
 const matchingHeaders = (tag: string): (string | string[])[] => {
   const bare = tag.slice(1, -1)
   return [
@@ -33,10 +36,10 @@ const matchingHeaders = (tag: string): (string | string[])[] => {
   ]
 }
 
-/** Of the ways back one for each part that reads them. */
+/** Returns a sample of `matchingHeaders`, with one value for each part of the parser. */
 const sampleMatchingHeaders = (tag: string) => [`"x", W/${tag}`, `"${tag.slice(1, -1)}-gzip"`]
 
-/** What names nothing that is there. */
+/** Returns header values that must not match the ETag. */
 const nonMatchingHeaders = (tag: string): string[] => {
   const bare = tag.slice(1, -1)
   return [
@@ -55,7 +58,7 @@ const nonMatchingHeaders = (tag: string): string[] => {
 }
 
 forEachEngine(
-  'an ETag',
+  'ETags',
   engine => {
     const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
 
@@ -67,7 +70,7 @@ forEachEngine(
       return { client, apiClient, path, picture }
     }
 
-    test('comes back in many forms, and what it names is not sent again', async t => {
+    test('If-None-Match returns 304 for weak, listed and proxy-rewritten forms of the ETag', async t => {
       const { client, apiClient, path, picture } = await createItemWithPicture(t)
       const token = { authorization: `Bearer ${apiClient.token}` }
       await client.get('/carrinho/')
@@ -105,7 +108,7 @@ forEachEngine(
       }
     })
 
-    test('of a file packed here is not that of the file itself, which a cache may keep beside it', async t => {
+    test('the ETag of a compressed asset does not match the uncompressed one, which a cache may store separately', async t => {
       const { client } = await createUser(t)
       const stylesheetPath = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
       const get = (headers: Record<string, string>) => request(`${site.server.url}${stylesheetPath}`, { headers })
@@ -114,7 +117,7 @@ forEachEngine(
       assert.equal((await get({ 'if-none-match': compressed.headers.etag ?? '' })).status, 200)
     })
 
-    test('comes back in many forms as If-Match, and each write heeds it', async t => {
+    test('every write accepts weak, listed and proxy-rewritten forms of the ETag in If-Match', async t => {
       const { apiClient, path, picture } = await createItemWithPicture(t)
       const list = (await apiClient.post('/lists', { name: 'Praia' })).json() as { id: string }
       let n = 0
@@ -154,7 +157,7 @@ forEachEngine(
         await assertConditionalDelete(apiClient, etagPath, deletePath, label)
     })
 
-    test('in another form is the same request under the same key', async t => {
+    test('a retry with the weak form of the If-Match ETag is replayed under the same idempotency key', async t => {
       const { apiClient, path } = await createItemWithPicture(t)
       const tag = String((await apiClient.get(path)).headers.etag)
       const key = { 'idempotency-key': 'once' }
@@ -167,7 +170,9 @@ forEachEngine(
   ['sqlite']
 )
 
-/** Refused by what was never there, done by what a proxy made of the ETag. */
+/**
+ * Asserts that DELETE fails with an ETag that never existed, and succeeds with the current one as a proxy rewrites it.
+ */
 async function assertConditionalDelete(
   apiClient: ApiClient,
   etagPath: string,

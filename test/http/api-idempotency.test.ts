@@ -24,10 +24,10 @@ import {
   type TestResponse
 } from '../helper.ts'
 
-forEachEngine('the API’s keys and versions', engine => {
+forEachEngine('API: idempotency keys', engine => {
   const { site, createUser, getItems, countRows } = sharedApiSite(engine)
 
-  test('a write without a key, or with no key, is refused; with the same key it is done once and answers the same', async t => {
+  test('a write with a missing or malformed key is rejected; a retry with the same key is applied once and replayed', async t => {
     const { apiClient } = await createUser(t)
     const body = { name: 'Ovos', quantity: 12 }
     for (const key of [undefined, '', ' ', 'two words', '"', '""', 'x'.repeat(201), 'chave é', 'a"b']) {
@@ -76,7 +76,7 @@ forEachEngine('the API’s keys and versions', engine => {
     }
   })
 
-  test('the same request at the same moment is one, through another server as well', async t => {
+  test('concurrent requests with the same key are applied once, also across servers', async t => {
     const { client, apiClient } = await createUser(t)
     const startSecondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
     const otherServerClient =
@@ -97,7 +97,7 @@ forEachEngine('the API’s keys and versions', engine => {
     assert.equal((await client.items()).length, 10)
   })
 
-  test('a repeated request gets the answer of the first, whatever happened since', async t => {
+  test('a retry gets the original response, whatever has changed since', async t => {
     const { apiClient } = await createUser(t)
     const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))
     const base = `/lists/${list.id}`
@@ -108,7 +108,7 @@ forEachEngine('the API’s keys and versions', engine => {
       ['PATCH', `${base}/items/${id}`, { done: true }],
       ['POST', `${base}/items/${id}/adjust`, { by: 1 }],
       ['PATCH', `${base}/items/${id}`, { name: 'Leite magro', shop: 'Lidl' }],
-      // It is so already.
+      // A no-op: the item already has this name.
       ['PATCH', `${base}/items/${id}`, { name: 'Leite magro' }],
       ['PATCH', `${base}/items/${numericId}`, { quantity: 4 }],
       ['POST', `${base}/items/${numericId}/adjust`, { by: 0.5 }],
@@ -156,11 +156,11 @@ forEachEngine('the API’s keys and versions', engine => {
 })
 
 forEachEngine(
-  'a write of the API that the database lets wait',
+  'API: a write that waits for a database lock',
   engine => {
     const site = sharedSite(engine, { DB_REQUEST_MS: '60000', DB_STATEMENT_MS: '60000' })
 
-    test('is in progress for who sends it again, and when it is done both are one', async t => {
+    test('a retry gets 409 in_progress while the write waits, and a replay once it has finished', async t => {
       const { account } = await signedIn(t, site.server)
       const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'write'))
       await apiClient.post('/lists/first/items', { name: 'Sal' })
@@ -171,7 +171,7 @@ forEachEngine(
       const early = await Promise.race(pending)
       assertProblem(early, 409, 'in_progress')
       assert.equal(early.headers['retry-after'], '1')
-      // Another one waits, too, but is not the same.
+      // A request with another key also waits, and is not treated as a retry.
       const other = apiClient.post('/lists/first/items', { name: 'Mel' })
       await lock.release()
       const responses = await Promise.all(pending)
@@ -190,9 +190,9 @@ forEachEngine(
 )
 
 forEachEngine(
-  'the API without its database',
+  'API: database unavailable',
   engine => {
-    test('says so within the deadline, with when to come again, and what is sent again under its key is done once', async t => {
+    test('returns 503 with Retry-After, and a later retry with the same key is applied once', async t => {
       const database = await createTestDatabase(t, engine)
       const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port))
       const server = await startServer(t, database.envWithPort(proxy.port))
@@ -232,7 +232,7 @@ forEachEngine(
   ['mariadb', 'postgres']
 )
 
-/** Lets every write on a list wait, as another transaction that holds them does; reads go on. */
+/** Locks all list rows in a separate transaction, so that writes wait while reads continue. */
 async function lockAllLists(t: Scope, engine: Engine, url: string): Promise<{ release(): Promise<unknown> }> {
   const lockSql = 'select id from lists for update'
   if (engine === 'mariadb') {

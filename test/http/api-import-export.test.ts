@@ -8,11 +8,11 @@ interface ImportResult {
   unread: { line: number | null; text: string; detail: string }[]
 }
 
-forEachEngine('the API of files', engine => {
+forEachEngine('API: import and export', engine => {
   const { createUser, getItems, testResponseCoverage } = sharedApiSite(engine, 'files')
   const plainText = { headers: { 'content-type': 'text/plain' } }
 
-  test('makes lists of a file once, and answers the same again', async t => {
+  test('POST /import previews a file, creates its lists once, and replays the response for a retry', async t => {
     const { apiClient } = await createUser(t)
     const preview = await apiClient.post('/import?preview=true', undefined, { ...plainText, raw: 'leite\n2 kg arroz' })
     assert.equal(preview.status, 200)
@@ -35,7 +35,7 @@ forEachEngine('the API of files', engine => {
     assertProblem(await apiClient.post('/import?name=Outra', undefined, options), 422, 'key_reused')
   })
 
-  test('explains a line in the language of its problems: English, unless another is asked for', async t => {
+  test('POST /import explains unparsed lines in English, unless Accept-Language selects another language', async t => {
     const { apiClient } = await createUser(t)
     for (const [acceptLanguage, language] of [
       ['*', 'en'],
@@ -50,7 +50,7 @@ forEachEngine('the API of files', engine => {
     }
   })
 
-  test('writes one list, or all, as each kind of file', async t => {
+  test('GET /export exports one list or all lists as CSV, JSON and Markdown', async t => {
     const { apiClient } = await createUser(t)
     await apiClient.post('/lists/first/items', { name: 'Laranjas' })
     for (const format of ['csv', 'json', 'md']) {
@@ -64,7 +64,7 @@ forEachEngine('the API of files', engine => {
     assertProblem(await apiClient.get('/export?format=exe'), 400, 'invalid')
   })
 
-  test('says why nothing was made', async t => {
+  test('POST /import rejects an empty, oversized or unsupported file', async t => {
     const { apiClient } = await createUser(t)
     assertProblem(await apiClient.post('/import', undefined, { ...plainText, raw: ' ' }), 400, 'invalid')
     assertProblem(

@@ -10,16 +10,16 @@ import {
 } from '../helper/users.ts'
 import { assertProblem, forEachEngine, IF_MATCH_ANY, parseItemResponse, parseListResponse } from '../helper.ts'
 
-forEachEngine('ids in the API', engine => {
+forEachEngine('API: client-chosen item ids', engine => {
   const { createTestUser, getItems, changesSince } = sharedSiteWithUsers(engine)
 
   const addMilk = async ({ apiClient }: TestUser, list: string, name: string) =>
     parseItemResponse(await apiClient.post(`/lists/${list}/items`, { id: 'milk', name }))
-  /** The names of a list's items, by whether they have the id `milk` or a number. */
+  /** Returns "<id> <name>" for each item of a list, sorted, with `#` in place of a numeric id. */
   const describeItems = async ({ apiClient }: TestUser, list: string) =>
     (await getItems(apiClient, list)).map(({ id, name }) => `${id.replace(/^\d+$/, '#')} ${name}`).sort()
 
-  test('an item’s id is free on every other list, so that it reveals nothing about private ones', async t => {
+  test('an id is unique per list only, so it reveals nothing about private lists', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
     await addMilk(ana, 'first', 'private')
@@ -31,7 +31,7 @@ forEachEngine('ids in the API', engine => {
     )
   })
 
-  test('an id stays with the item on the list when an undo brings back another that had it', async t => {
+  test('the current item keeps its id when an undo restores another item that had the same id', async t => {
     const ana = await createTestUser(t)
     const { version: since } = await addMilk(ana, 'first', 'old')
     const removed = parseVersionResponse(await ana.apiClient.delete('/lists/first/items/milk'))
@@ -56,7 +56,7 @@ forEachEngine('ids in the API', engine => {
     )
   })
 
-  test('a taken id refuses a move by the API, is dropped in a move by the page, and returns with the undo', async t => {
+  test('an id conflict rejects a move through the API; a move through the page drops the id, and undo restores it', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
     await addMilk(ana, list, 'hers')
@@ -86,7 +86,7 @@ forEachEngine('ids in the API', engine => {
     assert.deepEqual([await describeItems(rui, 'first'), await describeItems(ana, list)], [['milk old'], ['milk new']])
   })
 
-  test('`first` returns all items to a client that followed it before a hand-over', async t => {
+  test('/lists/first/changes returns all items for a version from before an ownership transfer', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     await addMilk(ana, 'first', 'old')
     const list = await shareList(ana, 'first', rui)

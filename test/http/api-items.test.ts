@@ -13,10 +13,10 @@ import {
   toNames
 } from '../helper.ts'
 
-forEachEngine('the API of items', engine => {
+forEachEngine('API: items', engine => {
   const { site, createUser, getItems, testResponseCoverage } = sharedApiSite(engine, 'items')
 
-  test('an item is added under an id of the program’s choice, found, set, ticked off and removed', async t => {
+  test('an item with a client-chosen id can be added, read, edited, ticked and deleted', async t => {
     const { client, apiClient } = await createUser(t)
     const id = randomUUID()
     const added = await apiClient.post('/lists/first/items', {
@@ -84,7 +84,7 @@ forEachEngine('the API of items', engine => {
     assertProblem(await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY), 404, 'not_found')
   })
 
-  test('what pages added has an id, too, and what programs add is on the page', async t => {
+  test('items added on the page are available in the API, and vice versa', async t => {
     const { client, apiClient } = await createUser(t)
     await client.addItem({ tipo: 'Pão', local: 'Padaria', quantidade: 2 })
     const [bread] = await getItems(apiClient)
@@ -99,7 +99,7 @@ forEachEngine('the API of items', engine => {
     )
   })
 
-  test('two programs that both add one make two more', async t => {
+  test('POST /adjust applies all concurrent increments, and rejects invalid amounts', async t => {
     const { apiClient } = await createUser(t)
     const { id } = parseItemResponse(
       await apiClient.post('/lists/first/items', { name: 'Maçãs', quantity: 1, unit: 'kg' })
@@ -119,7 +119,7 @@ forEachEngine('the API of items', engine => {
     assertProblem(await apiClient.post('/lists/first/items/404/adjust', { by: 1 }), 404, 'not_found')
   })
 
-  test('two items of a list do not have one id', async t => {
+  test('a duplicate item id in a list returns 409, and ids are case-sensitive', async t => {
     const { apiClient } = await createUser(t)
     const id = randomUUID()
     await apiClient.post('/lists/first/items', { name: 'Um', id })
@@ -129,7 +129,7 @@ forEachEngine('the API of items', engine => {
     assert.equal(upperCase.status, /[a-f]/.test(id) ? 201 : 409)
   })
 
-  test('names each field that will not do, and nothing is stored', async t => {
+  test('validation errors name each invalid field, and nothing is stored', async t => {
     const { apiClient } = await createUser(t)
     const valid = { name: 'Sal' }
     for (const [body, fields] of [
@@ -203,7 +203,7 @@ forEachEngine('the API of items', engine => {
     assert.equal(((await apiClient.get('/lists')).json() as { lists: ApiList[] }).lists.length, 1)
   })
 
-  test('a body that is no JSON, has a member twice, is too large, of another type or not UTF-8 is refused', async t => {
+  test('rejects a body that is malformed JSON, has duplicate members, is too large, has another content type or is not UTF-8', async t => {
     const { apiClient } = await createUser(t)
     const send = (raw: string | Buffer, headers: Record<string, string> = {}) =>
       apiClient.call('POST', '/lists/first/items', { raw, headers: { 'content-type': 'application/json', ...headers } })
@@ -257,7 +257,7 @@ forEachEngine('the API of items', engine => {
     assert.equal(parseItemResponse(merged).name, 'Ação 🍊')
   })
 
-  test('a long list comes page after page, each item once', async t => {
+  test('pagination returns each item of a long list exactly once', async t => {
     const { client, apiClient } = await createUser(t)
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${client.account.email}'`)
     const values = Array.from({ length: 620 }, (_, n) => `(${row?.id_cliente}, 'artigo ${n}', 1, 'loja')`)
@@ -284,7 +284,7 @@ forEachEngine('the API of items', engine => {
     )
   })
 
-  test('an item that is not as it was seen is not overwritten: 428 without a word, 412 with the present state', async t => {
+  test('PATCH returns 428 without If-Match, and 412 with the current item for a stale ETag', async t => {
     const { apiClient } = await createUser(t)
     const item = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Queijo', quantity: 1 }))
     const path = `/lists/first/items/${item.id}`
@@ -300,7 +300,7 @@ forEachEngine('the API of items', engine => {
     assert.equal(parseItemResponse(await apiClient.get(path)).quantity, 3)
   })
 
-  test('a list that is not there has no items, and takes none', async t => {
+  test('reading or adding items returns 404 for an unknown list', async t => {
     const { apiClient } = await createUser(t)
     for (const list of ['404', '0x1', 'none']) {
       assertProblem(await apiClient.get(`/lists/${list}/items`), 404, 'not_found')
@@ -308,7 +308,7 @@ forEachEngine('the API of items', engine => {
     }
   })
 
-  test('what is added may become more of what is there, and the answer says so', async t => {
+  test('POST with merge increases the quantity of a matching item, and reports merged', async t => {
     const { apiClient } = await createUser(t)
     const milk = parseItemResponse(
       await apiClient.post('/lists/first/items', { name: 'Leite', quantity: 2, unit: 'l', shop: 'Lidl' })

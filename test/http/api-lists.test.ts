@@ -13,10 +13,10 @@ import {
   toNames
 } from '../helper.ts'
 
-describe('the API of lists', () => {
+describe('API: lists', () => {
   const { site, createUser, getItems, countRows, testResponseCoverage } = sharedApiSite('sqlite', 'lists')
 
-  test('lists are made, renamed, put away, taken back, removed and restored', async t => {
+  test('a list can be created, renamed, archived, unarchived, deleted and restored', async t => {
     const { apiClient } = await createUser(t)
     const created = await apiClient.post('/lists', { name: ' Festa ' })
     const list = parseListResponse(created)
@@ -63,7 +63,7 @@ describe('the API of lists', () => {
     assert.equal(parseListResponse(await apiClient.patch('/lists/first', { name: 'Casa' }, IF_MATCH_ANY)).name, 'Casa')
   })
 
-  test('another’s lists, items and changes are not there, in any route, and nothing changes', async t => {
+  test('every route returns 404 for another account’s lists, items and changes, and changes nothing', async t => {
     const owner = await createUser(t)
     const otherUser = await createUser(t)
     const list = parseListResponse(await owner.apiClient.post('/lists', { name: 'Segredo' }))
@@ -118,7 +118,7 @@ describe('the API of lists', () => {
     assert.equal((await getItems(owner.apiClient, list.id)).length, 2)
   })
 
-  test('a token that may only read changes nothing', async t => {
+  test('a read-only token gets 403 for writes, and changes nothing', async t => {
     const { client, apiClient } = await createUser(t)
     const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Chá' }))
     const reader = new ApiClient(site.server, await createApiToken(site, client.account.email, 'read'))
@@ -138,7 +138,7 @@ describe('the API of lists', () => {
     assert.equal((await getItems(reader)).length, 1)
   })
 
-  test('a list that is not as it was seen is not overwritten: 428 without a word, 412 with the present state', async t => {
+  test('PATCH and DELETE return 428 without If-Match, and 412 with the current list for a stale ETag', async t => {
     const { apiClient } = await createUser(t)
     const list = parseListResponse(await apiClient.post('/lists', { name: 'Praia' }))
     assertProblem(await apiClient.patch(`/lists/${list.id}`, { name: 'Mar' }), 428, 'precondition_required')

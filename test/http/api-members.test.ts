@@ -10,7 +10,7 @@ import {
   sharedApiSite
 } from '../helper.ts'
 
-forEachEngine('the API of who uses a list', engine => {
+forEachEngine('API: members, invitations and guest links', engine => {
   const { site, createUser, testResponseCoverage } = sharedApiSite(engine, 'members')
 
   const invite = async (apiClient: ApiClient, body: object = {}): Promise<string> => {
@@ -21,7 +21,7 @@ forEachEngine('the API of who uses a list', engine => {
   const getMembers = async (apiClient: ApiClient, list = 'first') =>
     ((await apiClient.get(`/lists/${list}/members`)).json() as { members: { id: string; role: string }[] }).members
 
-  test('lets a program join by a link, do what its role allows, and leave', async t => {
+  test('an account can accept an invitation, is limited by its role, and can leave', async t => {
     const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
     const joined = parseListResponse(
       await memberClient.post(`/invitations/${await invite(ownerClient, { role: 'reader' })}/accept`)
@@ -43,7 +43,7 @@ forEachEngine('the API of who uses a list', engine => {
     assertProblem(await ownerClient.delete(`/lists/first/members/${reader?.id}`), 404, 'not_found')
   })
 
-  test('answers the same request with one invitation, which one program may use', async t => {
+  test('an invitation can be accepted only once, and a retried request returns the same invitation', async t => {
     const [{ apiClient: ownerClient }, { apiClient: memberClient }, { apiClient: outsiderClient }] = [
       await createUser(t),
       await createUser(t),
@@ -67,7 +67,7 @@ forEachEngine('the API of who uses a list', engine => {
     assert.equal((await outsiderClient.post(`/invitations/${first}/accept`)).status, 200)
   })
 
-  test('makes links for guests, who need no account', async t => {
+  test('only the owner can create a guest link, which works without an account', async t => {
     const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
     parseItemResponse(await ownerClient.post('/lists/first/items', { name: 'pão' }))
     const invited = parseListResponse(await memberClient.post(`/invitations/${await invite(ownerClient)}/accept`))

@@ -23,7 +23,7 @@ import {
   uploadPictureViaApi
 } from '../helper.ts'
 
-describe('the API of pictures', () => {
+describe('API: pictures', () => {
   const folder = createFilesDir()
   const { site, createUser, countRows, changesSince, testResponseCoverage } = sharedApiSite('sqlite', 'pictures', {
     FILES_DIR: folder,
@@ -45,7 +45,7 @@ describe('the API of pictures', () => {
     return pictures.map(({ id }) => id)
   }
 
-  test('is sent in the parts that are asked for, whole and small, as pages send it', async t => {
+  test('pictures and thumbnails support Range and If-Range requests', async t => {
     const { apiClient, pictures } = await createUserWithItem(t)
     const { url, thumbnailUrl } = parseAddedPicture(
       await uploadPictureViaApi(apiClient, pictures, await createPhoto(PHONE_PHOTO_SIZE))
@@ -86,7 +86,7 @@ describe('the API of pictures', () => {
     }
   })
 
-  test('one is added as bytes, told by its item, and read whole and small', async t => {
+  test('an uploaded picture is listed on its item, and served as a resized JPEG and as a thumbnail', async t => {
     const { apiClient, path, pictures, item } = await createUserWithItem(t)
     assert.deepEqual(item.pictures, [])
     const image = await createPhoto(PHONE_PHOTO_SIZE)
@@ -126,7 +126,7 @@ describe('the API of pictures', () => {
     assert.equal((await apiClient.call('HEAD', stripApiPrefix(url))).status, 200)
   })
 
-  test('PNG, WebP, and whatever is said of it or nothing: what it is is in it', async t => {
+  test('the image format (PNG, WebP, JPEG) is detected from the content, whatever the Content-Type', async t => {
     const { apiClient, path, pictures } = await createUserWithItem(t)
     const jpeg = await createPhoto({ width: 60, height: 40 })
     const png = await sharp(await createPhoto({ width: 60, height: 40 }))
@@ -148,7 +148,7 @@ describe('the API of pictures', () => {
     assert.deepEqual(await getPictureIds(apiClient, path), ids)
   })
 
-  test('they are changes: told in the history and since a version, taken back, moved, copied and merged', async t => {
+  test('pictures appear in the history and the change feed, and follow undo, move, copy and merge', async t => {
     const { apiClient, path, pictures, item } = await createUserWithItem(t)
     const first = parseAddedPicture(await uploadPictureViaApi(apiClient, pictures, await createPhoto()))
     const second = parseAddedPicture(await uploadPictureViaApi(apiClient, pictures, await createPhoto()))
@@ -178,7 +178,7 @@ describe('the API of pictures', () => {
 
     const other = parseListResponse(await apiClient.post('/lists', { name: 'Outra' }))
     const base = `/lists/${other.id}/items`
-    // On the other list there is more of it, with a picture of its own.
+    // The other list has an item with the same name, which has its own picture.
     const existing = parseItemResponse(await apiClient.post(base, { name: 'iogurte' }))
     const ownPicture = parseAddedPicture(
       await uploadPictureViaApi(apiClient, `${base}/${existing.id}/pictures`, await createPhoto())
@@ -196,7 +196,7 @@ describe('the API of pictures', () => {
     assertProblem(await apiClient.get(stripApiPrefix(first.url)), 404, 'not_found')
   })
 
-  test('the same request is done once and answers the same, whatever happened since', async t => {
+  test('a retried upload or deletion gets the original response, whatever has changed since', async t => {
     const { apiClient, path, pictures } = await createUserWithItem(t)
     const image = await createPhoto()
     const addKey = { headers: { 'idempotency-key': randomUUID() } }
@@ -241,7 +241,7 @@ describe('the API of pictures', () => {
     }
   })
 
-  test('If-Match holds a write back from what somebody else has changed', async t => {
+  test('upload and deletion return 412 for a stale If-Match', async t => {
     const { apiClient, path, pictures, item } = await createUserWithItem(t)
     const staleIfMatch = { headers: { 'if-match': `"${item.version}"` } }
     await apiClient.patch(path, { quantity: 2 }, IF_MATCH_ANY)
@@ -261,7 +261,7 @@ describe('the API of pictures', () => {
     assert.equal((await apiClient.delete(stripApiPrefix(added.url), IF_MATCH_ANY)).status, 200)
   })
 
-  test('another’s item and pictures are not there, in any route, nor is what is not the item’s', async t => {
+  test('picture routes return 404 for another account’s or item’s picture, and check the token and its scope', async t => {
     const owner = await createUserWithItem(t)
     const added = parseAddedPicture(await uploadPictureViaApi(owner.apiClient, owner.pictures, await createPhoto()))
     const otherUser = await createUserWithItem(t)
@@ -279,7 +279,7 @@ describe('the API of pictures', () => {
       ['GET', stripApiPrefix(added.url)],
       ['GET', stripApiPrefix(added.thumbnailUrl)],
       ['DELETE', stripApiPrefix(added.url)],
-      // A picture of somebody else on an item of one's own, of another item, and none.
+      // Another account's picture under the caller's item, a picture of a different item, and unknown pictures.
       ['GET', `${otherUser.pictures}/${added.id}`],
       ['DELETE', `${otherUser.pictures}/${added.id}`],
       ['GET', `${second.pictures}/${ownPicture.id}`],
@@ -311,7 +311,7 @@ describe('the API of pictures', () => {
     assertProblem(await uploadPictureViaApi(anonymous, owner.pictures, image), 401, 'token_missing')
   })
 
-  test('an item has three, an account five hundred, and each is told so', async t => {
+  test('an upload returns 409 beyond 3 pictures per item or 500 per account', async t => {
     const owner = await createUserWithItem(t)
     const { apiClient, path, pictures, client } = owner
     for (let n = 0; n < 3; n++)

@@ -32,7 +32,7 @@ const put = (apiClient: ApiClient, path: string, body: unknown, options: object 
   apiClient.put(path, body, options)
 const itemOrderPath = (shop: string) => `/shops/items?shop=${encodeURIComponent(shop)}`
 
-forEachEngine('the order of shops by the API', engine => {
+forEachEngine('API: order of shops and items', engine => {
   const { site, createUser, countRows, testResponseCoverage } = sharedApiSite(engine, 'shops')
 
   const getShopOrder = async (apiClient: ApiClient) => parseOkJson<ShopOrder>(await apiClient.get('/shops')).shops
@@ -48,7 +48,7 @@ forEachEngine('the order of shops by the API', engine => {
   const addToShop = (apiClient: ApiClient, shop: string, ...names: string[]) =>
     apiClient.post('/lists/first/add', { items: names.map(name => ({ name, shop })) })
 
-  test('is set whole, read again, and what lists and pages show', async t => {
+  test('PUT replaces the order, which GET, the list and the shops page then reflect', async t => {
     const { client, apiClient } = await createUser(t)
     assert.deepEqual(parseOkJson(await apiClient.get('/shops')), { version: 0, shops: [], learns: true })
     await addToShop(apiClient, 'Lidl', 'Leite', 'Alface', 'Ovos')
@@ -58,7 +58,7 @@ forEachEngine('the order of shops by the API', engine => {
     const response = await put(apiClient, '/shops', { shops: ['Padaria', 'LIDL', ''] })
     assert.deepEqual(parseOkJson(response), { version: 1, order: ['Padaria', 'LIDL', ''] })
     assert.equal(response.headers.etag, '"1"')
-    // Also the one where nothing is to buy yet; a shop keeps its first spelling.
+    // The order includes a shop that has no items yet, and a shop keeps its original spelling.
     assert.deepEqual(await getShopOrder(apiClient), ['Padaria', 'Lidl', '', 'Aldi'])
     const itemOrderResponse = await put(apiClient, itemOrderPath('lidl'), { items: ['ovos', 'Leite', 'Pão'] })
     assert.deepEqual(parseOkJson(itemOrderResponse), { version: 1, order: ['ovos', 'Leite', 'Pão'] })
@@ -75,7 +75,7 @@ forEachEngine('the order of shops by the API', engine => {
       shops: ['Padaria', 'Lidl', '', 'Aldi'],
       learns: true
     })
-    // What a page moves afterwards is one more version, and keeps the rest.
+    // A later move on the page creates a new version, and keeps the rest of the order.
     await client.get('/lojas')
     await client.post('/lojas/mover', { shop: '', name: 'Aldi', before: 'Padaria' })
     assert.deepEqual(parseOkJson(await apiClient.get('/shops')), {
@@ -83,7 +83,7 @@ forEachEngine('the order of shops by the API', engine => {
       shops: ['Aldi', 'Padaria', 'Lidl', ''],
       learns: true
     })
-    // Nothing: by their names again.
+    // An empty order restores sorting by name.
     await put(apiClient, '/shops', { shops: [] })
     await put(apiClient, itemOrderPath('Lidl'), { items: [] })
     assert.deepEqual(
@@ -93,7 +93,7 @@ forEachEngine('the order of shops by the API', engine => {
     assert.deepEqual(await getItemOrder(apiClient, 'Lidl'), ['Alface', 'Leite', 'Ovos'])
   })
 
-  test('carries a key: the same request is done once and answers the same, also after another one', async t => {
+  test('a retried PUT gets the original response, also after a later write', async t => {
     const { client, apiClient } = await createUser(t)
     for (const [path, originalBody, otherBody] of [
       ['/shops', { shops: ['Lidl', 'Aldi'] }, { shops: ['Aldi', 'Lidl'] }],
@@ -115,13 +115,13 @@ forEachEngine('the order of shops by the API', engine => {
       await assertReplayed()
       assert.deepEqual((parseOkJson(await apiClient.get(path)) as { version: number }).version, 2)
       assertProblem(await put(apiClient, path, otherBody, key), 422, 'key_reused')
-      // Nor is it another order's, or that of a change of a list.
+      // The key cannot be reused for another order either, nor can the key of a list change be used here.
       assertProblem(await put(apiClient, itemOrderPath('Aldi'), { items: [] }, key), 422, 'key_reused')
       const used = withKey(randomUUID())
       await apiClient.post('/lists/first/items', { name: 'Sal' }, used)
       assertProblem(await put(apiClient, path, originalBody, used), 422, 'key_reused')
     }
-    // What a page writes in between does not make it forget.
+    // A write from the page in between does not evict the key.
     const key = randomUUID()
     const body = { shops: ['Talho', 'Lidl'] }
     const original = await put(apiClient, '/shops', body, withKey(key))
@@ -136,7 +136,7 @@ forEachEngine('the order of shops by the API', engine => {
     )
   })
 
-  test('is set only as it was seen, and where others set it at the same moment one of them is told', async t => {
+  test('PUT requires If-Match, and only one of several concurrent writes succeeds', async t => {
     const { apiClient } = await createUser(t)
     const startSecondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
     const otherServerClient =
@@ -172,13 +172,13 @@ forEachEngine('the order of shops by the API', engine => {
     }
   })
 
-  test('is answered with no more names than can be sent back, and no others', needsManyRows, async t => {
+  test('GET returns only as many and such names as PUT accepts back', needsManyRows, async t => {
     const assertRoundTrip = async (apiClient: ApiClient, path: string, field: 'shops' | 'items', maxNames: number) => {
       const order = parseOkJson<Record<string, string[]> & { version: number }>(await apiClient.get(path))
       const names = order[field] ?? []
       assert.ok(names.length > 0 && names.length <= maxNames, `${names.length}`)
       const body = JSON.stringify({ [field]: names })
-      // As programs write it that escape all but ASCII.
+      // Some clients escape all non-ASCII characters.
       const escaped = body.replace(/[^ -~]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
       const { headers } = IF_MATCH_ANY
       for (const raw of [body, escaped]) {
@@ -234,7 +234,7 @@ forEachEngine('the order of shops by the API', engine => {
     await assertRoundTrip(longNamesUser.apiClient, '/shops', 'shops', 59)
     await assertRoundTrip(longNamesUser.apiClient, itemOrderPath('Lidl'), 'items', 59)
 
-    // As rows of other applications may have it.
+    // Rows written by other applications may contain control characters.
     const legacyUser = await createUser(t)
     await add(
       legacyUser.apiClient,
@@ -252,7 +252,7 @@ forEachEngine('the order of shops by the API', engine => {
     assert.equal(await assertRoundTrip(legacyUser.apiClient, itemOrderPath('Loja 1'), 'items', 1), 1)
   })
 
-  test('is refused where it cannot be one, with the name that will not do', async t => {
+  test('an invalid order returns 400 with a pointer to each invalid name', async t => {
     const { apiClient } = await createUser(t)
     const before = await countRows('shop_orders')
     const buildNames = (count: number) => Array.from({ length: count }, (_, n) => `n${n}`)
@@ -304,7 +304,7 @@ forEachEngine('the order of shops by the API', engine => {
     assert.equal(await countRows('shop_orders'), before)
   })
 
-  test('is the account’s own, and has an end', async t => {
+  test('orders are private to the account, and limited in number', async t => {
     const owner = await createUser(t)
     await put(owner.apiClient, '/shops', { shops: ['Segredo'] })
     await put(owner.apiClient, itemOrderPath('Segredo'), { items: ['Surpresa'] })

@@ -17,7 +17,7 @@ import {
   signedIn
 } from '../helper.ts'
 
-describe('the API and its tokens', () => {
+describe('API: authentication and general behaviour', () => {
   const site = sharedSite('sqlite')
 
   const createUser = async (t: Scope) => {
@@ -26,7 +26,7 @@ describe('the API and its tokens', () => {
     return { client, token, apiClient: new ApiClient(site.server, token) }
   }
 
-  test('a token acts for its account, without a cookie', async t => {
+  test('a token authenticates its account without a cookie', async t => {
     const { client, apiClient } = await createUser(t)
     const response = await apiClient.get('/account')
     assert.equal(response.status, 200)
@@ -35,7 +35,7 @@ describe('the API and its tokens', () => {
     assert.equal((await apiClient.call('HEAD', '/account')).status, 200)
   })
 
-  test('a session opens nothing, and a cookie beside a token changes nothing', async t => {
+  test('a session cookie does not authenticate, and is ignored next to a token', async t => {
     const { client, apiClient } = await createUser(t)
     const withSession = await client.get('/api/v1/account')
     assertProblem(withSession, 401, 'token_missing')
@@ -45,7 +45,7 @@ describe('the API and its tokens', () => {
     assert.equal((response.json() as { email: string }).email, client.account.email)
   })
 
-  test('says what is wrong with a token, in the answer, its header and the log, and the token in none', async t => {
+  test('a rejected token’s reason appears in the body, WWW-Authenticate and the log, but the token does not', async t => {
     const { token, apiClient } = await createUser(t)
     const createAlteredToken = async (assignments: string) => {
       const other = await createUser(t)
@@ -86,7 +86,7 @@ describe('the API and its tokens', () => {
     assertProblem(basic, 401, 'token_missing')
   })
 
-  test('a token revoked on the account page is shut out at once', async t => {
+  test('a token revoked on the account page is rejected immediately', async t => {
     const { client, token, apiClient } = await createUser(t)
     assert.equal((await apiClient.get('/account')).status, 200)
     const [row] = await site.database.query(`select id from tokens where token_hash = '${computeDigest(token)}'`)
@@ -95,7 +95,7 @@ describe('the API and its tokens', () => {
     assertProblem(await apiClient.get('/account'), 401, 'token_revoked')
   })
 
-  test('notes the last use, and within an hour not again', async t => {
+  test('records a token’s last use at most once an hour', async t => {
     const { token, apiClient } = await createUser(t)
     const getLastUsedAt = async () => {
       const [row] = await site.database.query(
@@ -121,7 +121,7 @@ describe('the API and its tokens', () => {
     })
   })
 
-  test('has a problem for a path, a method, a query and a URL that it does not know', async t => {
+  test('returns problem details for an unknown path, method or query parameter, and for a malformed URL', async t => {
     const { apiClient } = await createUser(t)
     assertProblem(await apiClient.get('/nothing'), 404, 'not_found')
     assertProblem(await apiClient.get(''), 404, 'not_found')
@@ -142,7 +142,7 @@ describe('the API and its tokens', () => {
     assertProblem(await request(`${site.server.url}/api/v1/%zz`), 400, 'bad_request')
   })
 
-  test('speaks the language that is asked for, and English where none is', async t => {
+  test('responds in the language of Accept-Language, and in English by default', async t => {
     const { apiClient } = await createUser(t)
     for (const [acceptLanguage, language] of [
       [undefined, 'en'],
@@ -158,7 +158,7 @@ describe('the API and its tokens', () => {
     }
   })
 
-  test('suggests what the account buys, and never what others do', async t => {
+  test('GET /suggestions returns only the account’s own items', async t => {
     const { client, apiClient } = await createUser(t)
     const other = await createUser(t)
     await client.addItem({ tipo: 'Laranjas do Algarve', local: 'Praça', quantidade: 3 })
@@ -173,7 +173,7 @@ describe('the API and its tokens', () => {
   })
 })
 
-describe('the API', () => {
+describe('API: rate limit and OpenAPI document', () => {
   const site = sharedSite('sqlite')
 
   test('limits the requests of each token per minute, and sends Retry-After', async t => {
@@ -196,7 +196,7 @@ describe('the API', () => {
     assert.equal((await apiClient.get('/account')).status, 200)
   })
 
-  test('has a document that is valid OpenAPI 3.1 and says all a generator needs', async () => {
+  test('the document is valid OpenAPI 3.1, with unique operation ids, error responses and no unused schemas', async () => {
     const document = await fetchOpenApiDocument(site.server.url)
     assert.match(document.openapi, /^3\.1\./)
     const result = await new Validator().validate(structuredClone(document) as never)
@@ -225,7 +225,7 @@ describe('the API', () => {
     )
   })
 
-  test('shows the document on a page that loads nothing from elsewhere, with each problem by its name', async t => {
+  test('/api renders every operation and the error codes, and loads nothing from other origins', async t => {
     const client = new Client(t, site.server)
     const page = await client.get('/api')
     assert.equal(page.status, 200)

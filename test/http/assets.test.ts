@@ -3,7 +3,7 @@ import { appendFile, cp, readFile, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { before, test } from 'node:test'
 import sharp from 'sharp'
-// @ts-expect-error the build's own script, without types
+// @ts-expect-error the build script has no types
 import { bundle } from '../../scripts/bundle.mjs'
 import {
   Client,
@@ -20,7 +20,7 @@ import {
 
 const CACHE_FOR_A_YEAR = 'public, max-age=31536000, immutable'
 
-/** The program built with other styles, and with some that this one does not have. Resolves with its `cli.js`. */
+/** Builds a release with a changed stylesheet and an additional one. Returns the path of its `cli.js`. */
 async function buildNextRelease(t: Scope): Promise<string> {
   const folder = await createTempFolder(t)
   for (const name of [
@@ -49,7 +49,7 @@ const getStylesheetUrl = async ({ url }: TestServer): Promise<string> => {
 }
 
 forEachEngine(
-  'assets',
+  'static assets',
   engine => {
     const site = sharedSite(engine)
     let nextRelease: TestServer
@@ -57,7 +57,7 @@ forEachEngine(
       nextRelease = await startServer(site.scope, site.database.env, { cli: await buildNextRelease(site.scope) })
     })
 
-    test("another release's are answered with this server's of that name, for this once", async () => {
+    test('a request with another release’s hash gets this server’s asset of that name, with no-store', async () => {
       for (const [pageServer, assetServer] of [
         [nextRelease, site.server],
         [site.server, nextRelease]
@@ -82,7 +82,7 @@ forEachEngine(
       }
     })
 
-    test("each server's own are kept for a year", async () => {
+    test('a server’s own assets are cacheable for a year', async () => {
       for (const server of [site.server, nextRelease]) {
         const response = await request(`${server.url}${await getStylesheetUrl(server)}`)
         assert.equal(response.status, 200)
@@ -91,7 +91,7 @@ forEachEngine(
       }
     })
 
-    test('each page names the styles before its first line, and what they name is found from any page', async t => {
+    test('pages preload the stylesheet with a Link header, and its url() references are absolute and exist', async t => {
       const client = new Client(t, site.server)
       const href = await getStylesheetUrl(site.server)
       for (const path of ['/', '/login', '/nowhere']) {
@@ -106,7 +106,7 @@ forEachEngine(
       }
     })
 
-    test('there is an icon for the home screens of iPhones, which draw no SVG and fill what is clear with black', async () => {
+    test('the apple-touch-icon is an opaque 180×180 PNG, as iOS supports neither SVG nor transparency there', async () => {
       const { text } = await request(site.server.url, { headers: { accept: 'text/html' } })
       const { href } = findTags(text, 'link').find(({ rel }) => rel === 'apple-touch-icon') ?? {}
       const icon = await request(`${site.server.url}${href}`)
@@ -117,7 +117,7 @@ forEachEngine(
       assert.ok((await picture.stats()).isOpaque)
     })
 
-    test('a name that this release does not know is not found, and nobody keeps that', async () => {
+    test('an unknown asset name returns 404 with no-store', async () => {
       const manifest = JSON.parse(await readFile(join(REPO_ROOT, 'dist/static/manifest.json'), 'utf8')) as Record<
         string,
         string

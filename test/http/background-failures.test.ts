@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { sharedSiteWithMail } from '../helper/mailbox.ts'
 import { ApiClient, createApiToken, eventually, signedIn } from '../helper.ts'
 
-describe('the log warns when the database refuses', () => {
+describe('failed background writes', () => {
   const site = sharedSiteWithMail('sqlite')
 
   const failUpdates = (table: string) =>
@@ -11,7 +11,7 @@ describe('the log warns when the database refuses', () => {
   const waitForWarning = (message: string) =>
     eventually(() => assert.ok(site.server.logs.some(line => line.includes('"level":40') && line.includes(message))))
 
-  test('to note that a session was used', async t => {
+  test('logs a warning if a session’s last use cannot be recorded', async t => {
     const ana = await signedIn(t, site.server)
     await site.database.query('update sessions set last_seen_at = 1')
     await failUpdates('sessions')
@@ -19,14 +19,14 @@ describe('the log warns when the database refuses', () => {
     await waitForWarning('failed to record session activity')
   })
 
-  test('to hand out a mail', async t => {
+  test('logs a warning if a queued mail cannot be claimed', async t => {
     const ana = await signedIn(t, site.server)
     await failUpdates('mails')
     await ana.post('/recuperar', { email: ana.account.email })
     await waitForWarning('failed to access the mail queue')
   })
 
-  test('to note that a token was used', async t => {
+  test('logs a warning if a token’s last use cannot be recorded', async t => {
     const { account } = await signedIn(t, site.server)
     const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'read'))
     await failUpdates('tokens')

@@ -15,10 +15,10 @@ import {
 const acceptJson = { accept: 'application/json' }
 const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
 
-forEachEngine('requests that make no sense', engine => {
+forEachEngine('invalid requests', engine => {
   const site = sharedSite(engine)
 
-  test('a missing or wrong CSRF token gets 403, a page that says so, and what was typed', async t => {
+  test('a missing or wrong CSRF token gets 403, with the input preserved or as a JSON error', async t => {
     const client = await signedIn(t, site.server)
     const other = await signedIn(t, site.server)
     const operation = client.hidden('operation') ?? ''
@@ -34,7 +34,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('the form that comes back after a 403 can be sent', async t => {
+  test('the form shown after a CSRF failure can be resubmitted', async t => {
     const client = await signedIn(t, site.server)
     const operation = client.hidden('operation') ?? ''
     const rejected = await client.postRaw('/carrinho/', { ...item, operation, csrf_token: 'old' })
@@ -44,7 +44,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('a form from another origin gets 403, even with the right token', async t => {
+  test('a cross-origin form gets 403, even with a valid CSRF token', async t => {
     const client = await signedIn(t, site.server)
     const crossSiteHeaders: Record<string, string>[] = [
       { origin: 'https://evil.example' },
@@ -60,7 +60,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('every form that changes something asks for the token', async t => {
+  test('every state-changing form requires the CSRF token', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     const [added] = await client.items()
@@ -88,7 +88,7 @@ forEachEngine('requests that make no sense', engine => {
     }
   })
 
-  test('a refused login form keeps the e-mail and never shows the password', async t => {
+  test('a rejected login form preserves the e-mail address and never echoes the password', async t => {
     const client = new Client(t, site.server)
     const account = newAccount()
     const response = await client.postRaw('/login', {
@@ -101,7 +101,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.ok(!response.text.includes(account.password))
   })
 
-  test('a token from before signing in is no longer good', async t => {
+  test('a CSRF token issued before login is invalid afterwards', async t => {
     const { account } = await signedIn(t, site.server)
     const client = new Client(t, site.server)
     await client.get('/login')
@@ -124,7 +124,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.ok(await client.isSignedIn())
   })
 
-  test('a body that says that it is packed gets 415, whether it is or not', async t => {
+  test('a body with Content-Encoding gets 415, whether or not it is really compressed', async t => {
     const client = await signedIn(t, site.server)
     const form = `product_type=Leite&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
     const send = (coding: string, body: string | Buffer, headers = {}) =>
@@ -149,7 +149,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.equal(read.status, 200, 'a request without a body is accepted')
   })
 
-  test('a content type that no form has gets 415', async t => {
+  test('an unsupported content type gets 415', async t => {
     const client = await signedIn(t, site.server)
     for (const type of [
       'text/plain',
@@ -172,7 +172,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.match(page.headers['content-type'] ?? '', /text\/html/)
   })
 
-  test('broken JSON gets 400', async t => {
+  test('malformed JSON gets 400', async t => {
     const client = await signedIn(t, site.server)
     for (const body of [
       '{',
@@ -195,7 +195,7 @@ forEachEngine('requests that make no sense', engine => {
     }
   })
 
-  test('keys that reach into prototypes get 400', async t => {
+  test('prototype-polluting keys get 400', async t => {
     const client = await signedIn(t, site.server)
     for (const body of [
       '{"id": 7, "__proto__": {"admin": true}}',
@@ -211,7 +211,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('a field called as what every object has is a field like any other that nobody asked for', async t => {
+  test('names of Object.prototype members are treated like any other unknown field, parameter or header value', async t => {
     const client = await signedIn(t, site.server)
     const anonymous = new Client(t, site.server)
     const names = [...Object.getOwnPropertyNames(Object.prototype), 'length', 'then', 'toJSON', 'csrf_token.x']
@@ -227,7 +227,7 @@ forEachEngine('requests that make no sense', engine => {
     }
     assert.equal((await client.items()).length, added)
     for (const name of names) {
-      // A refused form is shown again, with the labels of its fields.
+      // A rejected form is rendered again, which looks up the labels of its fields.
       for (const form of [{ ...item, [name]: 'x', csrf_token: 'old' }, { [name]: 'x' }]) {
         const { status } = await client.postRaw('/carrinho/', form)
         assert.ok([400, 403].includes(status), `${name} returned ${status}`)
@@ -264,7 +264,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.ok(!site.server.logs.some(line => line.includes('"request failed"')), 'no internal error was logged')
   })
 
-  test('a field that comes twice gets 400', async t => {
+  test('a duplicate form field gets 400', async t => {
     const client = await signedIn(t, site.server)
     const csrf_token = client.csrf() ?? ''
     for (const name of Object.keys(item)) {
@@ -295,7 +295,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('bytes that are no text never break anything', async t => {
+  test('malformed form bodies never cause a 5xx', async t => {
     const client = await signedIn(t, site.server)
     for (const body of [
       '%',
@@ -337,7 +337,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.equal((jsonResponse.json() as { error: string }).error, 'not_found')
   })
 
-  test('a wrong method gets a 405 page that names the right ones, or JSON', async () => {
+  test('an unsupported method gets 405 with Allow, as a page or as JSON', async () => {
     for (const [method, path, allowed] of [
       ['DELETE', '/login', 'POST'],
       ['PUT', '/carrinho/', 'GET'],
@@ -362,7 +362,7 @@ forEachEngine('requests that make no sense', engine => {
     }
   })
 
-  test('the cookies of other applications on the host keep nobody out, and where there are too many the answer says so', async t => {
+  test('28 KB of other applications’ cookies are accepted, and 36 KB get a 431 that mentions cookies', async t => {
     const client = await signedIn(t, site.server)
     for (let n = 1; n <= 7; n++) client.cookies.set(`other_${n}`, 'x'.repeat(4000))
     assert.equal((await client.get('/carrinho/')).status, 200)
@@ -373,7 +373,7 @@ forEachEngine('requests that make no sense', engine => {
     assert.match(response.text, /"headers_too_large".*cookies/)
   })
 
-  test('headers that no browser sends never break anything', async t => {
+  test('malformed or unusual headers never cause a 5xx', async t => {
     const client = await signedIn(t, site.server)
     for (const headers of [
       { accept: '' },

@@ -13,12 +13,12 @@ import {
   visibleText
 } from '../helper.ts'
 
-describe('the page for demonstrations', () => {
+describe('the /cluster demo page', () => {
   const site = sharedSite('sqlite')
 
-  test('shows without scripts who answered this request, and offers to ask again', async t => {
+  test('shows the responding server and database node without JavaScript, and offers a reload', async t => {
     const client = new Client(t, site.server)
-    // The first two have styles and a script in themselves.
+    // The first two pages have their styles and a script inlined.
     for (let n = 0; n < 2; n++) await client.get('/cluster')
     for (const lang of ['pt', 'en', 'es'] as Language[]) {
       const translate = getTranslatorForLanguage(lang)
@@ -45,7 +45,7 @@ describe('the page for demonstrations', () => {
     }
   })
 
-  test('hands its scripts every text in the language of the page', async t => {
+  test('passes its scripts the same texts and placeholders in every language', async t => {
     const client = new Client(t, site.server)
     const getScriptTexts = async (lang: string) => {
       const { text } = await client.get('/cluster', { 'accept-language': lang })
@@ -62,7 +62,7 @@ describe('the page for demonstrations', () => {
     assert.deepEqual(placeholders[2], placeholders[0])
   })
 
-  test('tells programs where the session was made, and since when', needsOwnProcess, async t => {
+  test('reports as JSON on which server the session was created, and when', needsOwnProcess, async t => {
     const anonymous = new Client(t, site.server)
     const response = await anonymous.getJson('/cluster')
     assert.deepEqual(response.json(), { server: site.server.name, databaseNode: null, slowNodes: [], session: null })
@@ -92,7 +92,7 @@ describe('the page for demonstrations', () => {
     assert.ok(!page.includes(client.account.email), 'the e-mail address is hidden from the audience')
   })
 
-  test('is linked from every page that ends with who answered, and from no other', needsOwnProcess, async t => {
+  test('is linked from the page footer only with SERVER_LINE=on', needsOwnProcess, async t => {
     const client = await signedIn(t, site.server)
     const withServerLine = await startServer(t, { ...site.database.env, SERVER_LINE: 'on' })
     for (const path of ['/', '/carrinho/', '/listas/', '/nowhere']) {
@@ -106,7 +106,7 @@ describe('the page for demonstrations', () => {
     }
   })
 
-  test('does not exist where it is off, and nothing links to it', needsOwnProcess, async t => {
+  test('returns 404 and is not linked with CLUSTER_PAGE=off', needsOwnProcess, async t => {
     const client = await signedIn(t, site.server)
     client.moveTo(await startServer(t, { ...site.database.env, CLUSTER_PAGE: 'off', SERVER_LINE: 'on' }))
     assert.equal((await client.get('/cluster')).status, 404)
@@ -118,11 +118,11 @@ describe('the page for demonstrations', () => {
 })
 
 forEachEngine(
-  'the page for demonstrations in an outage',
+  'the /cluster demo page during a database outage',
   engine => {
     const site = sharedSite(engine)
 
-    test('is still a page, and tells programs that it does not know instead of that nobody is signed in', async t => {
+    test('shows the session as unknown rather than signed out, and returns 503 to JSON requests', async t => {
       const client = await signedIn(t, site.server)
       const withoutDatabase = await startServer(
         t,

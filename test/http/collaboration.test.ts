@@ -13,10 +13,10 @@ import {
   visibleText
 } from '../helper.ts'
 
-forEachEngine('two people on one list', engine => {
+forEachEngine('two users on one list', engine => {
   const site = sharedSite(engine)
 
-  /** Inês, whose first list has milk on it, and Rui, who uses it too. */
+  /** Shares Inês's first list, which has milk on it, with Rui. */
   const setUpSharedList = async (t: Scope) => {
     const ines = await signedInAs(t, site.server, 'Inês')
     const rui = await signedInAs(t, site.server, 'Rui Melo')
@@ -29,7 +29,7 @@ forEachEngine('two people on one list', engine => {
   const getPageText = async (client: Client, path: string) => visibleText((await client.get(path)).text)
   const getHeading = async (client: Client, path: string) =>
     visibleText(/<h1[\s\S]*?<\/h1>/.exec((await client.get(path)).text)?.[0] ?? '').trim()
-  /** What the form on an item's page would send. */
+  /** Returns the fields that the form on an item's page would submit. */
   const getEditForm = async (client: Client, base: string, id: string) => {
     const { text } = await client.get(`${base}/artigo/${id}`)
     const [form = ''] = /<form method="post" action="[^"]*\/artigo\/[\s\S]*?<\/form>/.exec(text) ?? []
@@ -43,7 +43,7 @@ forEachEngine('two people on one list', engine => {
   }
   const tick = (client: Client, base: string, id: string) => submit(client, `${base}/marcar`, { done: id })
 
-  test('know a first list without a name by whose it is', async t => {
+  test('an unnamed first list is shown to members under its owner’s name', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     assert.match(await getHeading(ines, '/carrinho/'), /^A minha lista/)
     assert.match(await getHeading(rui, '/carrinho/'), /^A minha lista/)
@@ -60,7 +60,7 @@ forEachEngine('two people on one list', engine => {
     assert.match(await getHeading(rui, `${base}/`), /^Inês’s list/)
   })
 
-  test('see on the page of their lists which ones are shared, and with whom', async t => {
+  test('the overview shows which lists are shared, and with whom', async t => {
     const { ines, rui, base } = await setUpSharedList(t)
     const bea = await signedInAs(t, site.server, 'Bea')
     await joinList(ines, bea)
@@ -76,7 +76,7 @@ forEachEngine('two people on one list', engine => {
     assert.match(await getPageText(ines, '/listas/'), /Lista de Rui Melo 1 por comprar · com Rui Melo, Bea/)
   })
 
-  test('see who ticked what the other did', async t => {
+  test('an item ticked by another member shows that member’s name', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     await rui.get(`${base}/`)
     await tick(rui, base, id)
@@ -90,7 +90,7 @@ forEachEngine('two people on one list', engine => {
     assert.doesNotMatch(await getPageText(ines, '/carrinho/'), /· (Rui|Inês)/, 'no name is shown after a later change')
   })
 
-  test('see on an item’s page who put it there, and who changed it', async t => {
+  test('the item page shows who added and who edited the item', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const page = `/carrinho/artigo/${id}`
     assert.match(await getPageText(ines, page), /Adicionado por Inês/)
@@ -107,7 +107,7 @@ forEachEngine('two people on one list', engine => {
     assert.doesNotMatch(await getPageText(soloUser, `/carrinho/artigo/${soloItemId}`), /Adicionado por/)
   })
 
-  test('are told whose change they take back', async t => {
+  test('the undo message names the member whose change was undone', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     await rui.get(`${base}/`)
     await submit(rui, `${base}/apagar`, { id })
@@ -137,7 +137,7 @@ forEachEngine('two people on one list', engine => {
     )
   })
 
-  test('are offered to bring back a deleted item only if they may change the list', async t => {
+  test('only members who can write are offered to restore a deleted item', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const bea = await signedInAs(t, site.server, 'Bea')
     await joinList(ines, bea, { role: 'reader' })
@@ -149,7 +149,7 @@ forEachEngine('two people on one list', engine => {
     }
   })
 
-  test('are told what became of the box that they unticked, when the item that they ticked was deleted', async t => {
+  test('the message reports the unticked item if the ticked one was deleted meanwhile', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     await tick(ines, '/carrinho', id)
     await ines.addItem({ tipo: 'Pão' })
@@ -159,7 +159,7 @@ forEachEngine('two people on one list', engine => {
     assert.match(await getPageText(rui, `${base}/`), /«Leite» voltou à lista/)
   })
 
-  test('are told of ticked and unticked boxes separately', async t => {
+  test('the message counts ticked and unticked items separately', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     await tick(ines, '/carrinho', id)
     await ines.addItem({ tipo: 'Pão' })
@@ -167,7 +167,7 @@ forEachEngine('two people on one list', engine => {
     assert.match(await getPageText(rui, `${base}/`), /1 artigo marcado\. 1 artigo voltou à lista\./)
   })
 
-  test('both read in a search that an item is on an archived list', async t => {
+  test('search results mark an archived list for both owner and member', async t => {
     const { ines, rui } = await setUpSharedList(t)
     const party = String((await ines.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
     await submit(ines, `${party}/`, { entry: 'velas' })
@@ -176,7 +176,7 @@ forEachEngine('two people on one list', engine => {
     for (const client of [ines, rui]) assert.match(await getPageText(client, '/procurar?q=velas'), /lista arquivada/)
   })
 
-  test('change two fields of one item, and both hold', async t => {
+  test('concurrent edits of different fields both apply', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const [inesForm, ruiForm] = [await getEditForm(ines, '/carrinho', id), await getEditForm(rui, base, id)]
     await submit(ines, `/carrinho/artigo/${id}`, { ...inesForm, quantity: '3' })
@@ -185,7 +185,7 @@ forEachEngine('two people on one list', engine => {
     assert.deepEqual([row?.quantidade, row?.note], [3, 'fresco'])
   })
 
-  test('are shown both values of a field that both changed, whose the other one is, and what they wrote', async t => {
+  test('a conflict on one field shows both values and the other member’s name', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const [inesForm, ruiForm] = [await getEditForm(ines, '/carrinho', id), await getEditForm(rui, base, id)]
     await submit(rui, `${base}/artigo/${id}`, { ...ruiForm, local: 'Lidl' })
@@ -199,7 +199,7 @@ forEachEngine('two people on one list', engine => {
     assert.deepEqual([row?.local, row?.note], ['Lidl', 'fresco'])
   })
 
-  test('tick and count one item at once, and neither refuses the other', async t => {
+  test('a tick and a concurrent quantity change do not conflict', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const inesForm = await getEditForm(ines, '/carrinho', id)
     await rui.get(`${base}/`)
@@ -222,5 +222,5 @@ forEachEngine('two people on one list', engine => {
   })
 })
 
-/** The change that a message's button takes back. */
+/** Returns the version that the message's undo button reverts. */
 const getUndoVersion = (page: string): string => /name="version" value="(\d+)"/.exec(page)?.[1] ?? ''

@@ -5,7 +5,7 @@ import { buildMultipartForm, createApiToken, request, sharedSite, signedIn } fro
 
 const site = sharedSite('sqlite')
 
-test('the API takes a content type whose parameters are loosely written', async t => {
+test('the API accepts a Content-Type with loosely formatted parameters', async t => {
   const { account } = await signedIn(t, site.server)
   const authorization = `Bearer ${await createApiToken(site, account.email, 'write')}`
   for (const parameter of ['charset=', 'charset = utf-8', 'utf-8', 'a="b;c"; charset="utf-8"']) {
@@ -19,7 +19,7 @@ test('the API takes a content type whose parameters are loosely written', async 
   }
 })
 
-test('a form with a file may have a boundary that lacks its quotes', async t => {
+test('a multipart form is accepted with an unquoted boundary that contains special characters', async t => {
   const client = await signedIn(t, site.server)
   const form = buildMultipartForm({ csrf_token: client.csrf() ?? '', text: 'sal' }, [])
   const [type = '', body = ''] = [form.type, String(form.body)].map(text => text.replace(/----(?=\w)/g, '----=_Part/'))

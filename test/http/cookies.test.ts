@@ -21,7 +21,7 @@ const tlsHeaders = { 'x-forwarded-proto': 'https' }
 const secret = 'the secret of these servers 1234'
 const getSetCookies = (response: TestResponse) => response.headers['set-cookie'] ?? []
 
-/** A browser that comes over TLS, which ends before the server. */
+/** A client behind a proxy that terminates TLS. */
 class TlsClient extends Client {
   override send(method: string, path: string, options: Parameters<Client['send']>[2] = {}): Promise<TestResponse> {
     return super.send(method, path, { ...options, headers: { ...tlsHeaders, ...options.headers } })
@@ -35,7 +35,7 @@ async function signedInOverTls(t: Scope, server: { url: string }): Promise<TlsCl
   return client
 }
 
-/** Whose list a request with this `Cookie` header gets: the first item on it, or undefined for a login. */
+/** Finds out whose list this `Cookie` header gets. `firstItem` names the list's first item, and is undefined on 401. */
 async function identifyList(url: string, cookie: string, headers: Record<string, string> = {}) {
   const response = await request(`${url}/carrinho/`, { headers: { accept: 'application/json', cookie, ...headers } })
   assert.ok([200, 401].includes(response.status), `status ${response.status}`)
@@ -43,7 +43,7 @@ async function identifyList(url: string, cookie: string, headers: Record<string,
   return { response, firstItem: response.status === 200 ? (items[0]?.tipo ?? 'empty') : undefined }
 }
 
-/** As releases signed before each thing had a key of its own. */
+/** Re-signs a session cookie as releases did before each purpose had its own signing key. */
 function toLegacyCookie(cookie: string, signingSecret = secret): string {
   const [, start, route = ''] = /^([\w-]{32})~[\w-]{43}((?:\.[\w-]+)?)$/.exec(cookie) ?? []
   return `${start}~${createHmac('sha256', signingSecret).update(`${start}${route}`).digest('base64url')}${route}`
@@ -52,7 +52,7 @@ function toLegacyCookie(cookie: string, signingSecret = secret): string {
 describe('cookies', () => {
   const site = sharedSite('sqlite', { SESSION_SECRET: secret })
 
-  test('have names behind TLS that no other host can set, and are never sent without', async t => {
+  test('behind TLS, all cookies have the __Host- prefix, Secure, HttpOnly and SameSite=Lax', async t => {
     const client = new TlsClient(t, site.server)
     const linesByName = new Map<string, string>()
     const record = (response: TestResponse) => {
@@ -85,7 +85,7 @@ describe('cookies', () => {
     assert.match((await client.get('/carrinho/')).text, /<html lang="en/)
   })
 
-  test('without TLS have plain names, and are not Secure, or browsers would drop them', async t => {
+  test('without TLS, cookies have no prefix and no Secure attribute, or browsers would drop them', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
     const response = await client.post('/idioma', { lang: 'es', next: '/' })
@@ -93,7 +93,7 @@ describe('cookies', () => {
     assert.ok(client.cookies.has('carrinho_csrf') && client.cookies.has('carrinho_lang'))
   })
 
-  test('of a plain name, planted by another host of the domain, change nothing behind TLS', async t => {
+  test('behind TLS, an unprefixed session cookie planted by another host of the domain is ignored', async t => {
     const user = await signedInOverTls(t, site.server)
     await user.addItem({ tipo: 'mine' })
     const other = await signedIn(t, site.server)
@@ -123,7 +123,7 @@ describe('cookies', () => {
     }
   })
 
-  test('of one name twice sign nobody out, nor in as somebody else, without TLS either', async t => {
+  test('without TLS, a duplicate session cookie neither signs the user out nor into another account', async t => {
     const user = await signedIn(t, site.server)
     await user.addItem({ tipo: 'mine' })
     const secondSession = new Client(t, site.server)
@@ -165,7 +165,7 @@ describe('cookies', () => {
     }
   })
 
-  test('that are not ours to judge are left alone', needsOwnProcess, async t => {
+  test('another installation on the same host does not clear the session cookie', needsOwnProcess, async t => {
     const otherSecret = 'the secret of another carrinho 1'
     for (const SESSION_SECRET of [otherSecret, secret]) {
       const database = await createTestDatabase(t, 'sqlite')
@@ -187,7 +187,7 @@ describe('cookies', () => {
     }
   })
 
-  test('of the release before go on, behind TLS under the new name as well', async t => {
+  test('a legacy session cookie stays valid, and is reissued with the __Host- prefix behind TLS', async t => {
     const client = await signedInOverTls(t, site.server)
     await client.addItem({ tipo: 'mine' })
     const currentCookie = client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
@@ -217,7 +217,7 @@ describe('cookies', () => {
     )
   })
 
-  test('and forms of the release before are still good', async t => {
+  test('a legacy CSRF token stays valid together with its cookie', async t => {
     const legacyTokens = Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
     for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
       const cookie =
@@ -231,7 +231,7 @@ describe('cookies', () => {
     }
   })
 
-  test('signed for one thing are worth nothing for another', async t => {
+  test('a session signature is not valid for a flash cookie, nor vice versa', async t => {
     const client = await signedIn(t, site.server)
     const session = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     const [id, signature] = session.split('~')
@@ -254,16 +254,17 @@ describe('cookies', () => {
   })
 })
 
-describe('a secret in rotation', () => {
+describe('SESSION_SECRET rotation', () => {
   test(
-    'verifies all that it signed, on servers that sign with either, and nothing once it is gone',
+    'servers with both secrets accept each other’s cookies and tokens, until the old secret is removed',
     needsOwnProcess,
     async t => {
       const oldSecret = 'the old secret of these servers 1234'
       const newSecret = 'the new secret of these servers 5678'
       const database = await createTestDatabase(t, 'sqlite')
       const start = (SESSION_SECRET: string) => startServer(t, { ...database.env, SESSION_SECRET })
-      // As a rotation goes: first all verify the new one, then it signs, then the old one goes.
+      // The steps of a rotation: all servers verify the new secret, then they sign with it, then the old one is
+      // removed.
       const oldServer = await start(`${oldSecret},${newSecret}`)
       const rotatedServer = await start(`${newSecret},${oldSecret}`)
       const finalServer = await start(newSecret)
@@ -307,11 +308,11 @@ describe('a secret in rotation', () => {
   )
 })
 
-describe('headers of answers', () => {
+describe('security headers', () => {
   const site = sharedSite('sqlite')
 
   test(
-    'tell browsers to come over TLS only, for a year, and on subdomains where that is asked for',
+    'Strict-Transport-Security is sent only over TLS, for a year, as configured by HSTS',
     needsOwnProcess,
     async t => {
       for (const [HSTS, expected] of [
@@ -331,7 +332,7 @@ describe('headers of answers', () => {
     }
   )
 
-  test('keep other windows away, and ask for no camera', async () => {
+  test('Cross-Origin-Opener-Policy is same-origin, and Permissions-Policy denies camera and geolocation', async () => {
     for (const path of ['/', '/login', '/nowhere', '/health/live', '/%ff']) {
       const { headers } = await request(`${site.server.url}${path}`, { headers: { accept: 'text/html' } })
       assert.equal(headers['cross-origin-opener-policy'], 'same-origin', path)
@@ -339,7 +340,7 @@ describe('headers of answers', () => {
     }
   })
 
-  test('of logging out clear what scripts kept, and nothing that the next page needs', async t => {
+  test('logout sends Clear-Site-Data for storage only, so the flash and language cookies survive', async t => {
     for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
       await client.post('/idioma', { lang: 'en', next: '/' })
       await client.get('/logout')
@@ -352,7 +353,7 @@ describe('headers of answers', () => {
     }
   })
 
-  test('of logging out, and of leaving for good, clear nothing where the page says that taps wait in its tab', async t => {
+  test('logout and account deletion omit Clear-Site-Data if the form reports unsent changes', async t => {
     for (const kept of ['', '1']) {
       const client = await signedIn(t, site.server)
       await client.get('/logout')

@@ -4,7 +4,7 @@ import { acceptInvitation, createInvitationLink, joinList, signedInAs } from '..
 import { createListViaForm } from '../helper/list-pages.ts'
 import { eventually, forEachEngine, sharedSite, visibleText } from '../helper.ts'
 
-forEachEngine('the page for deleting an account', engine => {
+forEachEngine('the account deletion page', engine => {
   const site = sharedSite(engine)
 
   test('counts only the items that are deleted, and names who inherits each shared list', async t => {

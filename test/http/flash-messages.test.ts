@@ -13,7 +13,7 @@ const sign = (flash: Flash): string => {
   return `${text}.${createSigner(deriveSigningKeys('flash', [SESSION_SECRET])).sign(text)}`
 }
 
-test('a message may have another button beside the one that undoes, and each works without scripts', async t => {
+test('a flash message can have an action button next to undo, and both work without JavaScript', async t => {
   const ana = await signedIn(t, site.server)
   await ana.addItem({ tipo: 'leite', quantidade: 2 })
   const [item] = await ana.items()
@@ -22,7 +22,7 @@ test('a message may have another button beside the one that undoes, and each wor
   ana.cookies.set('carrinho_flash', sign({ kind: 'info', key: 'flash.notThere', action, undo }))
   const { text } = await ana.get('/carrinho/')
   const region = text.slice(text.indexOf('<toast-region'), text.indexOf('</toast-region>'))
-  // With scripts they are forms of their own, as the list's script takes the buttons out of the form of its rows.
+  // With JavaScript they are separate forms, because the list's script detaches the buttons from the rows' form.
   const [actionForm, undoForm] = parseForms(region, true)
   assert.ok(actionForm && undoForm)
   assert.deepEqual([actionForm.action, undoForm.action], ['/carrinho/quantidade', '/carrinho/anular'])

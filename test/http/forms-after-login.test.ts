@@ -11,11 +11,11 @@ import {
 } from '../helper/row-forms.ts'
 import { type Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-describe('the rows of a list, without scripts, where one has to log in', () => {
+describe('list forms submitted without JavaScript and without a session', () => {
   const site = sharedSite('sqlite')
   const signInWithItems = (t: Scope, ...names: string[]) => signedInWithItems(t, site, ...names)
 
-  test('of another list go on there after a login, with what was typed', async t => {
+  test('redirect to the login page with their own list and the entered text in next', async t => {
     const client = await signInWithItems(t)
     await client.get('/listas/')
     await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
@@ -30,8 +30,8 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
     }
   })
 
-  describe('of a page whose session has ended', () => {
-    /** Where the login that follows leads, and what it says. */
+  describe('unsaved ticks after the session has ended', () => {
+    /** Posts a form without the session cookie. Returns the login page's `next` and `kept` parameters and its text. */
     const postWithoutSession = async (client: Client, path: string, form: [string, string][]) => {
       client.cookies.delete('carrinho_session')
       const response = await client.postRaw(path, form)
@@ -51,7 +51,7 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
       assert.equal(response.status, 303, response.text)
       return client.get(String(response.headers.location))
     }
-    /** The page's form, as it is sent by its one button. */
+    /** Returns the fields that the page's form submits with its only button. */
     const parsePendingForm = (text: string): [string, string][] => {
       const [form = ''] = /<form class="sheet"[\s\S]*?<\/form>/.exec(text) ?? []
       return findTags(form, 'input')
@@ -66,14 +66,14 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
         .map(({ tipo }) => tipo)
         .sort()
     }
-    /** Leite and Pão to buy, Sal in the basket; and the form with Leite ticked and Sal no more. */
+    /** Adds Leite, Pão and a ticked Sal. Returns the row form with Leite ticked and Sal unticked. */
     const prepareUnsavedTicks = async (client: Client, path: string) => {
       await client.get(path)
       await client.post(path, { entry: 'Leite @Lidl\nPão\n[x] Sal', operation: client.hidden('operation') ?? '' })
       return buildRowForm(client, path, 'Leite')
     }
 
-    test('are shown after the login, and saved with one press, whichever button it was, with what was typed', async scope => {
+    test('are shown after login and saved with one click, with the entered text, whichever button was pressed', async scope => {
       const client = await signedIn(scope, site.server)
       await client.get('/listas/')
       await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
@@ -107,7 +107,7 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
           assert.equal(returnUrl.split('?')[0], path)
           assert.match((await client.get(returnUrl)).text, /2 kg arroz &amp; feijão<\/textarea>/, action)
           assert.deepEqual(await getTickedNames(client, path), ['Leite'], action)
-          // Asked for again there is nothing left to save.
+          // A second request finds nothing left to save, and redirects.
           assert.equal((await client.get(next)).headers.location, returnUrl)
           const { items } = (await client.getJson(path)).json() as { items: ItemRow[] }
           await client.get(path)
@@ -119,7 +119,7 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
       }
     })
 
-    test('are its account’s alone, and half an hour’s', async scope => {
+    test('are ignored for another account, after 30 minutes, or if the query is malformed', async scope => {
       const client = await signedIn(scope, site.server)
       const form = await prepareUnsavedTicks(client, '/carrinho/?loja=Lidl')
       const { next } = await postWithoutSession(client, '/carrinho/marcar', form)
@@ -153,7 +153,7 @@ describe('the rows of a list, without scripts, where one has to log in', () => {
       assert.deepEqual(await getTickedNames(client, '/carrinho/'), ['Sal'])
     })
 
-    test('are told of where they do not go along, or one is on the list no more', async scope => {
+    test('produce a notice if there are too many to carry over, or if an item has since been removed', async scope => {
       const client = await signedIn(scope, site.server)
       const form = await prepareUnsavedTicks(client, '/carrinho/')
       const ids = Array.from({ length: 1000 }, (_, n): [string, string] => ['done', String(1_000_000 + n)])

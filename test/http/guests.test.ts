@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-describe('a link for guests', () => {
+describe('guest links', () => {
   const site = sharedSite('sqlite')
 
   const createGuestLink = async (owner: Client, form: Record<string, string> = {}) => {
@@ -14,7 +14,7 @@ describe('a link for guests', () => {
     assert.ok(link, 'the page shows the link')
     return link
   }
-  /** Ana with a list, and somebody without an account who has a link to it. */
+  /** Creates Ana's list, a guest link to it, and a client without an account. */
   const setUpGuest = async (t: Scope, form: Record<string, string> = {}) => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Maçãs', quantidade: 2 })
@@ -24,7 +24,7 @@ describe('a link for guests', () => {
     const guest = new Client(t, site.server)
     return { ana, guest, link: extractLink(created.text), createdPage: created.text }
   }
-  /** The page's form as a browser sends it: its boxes, with these pressed, and what was written. */
+  /** Builds the form as a browser submits it, with the checkboxes in `press` toggled and `entry` as the text. */
   const buildGuestForm = (page: string, { press = [], entry = '' }: { press?: string[]; entry?: string }) => {
     const inputs = findTags(page.split('<footer')[0] ?? '', 'input')
     const form = inputs
@@ -37,7 +37,7 @@ describe('a link for guests', () => {
     return [...form, ['entry', entry]] as [string, string][]
   }
 
-  test('shows the list by shop, and of people nothing, to whoever has it', async t => {
+  test('the guest page shows the list by shop, without personal data or links to other pages', async t => {
     const { ana, guest, link, createdPage } = await setUpGuest(t, { role: 'reader' })
     assert.match(createdPage, /<svg/, 'the page shows a QR code')
     const page = await guest.get(link)
@@ -57,7 +57,7 @@ describe('a link for guests', () => {
     assert.deepEqual(links, ['#main'], 'no links to other pages')
   })
 
-  test('refuses what a guest sends who may only see the list', async t => {
+  test('a read-only link rejects writes with 403', async t => {
     const { ana, guest, link } = await setUpGuest(t, { role: 'reader' })
     await guest.get(link)
     assert.equal(guest.hidden('was'), undefined, 'nothing to save')
@@ -67,7 +67,7 @@ describe('a link for guests', () => {
     assert.equal((await ana.items()).length, 2)
   })
 
-  test('lets a guest tick and add, once for each form, which the history tells of and its members undo', async t => {
+  test('a guest can tick and add, once per form; the history attributes it to the guest, and members can undo it', async t => {
     const { ana, guest, link } = await setUpGuest(t)
     const form = buildGuestForm((await guest.get(link)).text, { press: ['Maçãs'], entry: '3 ovos @Mercado' })
     for (const _ of ['sent', 'sent again']) {
@@ -104,7 +104,7 @@ describe('a link for guests', () => {
     assert.doesNotMatch(visibleText((await guest.get(link)).text), /No cesto/, 'a ticked item can be unticked')
   })
 
-  test('says at the field what cannot be added, and saves the boxes', async t => {
+  test('invalid entry text gets a field error, and the ticks are still saved', async t => {
     const { guest, link } = await setUpGuest(t)
     const rejected = await guest.postRaw(
       link,
@@ -115,7 +115,7 @@ describe('a link for guests', () => {
     assert.match(visibleText(rejected.text), /No cesto.*Pão/s)
   })
 
-  test('shows a long list page by page, and comes back to that which was saved', async t => {
+  test('a long list is paginated, and saving returns to the same page', async t => {
     const { ana, guest, link } = await setUpGuest(t)
     for (const part of [0, 1, 2]) {
       await ana.get('/carrinho/')
@@ -130,7 +130,7 @@ describe('a link for guests', () => {
     assert.match(visibleText((await guest.get(next)).text), /No cesto.*Pão/s)
   })
 
-  test('takes no form from another site, nor without its token', async t => {
+  test('a cross-site form, or one without a CSRF token, gets 403', async t => {
     const { guest, link } = await setUpGuest(t)
     const form = buildGuestForm((await guest.get(link)).text, { entry: 'sal' })
     const crossSite = await guest.postRaw(link, form, { origin: 'https://elsewhere.example' })
@@ -146,7 +146,7 @@ describe('a link for guests', () => {
     )
   })
 
-  test('ends when it is cancelled or its time is over, and says so; one that never was is not there', async t => {
+  test('a revoked or expired link returns 410, and an unknown one 404', async t => {
     const { ana, guest, link } = await setUpGuest(t)
     const page = visibleText((await ana.get('/carrinho/partilhar')).text)
     assert.match(page, /Ligações abertas.*Ver, marcar e adicionar.*sem conta/s)
@@ -170,7 +170,7 @@ describe('a link for guests', () => {
     assert.equal((await ana.post('/carrinho/partilhar', { guest: '1', days: '9999' })).status, 400)
   })
 
-  test('is no invitation, and an invitation shows no list', async t => {
+  test('a guest token does not work as an invitation, nor vice versa', async t => {
     const { ana, link } = await setUpGuest(t)
     const rui = await signedIn(t, site.server)
     assert.equal((await rui.get(link.replace('/p/', '/convite/'))).status, 404)
@@ -181,7 +181,7 @@ describe('a link for guests', () => {
     assert.equal((await rui.get(invitation.replace('/convite/', '/p/'))).status, 404)
   })
 
-  test('is cancelled when somebody is taken off the list, who may have it', async t => {
+  test('removing a member revokes the guest links, which the member may know', async t => {
     const { ana, guest, link } = await setUpGuest(t)
     const rui = await signedIn(t, site.server)
     await ana.get('/carrinho/partilhar')
@@ -197,7 +197,7 @@ describe('a link for guests', () => {
     assert.equal((await guest.get(link)).status, 410)
   })
 
-  test('is one of twenty that a list can have open, which is said at the button', async t => {
+  test('a list can have at most 20 open links, and the next gets an error at the button', async t => {
     const { ana } = await setUpGuest(t)
     for (let n = 1; n < 20; n++) assert.equal((await createGuestLink(ana)).status, 200)
     const rejected = await createGuestLink(ana)

@@ -22,7 +22,7 @@ import {
 const DAY_MS = 86_400_000
 const NOTE = 'n'.repeat(500)
 
-forEachEngine('the daily limit of history', engine => {
+forEachEngine('the daily history quota', engine => {
   const { site, createTestUser, getItems } = sharedSiteWithUsers(engine, { HISTORY_LIMIT_MB: '1' })
 
   /** Adds about 65 KB of history. */
@@ -35,7 +35,7 @@ forEachEngine('the daily limit of history', engine => {
   const undo = ({ apiClient }: TestUser, list: string, version: number) =>
     apiClient.post(`/lists/${list}/changes/${version}/undo`)
 
-  /** Repeats a write until it is refused. Returns that response and the number of writes before it. */
+  /** Repeats a write until it is rejected. Returns that response and the number of writes before it. */
   const repeatUntilRejected = async (
     write: () => Promise<TestResponse>,
     maxWrites: number
@@ -47,7 +47,7 @@ forEachEngine('the daily limit of history', engine => {
     assert.fail('no write was rejected')
   }
 
-  test('ends a loop of undo and redo, for 24 hours and for that account alone', async t => {
+  test('stops an undo/redo loop for 24 hours, for that account only', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
     let version = parseVersionResponse(await addMany(rui, list))
@@ -64,7 +64,7 @@ forEachEngine('the daily limit of history', engine => {
     parseVersionResponse(await addMany(rui, list))
   })
 
-  test('stops growth, small changes included, and keeps what was typed; an undo, a retry, edits and deleting go on', async t => {
+  test('rejects even small additions and preserves the input, but allows a retry, a tick, one list deletion and an undo', async t => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
     const first = parseVersionResponse(await addMany(ana, list, 'first'))
@@ -97,7 +97,7 @@ pimenta`
     parseVersionResponse(await undo(ana, list, first))
   })
 
-  test('counts the guests of an account’s lists apart from the account', async t => {
+  test('counts guests’ changes separately from the owner’s', async t => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
     const path = `/p/${await createShareLink(ana, list, { may: 'write' }, 'guest-links')}`

@@ -19,7 +19,7 @@ interface HistoryPage {
   older: number | null
 }
 
-describe('the history of a list', () => {
+describe('the history page', () => {
   const site = sharedSite('sqlite')
 
   const getHistory = async (client: Client, query = ''): Promise<HistoryPage> => {
@@ -33,7 +33,7 @@ describe('the history of a list', () => {
     await client.get('/carrinho/historico')
     return client.post(`/carrinho/historico/${path}`, { operation: client.hidden('operation') ?? '' })
   }
-  /** Rules as other pages use them. */
+  /** Opens the item service on the site's database, to make changes as other pages do. */
   const openItemService = async (t: { after(cleanup: () => Promise<unknown>): void }) => {
     const { openStore } = await import('../../src/open-store.ts')
     const { readAdminCommandConfig } = await import('../../src/config/config.ts')
@@ -48,7 +48,7 @@ describe('the history of a list', () => {
     return Number(row?.id_cliente)
   }
 
-  test('says in words who did what and when, the latest first', async t => {
+  test('describes each change with its author and time, newest first, in the reader’s language', async t => {
     const client = await signedIn(t, site.server)
     const listRef = createOwnerAccess(await getAccountId(client))
     await client.addItem({ tipo: 'Laranjas', quantidade: 2, local: 'Mercado' })
@@ -104,7 +104,7 @@ describe('the history of a list', () => {
     }
   })
 
-  test('tells people of ticks in a row in one line, whose undo takes back all of them, and not of what changed nothing', async t => {
+  test('groups consecutive ticks into one entry with one undo, and hides no-op changes', async t => {
     const client = await signedIn(t, site.server)
     const listRef = createOwnerAccess(await getAccountId(client))
     const { itemService, createSession } = await openItemService(t)
@@ -133,7 +133,7 @@ describe('the history of a list', () => {
     assert.match(undone, /class="undone"/)
   })
 
-  test('shows the list as it was after any change, and before the first', async t => {
+  test('shows the list as of any version, including version 0', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
     const [item] = (await client.items()).filter(({ tipo }) => tipo === 'dois')
@@ -157,7 +157,7 @@ describe('the history of a list', () => {
     }
   })
 
-  test('takes one change back, says so, and takes that back as well', async t => {
+  test('a change can be undone once, and the undo can itself be undone', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['fica', 'sai']) await client.addItem({ tipo })
     assert.equal((await submitAction(client, '2/anular')).status, 303)
@@ -177,7 +177,7 @@ describe('the history of a list', () => {
     assert.equal((await getHistory(client)).changes[0]?.text, 'Anulou: Adicionou «sai (5)».')
   })
 
-  test('a change that something was built on later, or that is too old, stays, and the page says why', async t => {
+  test('undo is rejected with a reason if the item has changed since, or the change is too old', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'leite' })
     const [milk] = await client.items()
@@ -199,7 +199,7 @@ describe('the history of a list', () => {
     assert.equal((await client.items())[0]?.local, 'dois')
   })
 
-  test('makes the list as it was after a change, once, and takes that back', async t => {
+  test('restoring a version is idempotent, and can be undone', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
     const [item] = (await client.items()).filter(({ tipo }) => tipo === 'um')
@@ -217,7 +217,7 @@ describe('the history of a list', () => {
     assert.deepEqual(await getItemNames(client), ['dois', 'três'])
   })
 
-  test('comes a page at a time, and names what is gone since', async t => {
+  test('is paginated, and names items that have since been deleted', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Sal', quantidade: 1 })
     const [salt] = await client.items()
@@ -241,7 +241,7 @@ describe('the history of a list', () => {
     assert.ok(page.text.includes(`href="/carrinho/historico?antes=${first.older}"`))
   })
 
-  test('of an item of another’s, or of one that was never there, is nobody’s to see or take back', async t => {
+  test('another account’s changes and unknown versions can be neither seen nor undone', async t => {
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'segredo' })
     const client = await signedIn(t, site.server)

@@ -24,7 +24,7 @@ interface ImportForm {
   do?: string
 }
 
-/** The page's own form, sent as a browser without scripts does. */
+/** Submits the import form as a browser without JavaScript does. */
 async function submitImport(client: Client, { file, ...fields }: ImportForm, headers: Record<string, string> = {}) {
   await client.get(IMPORT_PATH)
   const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
@@ -38,10 +38,10 @@ const getListNames = async (client: Client) =>
     .filter(({ isFirst }) => !isFirst)
     .map(({ name }) => name)
 
-describe('lists as files', () => {
+describe('import and export pages', () => {
   const site = sharedSite('sqlite')
 
-  test('what was pasted is shown first, then made with one press, and taken back with another', async t => {
+  test('pasted text is previewed, then imported, and the import can be undone', async t => {
     const client = await signedIn(t, site.server)
     const text = '2 kg batatas\r\n[x] leite\r\n<b>pão</b>'
     const preview = await submitImport(client, { text })
@@ -62,7 +62,7 @@ describe('lists as files', () => {
     assert.deepEqual(await getListNames(client), [])
   })
 
-  test('a long text is imported whole', async t => {
+  test('a text of 400 items is imported completely', async t => {
     const client = await signedIn(t, site.server)
     const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.\n  > ${'novas '.repeat(30)}`).join('\n')
     const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
@@ -70,7 +70,7 @@ describe('lists as files', () => {
     assert.equal(list.text.match(/data-item=/g)?.length, 400)
   })
 
-  test('each sheet of a workbook is a list, also after its text was on the page', async t => {
+  test('each sheet of a workbook becomes a list, also when imported from the preview’s text', async t => {
     const client = await signedIn(t, site.server)
     const bytes = readFileSync(join(REPO_ROOT, 'test/unit/formats/files/workbook.xlsx'))
     const preview = await submitImport(client, { file: { bytes, name: 'compras.xlsx' } })
@@ -81,7 +81,7 @@ describe('lists as files', () => {
     assert.deepEqual(await getListNames(client), ['Compras de sábado', 'Festa'])
   })
 
-  test('a heading is a shop if the account knows one of that name', async t => {
+  test('a heading becomes a shop if the account has a shop of that name, and a note otherwise', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
     const text = 'Talho\n- frango\n\nLegumes\n- cenouras'
@@ -95,7 +95,7 @@ describe('lists as files', () => {
     )
   })
 
-  test('a file is called as what is in it, and comes once however often its form is sent', async t => {
+  test('the list is named after the file, and is created once if the form is resubmitted', async t => {
     const client = await signedIn(t, site.server)
     await client.get(IMPORT_PATH)
     const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
@@ -113,7 +113,7 @@ describe('lists as files', () => {
     assert.deepEqual(await getListNames(client), ['Festa da Ana'])
   })
 
-  test('lists leave as files of three kinds, and come back the same', async t => {
+  test('CSV, JSON and Markdown exports can be imported again without loss', async t => {
     const [client, other] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     await client.addItem({ tipo: '=SOMA(A1)', local: 'Mercado' })
     await client.addItem({ tipo: 'Pêra', quantidade: 3, local: 'Praça' })
@@ -133,7 +133,7 @@ describe('lists as files', () => {
     assert.equal((await client.get('/carrinho/ficheiro.exe')).status, 404)
   })
 
-  test('what will not do is told in words, and what was typed is still there', async t => {
+  test('invalid input gets an error message, and the text is preserved', async t => {
     const client = await signedIn(t, site.server)
     const empty = await submitImport(client, {})
     assert.equal(empty.status, 400)
@@ -151,7 +151,7 @@ describe('lists as files', () => {
     assert.deepEqual(await getListNames(client), [])
   })
 
-  test('a text outlives its form and its session, and who sent a file is told to choose it again', async t => {
+  test('pasted text survives an expired form or session, and a file has to be chosen again', async t => {
     const client = await signedIn(t, site.server)
     const text = '2 kg batatas\n<b>pão</b>'
     const form = { csrf_token: 'old', text, do: 'look', name: '', operation: 'a-key' }
@@ -187,7 +187,7 @@ describe('lists as files', () => {
     }
   })
 
-  test('a form of another site, or without a token, makes nothing', async t => {
+  test('a cross-site form, or one without a CSRF token, imports nothing', async t => {
     const client = await signedIn(t, site.server)
     const crossSite = await submitImport(client, { text: 'leite', do: 'import' }, { origin: 'https://example.org' })
     assert.equal(crossSite.status, 403)

@@ -8,10 +8,10 @@ const newOperation = () => randomBytes(16).toString('base64url')
 
 const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...addItemForm(client), ...form })
 
-forEachEngine('an addition’s key', engine => {
+forEachEngine('idempotency of adding an item', engine => {
   const site = sharedSite(engine)
 
-  test('a program that adds gets 201, and 200 when it repeats itself', async t => {
+  test('a JSON client gets 201, and 200 for a retry', async t => {
     const client = await signedIn(t, site.server)
     const form = itemForm(client)
     const first = await client.post('/carrinho/', form, acceptJson)
@@ -23,7 +23,7 @@ forEachEngine('an addition’s key', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('a double click, both at the same moment, adds once', async t => {
+  test('concurrent submissions of the same form add the item once', async t => {
     const client = await signedIn(t, site.server)
     const form = legacyAddForm(client)
     const responses = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
@@ -34,7 +34,7 @@ forEachEngine('an addition’s key', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('every page brings a new operation, so that the same can be added once it is gone', async t => {
+  test('every page has a new idempotency key, so a deleted item can be added again', async t => {
     const client = await signedIn(t, site.server)
     const first = client.hidden('operation')
     await client.addItem({ tipo: 'Ovos', quantidade: 6 })
@@ -48,7 +48,7 @@ forEachEngine('an addition’s key', engine => {
     )
   })
 
-  test('what the first releases’ form and programs send is a row for each addition, and one for a repeated one', async t => {
+  test('the legacy form and JSON clients get one row per addition, and none for a retry with the same key', async t => {
     const client = await signedIn(t, site.server)
     const eggs = { tipo: 'Ovos', quantidade: 6 }
     const send = async (form: Record<string, string>, headers = {}) =>
@@ -68,7 +68,7 @@ forEachEngine('an addition’s key', engine => {
     )
   })
 
-  test('one operation with another content is refused, and the form comes back with a new one', async t => {
+  test('reusing a key with different content returns 409, and the form again with a new key', async t => {
     const client = await signedIn(t, site.server)
     const form = itemForm(client)
     assert.equal((await client.post('/carrinho/', form)).status, 303)
@@ -84,7 +84,7 @@ forEachEngine('an addition’s key', engine => {
     assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['Laranjas', 'Peras'])
   })
 
-  test('two people may use the same operation', async t => {
+  test('two accounts can use the same key', async t => {
     const operation = newOperation()
     for (const client of [await signedIn(t, site.server), await signedIn(t, site.server)]) {
       const response = await client.post('/carrinho/', itemForm(client, { operation }), acceptJson)
@@ -93,7 +93,7 @@ forEachEngine('an addition’s key', engine => {
     }
   })
 
-  test('any text will do as an operation', async t => {
+  test('any string is accepted as a key', async t => {
     const client = await signedIn(t, site.server)
     for (const operation of ['x'.repeat(500), '🍊', "' or 1=1", '\u0000', ' ']) {
       const response = await client.post('/carrinho/', { ...legacyAddForm(client), operation }, acceptJson)
@@ -101,7 +101,7 @@ forEachEngine('an addition’s key', engine => {
     }
   })
 
-  test('the same key with another note is another request', async t => {
+  test('the same key with a different note returns 409', async t => {
     const client = await signedIn(t, site.server)
     const form = itemForm(client, { note: 'um' })
     for (const [note, status] of [

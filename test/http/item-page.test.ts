@@ -12,14 +12,14 @@ import {
   visibleText
 } from '../helper.ts'
 
-describe('changing an item', () => {
+describe('the item edit page', () => {
   const site = sharedSite('sqlite')
   const openEditForm = async (client: Client, id: number | undefined) => {
     const { status, text } = await client.get(`/carrinho/artigo/${id}`)
     assert.equal(status, 200)
     return parseFormFields(text, /<form method="post" action="[^"]*\/artigo\//)
   }
-  /** What the form that begins so would send. */
+  /** Returns the fields that the form starting with `openingTag` would submit. */
   const parseFormFields = (text: string, openingTag: RegExp) => {
     const [form = ''] = new RegExp(`${openingTag.source}[\\s\\S]*?</form>`).exec(text) ?? []
     const inputs = findTags(form, 'input').map(({ name = '', value = '' }) => [name, value])
@@ -27,7 +27,7 @@ describe('changing an item', () => {
     return Object.fromEntries([...inputs, ['note', decodeHtml(note)]]) as Record<string, string>
   }
 
-  test('sends what was changed alone: two devices change two fields, and both hold', async t => {
+  test('saves only the changed fields, so edits of different fields from two devices both apply', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await getItemRows(client))[0]?.id
@@ -57,7 +57,7 @@ describe('changing an item', () => {
     )
   })
 
-  test('loses nothing that was typed where the form had expired, nor what was there before', async t => {
+  test('an expired form preserves the input, and resubmitting it keeps a concurrent edit', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await getItemRows(client))[0]?.id
@@ -75,7 +75,7 @@ describe('changing an item', () => {
     assert.deepEqual([row?.thousandths, row?.unit, row?.note, row?.local], [4000, 'l', input.note, ''])
   })
 
-  test('goes on after a login with what was typed, on the same page, in any list', async t => {
+  test('after a login, returns to the edit page with the input preserved', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await getItemRows(client))[0]?.id
@@ -98,7 +98,7 @@ describe('changing an item', () => {
     assert.deepEqual([row?.thousandths, row?.unit, row?.note], [4000, 'l', 'fresco & frio'])
   })
 
-  test('takes back nothing of another’s after something was wrong in it', async t => {
+  test('resubmitting after a validation error does not revert a concurrent edit', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await getItemRows(client))[0]?.id
@@ -112,7 +112,7 @@ describe('changing an item', () => {
     assert.deepEqual([row?.thousandths, row?.unit, row?.note], [4000, 'l', 'fresco'])
   })
 
-  test('shows both values where two changed the same field, and keeps the one that is chosen', async t => {
+  test('a conflict on one field shows both values, and saves the chosen one', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await getItemRows(client))[0]?.id
@@ -137,7 +137,7 @@ describe('changing an item', () => {
     assert.equal((await getItemRows(client))[0]?.local, 'Aldi')
   })
 
-  test('keeps another’s change of a field that was not touched, after a choice about a different field', async t => {
+  test('resolving a conflict keeps the concurrent edit of an untouched field', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await getItemRows(client))[0]?.id
@@ -151,7 +151,7 @@ describe('changing an item', () => {
     assert.deepEqual([row?.local, row?.quantidade, row?.note], ['Aldi', 7, 'sem lactose'])
   })
 
-  test('says what is wrong at the field, and what is gone', async t => {
+  test('invalid input gets a field error, and a deleted item redirects to the list with a notice', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const id = (await getItemRows(client))[0]?.id

@@ -20,10 +20,10 @@ const acceptJson = { accept: 'application/json' }
 
 const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...addItemForm(client), ...form })
 
-forEachEngine('the list', engine => {
+forEachEngine('adding, listing and deleting items', engine => {
   const site = sharedSite(engine)
 
-  test('an item that was added is on the list, as page and as JSON', async t => {
+  test('an added item appears on the list page and in its JSON', async t => {
     const client = await signedIn(t, site.server)
     const response = await client.addItem({ tipo: 'Maçãs', quantidade: 12, local: 'Mercado do Bolhão' })
     assert.equal(response.status, 303)
@@ -42,7 +42,7 @@ forEachEngine('the list', engine => {
     assert.ok(body.databaseNode)
   })
 
-  test('an item is deleted by the guide’s form, and by a program', async t => {
+  test('an item can be deleted with the legacy form and with JSON', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Uvas' })
     await client.addItem({ tipo: 'Figos' })
@@ -62,7 +62,7 @@ forEachEngine('the list', engine => {
     assert.equal(removed.headers.location, undefined)
   })
 
-  test('what is not mine and what is not there get the same answer, and nothing is deleted', async t => {
+  test('deleting another account’s item gets the same response as an unknown id, and deletes nothing', async t => {
     const owner = await signedIn(t, site.server)
     await owner.addItem()
     const [item] = await owner.items()
@@ -95,14 +95,14 @@ forEachEngine('the list', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('people see their own items only', async t => {
+  test('an account sees only its own items', async t => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     await ana.addItem({ tipo: 'Segredo da Ana' })
     assert.deepEqual(await rui.items(), [])
     assert.ok(!(await rui.get('/carrinho/')).text.includes('Segredo da Ana'))
   })
 
-  test('a long list comes in pages of five hundred, newest first, and whole as JSON', async t => {
+  test('a long list has pages of 500, newest first, and is complete as JSON', async t => {
     const client = await signedIn(t, site.server)
     const [customer] = await site.database.query(
       `select id_cliente as id from clientes where email = '${client.account.email}'`
@@ -131,7 +131,7 @@ forEachEngine('the list', engine => {
     assert.equal((await client.items()).length, 1250)
   })
 
-  test('a page position that makes no sense shows a page, not an error', async t => {
+  test('invalid pagination parameters show a page, not an error', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     for (const before of ['', '-1', '0', 'abc', '1e99', "1' or '1'='1", '9'.repeat(30)]) {
@@ -144,7 +144,7 @@ forEachEngine('the list', engine => {
     assert.equal(status, 200)
   })
 
-  test('text is stored and shown literally, whatever is in it', async t => {
+  test('text with markup or special characters is stored and shown literally', async t => {
     const client = await signedIn(t, site.server)
     const texts = [
       '<script>alert(1)</script>',
@@ -172,12 +172,12 @@ forEachEngine('the list', engine => {
     assert.ok(!html.includes('<script>alert(1)'))
     assert.ok(!html.includes('<img src=x'))
     const cells = [...html.matchAll(/<span class="i">([\s\S]*?)<\/span>/g)].map(([, cell = '']) => cell)
-    // What is bought in two shops, as their names have a comma between them, is under both.
+    // A comma separates shop names, so some items are listed under two shops.
     const shown = new Set(cells.map(cell => visibleText(cell).trim()))
     assert.deepEqual([...shown].sort(), texts.map(text => text.replace(/\s+/g, ' ')).sort())
   })
 
-  test('a note is kept, shown under the name and escaped, and an item needs none', async t => {
+  test('an optional note is stored, and shown escaped under the name', async t => {
     const client = await signedIn(t, site.server)
     const notes = ['Do mais maduro', 'uma linha\nou <b>duas</b> & "aspas"', '🍊'.repeat(500)]
     for (const [n, note] of notes.entries()) {
@@ -207,7 +207,7 @@ forEachEngine('the list', engine => {
     }
   })
 
-  test('a note that is too long, or has what cannot be kept, is told at the field and kept in a refused form', async t => {
+  test('an overlong note or one with control characters gets a field error, and a rejected form preserves the note', async t => {
     const client = await signedIn(t, site.server)
     for (const note of ['ã'.repeat(501), 'a\u0007b']) {
       const form = itemForm(client, { note })
@@ -232,7 +232,7 @@ forEachEngine('the list', engine => {
     assert.equal(new URL(next, site.server.url).searchParams.get('note'), note)
   })
 
-  test('a name with markup in it is shown literally everywhere', async t => {
+  test('an account name with markup is escaped on every page', async t => {
     const client = new Client(t, site.server)
     await client.signup({ ...newAccount(), name: '<b>Ana</b> "🧺"' })
     for (const path of ['/', '/carrinho/', '/conta']) {
@@ -276,7 +276,7 @@ forEachEngine('the list', engine => {
 
   for (const [field, value] of cases) {
     const label = JSON.stringify(value.length > 20 ? `${value.slice(0, 5)}… (${value.length})` : value)
-    test(`${field} ${label} is told at the field, with what was typed kept`, async () => {
+    test(`${field} ${label} gets a field error, and the input is preserved`, async () => {
       const form = itemForm(client, { ...valid, [field]: value })
       const response = await client.post('/carrinho/', form)
       assert.equal(response.status, 400)
@@ -302,7 +302,7 @@ forEachEngine('the list', engine => {
     })
   }
 
-  test('all that is wrong is told at once', async t => {
+  test('all invalid fields are reported at once', async t => {
     const client = await signedIn(t, site.server)
     const response = await client.post(
       '/carrinho/',
@@ -313,21 +313,21 @@ forEachEngine('the list', engine => {
     assert.deepEqual(Object.keys(fields).sort(), ['local', 'product_type', 'quantity'])
   })
 
-  test('a form without its fields is told so', async t => {
+  test('an empty form gets a field error', async t => {
     const client = await signedIn(t, site.server)
     const response = await client.post('/carrinho/', {})
     assert.equal(response.status, 400)
     assert.equal(findInput(response.text, 'product_type')?.['aria-invalid'], 'true')
   })
 
-  test('what was corrected is added, with the form that came back', async t => {
+  test('a rejected form can be corrected and resubmitted', async t => {
     const client = await signedIn(t, site.server)
     assert.equal((await client.post('/carrinho/', itemForm(client, { quantity: '0' }))).status, 400)
     assert.equal((await client.post('/carrinho/', itemForm(client))).status, 303)
     assert.equal((await client.items()).length, 1)
   })
 
-  test('140 characters and the numbers 1 and 9999 are fine', async t => {
+  test('texts of 140 characters and quantities of 1 and 9999 are accepted', async t => {
     const client = await signedIn(t, site.server)
     for (const [text, quantity] of [
       ['x'.repeat(140), '1'],

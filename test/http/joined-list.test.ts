@@ -8,7 +8,7 @@ import { sharedSite, signedIn } from '../helper.ts'
 const site = sharedSite('sqlite')
 const translate = getTranslatorForLanguage('pt')
 
-test('links back to the list lead to the joined one, not to the member’s own empty list', async t => {
+test('“back to the list” links lead to the joined list, not to the member’s own empty list', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
   await rui.get(`${await joinList(ana, rui)}/`)
   for (const path of ['/', '/logout']) {
@@ -16,7 +16,7 @@ test('links back to the list lead to the joined one, not to the member’s own e
   }
 })
 
-test('a reader is not asked to write, and sees no button that does nothing', async t => {
+test('a viewer sees no prompt to add items and no row buttons', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
   const list = `${await joinList(ana, rui, { role: 'reader' })}/`
   const { text: empty } = await rui.get(list)
@@ -31,7 +31,7 @@ test('a reader is not asked to write, and sees no button that does nothing', asy
   assert.doesNotMatch(rows, /<button/)
 })
 
-test('only its owner is offered to bring an archived list back', async t => {
+test('only the owner is offered to unarchive a list', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
   const base = String((await ana.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
   await acceptInvitation(rui, await createInvitationLink(ana, {}, base))
@@ -40,7 +40,7 @@ test('only its owner is offered to bring an archived list back', async t => {
   assert.doesNotMatch((await rui.get('/listas/')).text, /\/repor"/)
 })
 
-test('a reader who fills the list from another is refused as for any other change', async t => {
+test('a viewer who fills the list from another list gets 403', async t => {
   const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
   const to = (await joinList(ana, rui, { role: 'reader' })).replace('/listas/', '')
   await rui.addItem()

@@ -5,10 +5,10 @@ import { startInProcessServer } from '../helper/in-process.ts'
 import { createInvitationLink } from '../helper/invitations.ts'
 import { Client, needsManyRows, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-describe('links behind one IP address', () => {
+describe('rate limits of public links, per IP address', () => {
   const site = sharedSite('sqlite', {}, startInProcessServer)
 
-  /** All requests of `network` come from one address. */
+  /** All requests of the `network` client come from one IP address. */
   const setUp = async (t: TestContext) => {
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
     return { owner: await signedIn(t, site.server), network: new Client(t, site.server) }
@@ -17,7 +17,7 @@ describe('links behind one IP address', () => {
     for (let n = 1; n <= times; n++) assert.equal((await client.get(path)).status, status, `request ${n}`)
   }
 
-  test('30 guest pages poll for a minute, and each ticks an item', async t => {
+  test('30 guest pages can poll for a minute, and each tick an item', async t => {
     const { owner, network } = await setUp(t)
     await owner.addItem()
     const done = String((await owner.items())[0]?.id)

@@ -11,11 +11,11 @@ import {
 } from '../helper/row-forms.ts'
 import { findTags, forEachEngine, type Scope, sharedSite, visibleText } from '../helper.ts'
 
-forEachEngine('the rows of a list', engine => {
+forEachEngine('row actions of a list', engine => {
   const site = sharedSite(engine)
   const signInWithItems = (t: Scope, ...names: string[]) => signedInWithItems(t, site, ...names)
 
-  test('keep the state that was sent, however often it is sent', async t => {
+  test('a retried tick is applied once, even after a later untick', async t => {
     const client = await signInWithItems(t, 'Leite')
     const id = (await findItemRow(client, 'Leite'))?.id
     const body = { done: [id], open: [], operation: 'tick-once' }
@@ -29,7 +29,7 @@ forEachEngine('the rows of a list', engine => {
     assert.equal((await findItemRow(client, 'Leite'))?.done, false, 'a late retry changes nothing')
   })
 
-  test('are not said to be done with by a request that names nothing to do to them', async t => {
+  test('a request without the action’s fields gets 400, not a success', async t => {
     const client = await signInWithItems(t, 'Leite')
     const id = (await findItemRow(client, 'Leite'))?.id
     for (const action of ['marcar', 'quantidade', 'limpar', 'anular']) {
@@ -40,7 +40,7 @@ forEachEngine('the rows of a list', engine => {
     assert.ok(await findItemRow(client, 'Leite'))
   })
 
-  test('that are there no more are told of, and brought back: also by who ticks, counts or opens them', async t => {
+  test('ticking, adjusting, opening or editing a deleted item reports the deletion and offers an undo', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const form = await buildRowForm(client, '/carrinho/', 'Leite')
     const id = (await findItemRow(client, 'Leite'))?.id
@@ -67,7 +67,7 @@ forEachEngine('the rows of a list', engine => {
     await submitRowForm(client, '/carrinho/quantidade', [...(await buildRowForm(client)), ['step', `${id}:1000`]])
     assert.match(await getPageText(), /«Leite» já não está na lista: foi apagado entretanto/)
 
-    // Scripts are told the same, and which change it was.
+    // JSON clients get the same message, and the version of the change that removed the item.
     for (const [action, body] of [
       ['marcar', { done: [id], open: [] }],
       ['quantidade', { step: `${id}:1000` }]
@@ -81,7 +81,7 @@ forEachEngine('the rows of a list', engine => {
     }
   })
 
-  test('that were cleared or moved meanwhile are brought back, too, all of them or none', async t => {
+  test('items that were cleared or moved meanwhile can be restored, if a single change removed them', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão', 'Sal')
     const form = await buildRowForm(client, '/carrinho/', 'Leite', 'Pão')
     const getItemId = async (type: string) => (await findItemRow(client, type))?.id
@@ -95,7 +95,7 @@ forEachEngine('the rows of a list', engine => {
     assert.match(await submitUndo(client), /Anulado/)
     assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), ['Leite', 'Pão', 'Sal'])
 
-    // By two changes: which of them to take back is for the history to tell.
+    // Removed by two changes: no undo is offered, and the user has to pick one in the history.
     for (const id of [milk, bread]) await client.postJson('/apagar_artigo', { id })
     const result = (await client.postJson('/carrinho/marcar', { done: [milk, bread], open: [] })).json()
     assert.equal((result as Record<string, unknown>).removedBy, undefined)
@@ -116,7 +116,7 @@ forEachEngine('the rows of a list', engine => {
     assert.ok(await findItemRow(client, 'Sal'))
   })
 
-  test('have + and −, each press once, between limits', async t => {
+  test('+ and − apply each press once, within the quantity limits', async t => {
     const client = await signInWithItems(t, 'Leite')
     const id = (await findItemRow(client, 'Leite'))?.id
     const form = await buildRowForm(client)
@@ -132,7 +132,7 @@ forEachEngine('the rows of a list', engine => {
     assert.match(await submitUndo(client), /Anulado|Nada foi anulado/)
   })
 
-  test('that are in the basket are cleared as they were seen: what was unticked meanwhile stays', async t => {
+  test('clearing ticked items keeps those that changed after the page was loaded', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão', 'Sal')
     await submitRowForm(client, '/carrinho/marcar', await buildRowForm(client, '/carrinho/', 'Leite', 'Pão'))
     const staleForm = await buildRowForm(client, '/carrinho/', 'Leite', 'Pão')
@@ -147,7 +147,7 @@ forEachEngine('the rows of a list', engine => {
     assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), ['Leite', 'Pão', 'Sal'])
   })
 
-  test('of a long list have the basket on every page, and what is cleared is what the page showed', async t => {
+  test('a long list shows ticked items on every page, and clearing removes only those shown', async t => {
     const client = await signInWithItems(t)
     const [customer] = await site.database.query(
       `select id_cliente as id from clientes where email = '${client.account.email}'`
@@ -179,7 +179,7 @@ forEachEngine('the rows of a list', engine => {
     await submitRowForm(client, '/carrinho/limpar', await buildRowForm(client, '/carrinho/', ...first.ticked))
     assert.equal((await getItemRows(client)).length, 520)
 
-    // Of a large basket each page has a part.
+    // Many ticked items are split across the pages.
     await insertRows(buildRows(450, 'cesto', n => 1_000 + n))
     const pages = [await readPage(1), await readPage(2), await readPage(3)]
     assert.deepEqual(
@@ -203,7 +203,7 @@ forEachEngine('the rows of a list', engine => {
     assert.equal((await getItemRows(client)).filter(({ done }) => done).length, 450)
   })
 
-  test('are said to be as they are again after an undo', async t => {
+  test('the message after an undo describes the restored state', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const [milk, bread] = [(await findItemRow(client, 'Leite'))?.id, (await findItemRow(client, 'Pão'))?.id]
     const write = async (path: string, body: object) =>
@@ -220,7 +220,7 @@ forEachEngine('the rows of a list', engine => {
     }
   })
 
-  test('come back as they were when a deletion is taken back, once', async t => {
+  test('undoing a deletion restores the item unchanged, and works only once', async t => {
     const client = await signInWithItems(t, 'Leite')
     const before = await getItemRows(client)
     await submitRowForm(client, '/apagar_artigo', [...(await buildRowForm(client)), ['id', String(before[0]?.id)]])
@@ -237,7 +237,7 @@ forEachEngine('the rows of a list', engine => {
     assert.equal((await client.postJson('/carrinho/anular', { version: 999 })).status, 404)
   })
 
-  test("are not to be had by others: nothing of another's list is changed, and the answer is that of what is not there", async t => {
+  test('actions on another account’s list or item change nothing, and its list returns 404', async t => {
     const ana = await signInWithItems(t, 'Leite')
     const [row] = await getItemRows(ana)
     const rui = await signInWithItems(t, 'Arroz')
@@ -261,7 +261,7 @@ forEachEngine('the rows of a list', engine => {
     assert.deepEqual(await getItemRows(ana), before)
   })
 
-  test('refuse what no page sends', async t => {
+  test('malformed action bodies get 400', async t => {
     const client = await signInWithItems(t, 'Leite')
     await client.get('/carrinho/')
     for (const [action, body] of [

@@ -14,11 +14,11 @@ import {
 } from '../helper/row-forms.ts'
 import { type Client, findInput, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-describe('the rows of a list, without scripts', () => {
+describe('the list form without JavaScript', () => {
   const site = sharedSite('sqlite')
   const signInWithItems = (t: Scope, ...names: string[]) => signedInWithItems(t, site, ...names)
 
-  test('are counted, ticked and deleted by buttons that keep what was typed above, and send nothing of it', async t => {
+  test('the adjust, tick and delete buttons preserve the entry text without adding it', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const { id = 0 } = (await findItemRow(client, 'Leite')) ?? {}
     for (const [path, button] of [
@@ -48,7 +48,7 @@ describe('the rows of a list, without scripts', () => {
     )
   })
 
-  test('an item’s quantity saves the boxes, and leads to its page, where it is counted and deleted', async t => {
+  test('an item’s quantity button saves the ticks and opens the item page, which can adjust and delete', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const id = String((await findItemRow(client, 'Leite'))?.id)
     for (const boxes of [['Pão'], ['Pão']]) {
@@ -67,7 +67,7 @@ describe('the rows of a list, without scripts', () => {
     )
   })
 
-  test('an addition without a word is refused at the field that was sent', async t => {
+  test('an empty addition gets an error at the submitted field', async t => {
     const client = await signInWithItems(t, 'Leite')
     for (const [input, field] of [
       [{ entry: '' }, 'entry'],
@@ -85,7 +85,7 @@ describe('the rows of a list, without scripts', () => {
     )
   })
 
-  test('save their boxes, also of another list, by the buttons that choose a language and log out on pages of release 0.3', async t => {
+  test('the language and logout buttons of release 0.3 pages save the ticks, on any list', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     await client.get('/listas/')
     await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
@@ -113,7 +113,7 @@ describe('the rows of a list, without scripts', () => {
       await submitRowForm(client, `${path}idioma`, [...(await buildRowForm(client, path, name)), ['lang', 'pt']])
       assert.match((await client.get(path)).text, /<html lang="pt/)
     }
-    // An item that is gone is told of, and nobody else's list is written to.
+    // A deleted item is reported, and another account's list is not written to.
     const form = await buildRowForm(client, '/carrinho/', 'Leite', 'Pão')
     await client.postJson('/apagar_artigo', { id: (await findItemRow(client, 'Pão'))?.id })
     await submitRowForm(client, '/carrinho/idioma', [...form, ['lang', 'pt']])
@@ -130,7 +130,7 @@ describe('the rows of a list, without scripts', () => {
     assert.deepEqual((await getTickedNames(other)).sort(), ['bolo', 'gelado'])
   })
 
-  test('are ticked and unticked without scripts, and what another device ticked meanwhile stays', async t => {
+  test('ticking and unticking keeps what another device ticked meanwhile', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão', 'Sal')
     const form = await buildRowForm(client, '/carrinho/', 'Leite')
     const salt = await findItemRow(client, 'Sal')
@@ -149,7 +149,7 @@ describe('the rows of a list, without scripts', () => {
     assert.equal((await findItemRow(client, 'Sal'))?.done, true)
   })
 
-  test('without scripts, what was ticked and not saved yet is saved by whatever button is pressed', async t => {
+  test('every button saves the unsaved ticks', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão', 'Sal', 'Café')
     const salt = await findItemRow(client, 'Sal')
     const getTickedNames = async () => (await getItemRows(client)).flatMap(row => (row.done ? [row.tipo] : [])).sort()
@@ -174,7 +174,7 @@ describe('the rows of a list, without scripts', () => {
     await submitRowForm(client, '/carrinho/', [...(await buildRowForm(client, '/carrinho/', 'Pão')), ['entry', 'Chá']])
     assert.deepEqual(await getTickedNames(), ['Pão'])
     assert.ok(await findItemRow(client, 'Chá'))
-    // Unticked, and the basket cleared in one go: it stays, and so does what was ticked just now.
+    // Untick and clear in one request: the unticked item stays, and so does the newly ticked one.
     await submitRowForm(client, '/carrinho/limpar', await buildRowForm(client, '/carrinho/', 'Chá'))
     assert.deepEqual((await getItemRows(client)).map(({ tipo, done }) => [tipo, done]).sort(), [
       ['Café', false],
@@ -183,7 +183,7 @@ describe('the rows of a list, without scripts', () => {
     ])
   })
 
-  test('without scripts, a page of release 0.3 sends both of its forms that add, and nothing that was written is lost', async t => {
+  test('a release 0.3 page submits both add forms at once, and no input is lost', async t => {
     const client = await signInWithItems(t, 'Leite')
     const buildFields = (type: string, quantity = '1'): [string, string][] => [
       ['product_type', type],
@@ -210,7 +210,7 @@ describe('the rows of a list, without scripts', () => {
     assert.equal(findInput(invalid.text, 'entry')?.value, 'arroz')
     assert.deepEqual(await getNames(), ['Leite', 'Pão', 'Sal', 'laranjas'])
     assert.equal((await findItemRow(client, 'Leite'))?.done, true, 'the tick was saved too')
-    // The Enter key on a box.
+    // Pressing Enter on a checkbox.
     await submitRowForm(client, '/carrinho/', [
       ...(await buildRowForm(client, '/carrinho/', 'Leite', 'Sal')),
       ['entry', ''],
@@ -225,7 +225,7 @@ describe('the rows of a list, without scripts', () => {
     assert.equal(empty.status, 400, 'no text and no new tick')
   })
 
-  test('a form that is sent again ticks and counts once, and does not take back what somebody did since', async t => {
+  test('a resubmitted form ticks and adjusts once, and does not revert later changes', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const [milk, bread] = [await findItemRow(client, 'Leite'), await findItemRow(client, 'Pão')]
     const form: [string, string][] = [
@@ -241,7 +241,7 @@ describe('the rows of a list, without scripts', () => {
     ])
   })
 
-  test('a request that does not say that boxes were sent unticks nothing', async t => {
+  test('a request without the boxes field unticks nothing', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão', 'Sal')
     await submitRowForm(client, '/carrinho/marcar', await buildRowForm(client, '/carrinho/', 'Leite', 'Pão'))
     const salt = await findItemRow(client, 'Sal')
@@ -264,7 +264,7 @@ describe('the rows of a list, without scripts', () => {
     assert.equal(await findItemRow(client, 'Sal'), undefined)
   })
 
-  test('say that what was ticked is there no more, also where another button was pressed', async t => {
+  test('reports that a ticked item was deleted, also when another button was pressed', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const [milk, bread] = [await findItemRow(client, 'Leite'), await findItemRow(client, 'Pão')]
     const form = await buildRowForm(client, '/carrinho/', 'Leite')
@@ -273,7 +273,7 @@ describe('the rows of a list, without scripts', () => {
     assert.match(visibleText((await client.get('/carrinho/')).text), /Pão: 3. Outro que tinha marcado já não está/)
   })
 
-  test('without scripts one comes back to the shop and the page that one was looking at', async t => {
+  test('redirects back to the same shop filter and page', async t => {
     const client = await signInWithItems(t, 'Leite')
     const id = (await findItemRow(client, 'Leite'))?.id
     const form: [string, string][] = [...(await buildRowForm(client)), ['loja', 'Pingo Doce'], ['pagina', '2']]
@@ -284,7 +284,7 @@ describe('the rows of a list, without scripts', () => {
   })
 })
 
-/** Sends it as this client, in place of the lab's browser. */
+/** Sends a submission of the lab's page model through this client instead of the lab's browser. */
 async function submitAsClient(client: Client, submission: WriteRequest | undefined): Promise<void> {
   const post = async ({ path, form }: FormSubmission) =>
     submitRowForm(client, path, Object.entries(form) as [string, string][])

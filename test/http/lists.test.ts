@@ -13,7 +13,7 @@ import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText }
 forEachEngine('lists', engine => {
   const site = sharedSite(engine)
 
-  test('one of what has no unit has no number beside its name, on any page', async t => {
+  test('a quantity of 1 without a unit is hidden on every page', async t => {
     const client = await signedIn(t, site.server)
     await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Batatas', quantidade: 3, local: '' })
@@ -28,7 +28,7 @@ forEachEngine('lists', engine => {
     }
   })
 
-  test('are made, renamed, put away, taken back, deleted and restored with what was on them', async t => {
+  test('a list can be created, renamed, archived, unarchived, deleted and restored with its items', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'Festa da Ana')
     await client.addItem({ tipo: 'Pão' })
@@ -82,7 +82,7 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await queryItemNames(site, client, id), ['Pão'])
   })
 
-  test('a list that is restored by a double click is named in the message', async t => {
+  test('a double click on restore still names the list in the message', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     await submitForm(client, `/listas/${id}/apagar-lista`)
@@ -90,7 +90,7 @@ forEachEngine('lists', engine => {
     assert.match(visibleText((await client.get(`/listas/${id}/`)).text), /«Festa»/)
   })
 
-  test('a list that is deleted by a double click leads to all lists, not to an error', async t => {
+  test('a double click on delete redirects to the overview, not to an error', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     for (let click = 0; click < 2; click++) {
@@ -100,7 +100,7 @@ forEachEngine('lists', engine => {
     assert.match(visibleText((await client.get('/listas/')).text), /«Festa»/)
   })
 
-  test('a form that is sent twice makes one list, and for something else it is refused', async t => {
+  test('a resubmitted form creates one list, and reusing its key for another name returns 409', async t => {
     const client = await signedIn(t, site.server)
     await client.get('/listas/')
     const operation = client.hidden('operation') ?? ''
@@ -119,7 +119,7 @@ forEachEngine('lists', engine => {
     assert.equal((await getAllLists(client)).lists.length, 2)
   })
 
-  test('a name that is blank, too long or cannot be seen is refused at its field', async t => {
+  test('a blank, overlong or invisible name gets a field error', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'x'.repeat(80))
     for (const name of ['', '   ', 'x'.repeat(81), 'a\u0000b', '\u200b']) {
@@ -136,7 +136,7 @@ forEachEngine('lists', engine => {
     assert.equal((await getAllLists(client)).lists.length, 2)
   })
 
-  test('there are 200 at most', async t => {
+  test('an account can have at most 200 lists', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     const owner = await getAccountId(site, client)
@@ -148,7 +148,7 @@ forEachEngine('lists', engine => {
     assert.equal(findInput(response.text, 'name')?.value, 'Mais uma')
   })
 
-  test('the first list stays, and can be called something else', async t => {
+  test('the first list can be renamed, but not archived or deleted', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     for (const path of ['guardar', 'apagar-lista']) {
@@ -163,12 +163,12 @@ forEachEngine('lists', engine => {
     assert.equal((await submitForm(client, '/carrinho/nome', { name: 'Semana' })).status, 303)
     const [first] = (await getAllLists(client)).lists
     assert.deepEqual([first?.name, first?.open, first?.isFirst], ['Semana', 1, true])
-    // By its number, too.
+    // Also when addressed by its id.
     assert.equal((await submitForm(client, `/listas/${first?.id}/nome`, { name: 'Mês' })).status, 303)
     assert.equal((await getAllLists(client)).lists[0]?.name, 'Mês')
   })
 
-  test('the site’s navigation leads to the list that was open last, and marks no page but that which is open', async t => {
+  test('the navigation links to the last opened list, and sets aria-current only for the current page', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     const getNavLinks = async (path: string) => {
@@ -191,7 +191,7 @@ forEachEngine('lists', engine => {
     }
   })
 
-  test('after the next login the list opens that was open last in this browser', async t => {
+  test('login redirects to the list that was last opened in this browser', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'Última')
     const owner = await getAccountId(site, client)
@@ -207,7 +207,7 @@ forEachEngine('lists', engine => {
     assert.equal((await client.get('/listas/ultima')).headers.location, `/listas/${id}/`)
     await submitForm(client, `/listas/${id}/apagar-lista`)
     assert.equal((await client.get('/listas/ultima')).headers.location, '/carrinho/')
-    // Another's number in the cookie leads nowhere, and another account is not led there.
+    // The cookie is ignored if it names another account's list, or was set for another account.
     const other = await signedIn(t, site.server)
     other.cookies.set('carrinho_list', `${await getAccountId(site, other)}.${id}`)
     assert.equal((await other.get('/listas/ultima')).headers.location, '/carrinho/')
@@ -216,7 +216,7 @@ forEachEngine('lists', engine => {
     assert.equal((await other.tryLogin(other.account)).headers.location, '/carrinho/')
   })
 
-  test('are printed by shop and sent as text, without what is in the basket', async t => {
+  test('the print and text views group by shop, and omit ticked items', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Pão <b>', quantidade: 2, local: 'Padaria' })
     await client.addItem({ tipo: 'Leite', quantidade: 1, local: 'Mercado' })
@@ -232,15 +232,15 @@ forEachEngine('lists', engine => {
     assert.match(plain.headers['content-type'] ?? '', /^text\/plain/)
     assert.equal(plain.text, '# Mercado\n- Leite\n\n# Padaria\n- 2 Pão <b>\n')
     const html = await client.get('/carrinho/texto')
-    // The line end after the tag is none of the text.
+    // HTML ignores the newline after the opening textarea tag.
     assert.match(html.text, /<textarea[^>]*>\n# Mercado\n- Leite\n\n# Padaria\n- 2 Pão &lt;b&gt;<\/textarea>/)
   })
 })
 
-forEachEngine('another’s lists', engine => {
+forEachEngine('access to other accounts’ lists', engine => {
   const site = sharedSite(engine)
 
-  test('are not there in any route, exactly as those that never were, and nothing happens to them', async t => {
+  test('every route returns the same 404 as for an unknown list, and changes nothing', async t => {
     const owner = await signedIn(t, site.server)
     const foreignList = await createListViaForm(owner, 'Segredo')
     await owner.addItem({ tipo: 'segredo' })
@@ -319,7 +319,7 @@ forEachEngine('another’s lists', engine => {
     }
     assert.deepEqual(await snapshot(), before)
 
-    // Another's item, named on one's own list, is none of it.
+    // Another account's item id is ignored on the caller's own list.
     await client.get('/carrinho/mover')
     const foreignItem = { id: String(copied?.id_compras), to: String(ownList), do: 'mover' }
     assert.equal((await client.post('/carrinho/mover', foreignItem)).status, 303)
@@ -327,7 +327,7 @@ forEachEngine('another’s lists', engine => {
     assert.deepEqual(after.items, before.items)
   })
 
-  test('what cannot be a list is not there', async t => {
+  test('a malformed list id returns 404', async t => {
     const client = await signedIn(t, site.server)
     for (const list of ['0', '-1', '1.5', 'abc', '99999999999999', '%00', '1%20or%201']) {
       for (const path of ['opcoes', 'historico', 'imprimir', 'texto', 'mover']) {

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Client, forEachEngine, newAccount, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-forEachEngine('failed logins', engine => {
+forEachEngine('login throttling', engine => {
   const site = sharedSite(engine)
 
-  test('after five failures an account has to wait, and is told how long', async t => {
+  test('after five failures an account gets 429 with Retry-After', async t => {
     const client = await signedIn(t, site.server)
     const attacker = new Client(t, site.server)
     for (let failure = 1; failure <= 5; failure++) {
@@ -21,7 +21,7 @@ forEachEngine('failed logins', engine => {
     assert.equal((await client.addItem()).status, 303)
   })
 
-  test('an unknown account has to wait just the same', async t => {
+  test('an unknown account is throttled in the same way', async t => {
     const attacker = new Client(t, site.server)
     const { email } = newAccount()
     const statuses = []
@@ -32,7 +32,7 @@ forEachEngine('failed logins', engine => {
     assert.ok(!statuses.slice(0, 5).includes(429), String(statuses))
   })
 
-  test('an address that tries many accounts has to wait, and others do not', async t => {
+  test('an IP address that tries many accounts is throttled, and others are not', async t => {
     const attacker = new Client(t, site.server)
     await attacker.get('/login')
     const guess = () => attacker.post('/login', { email: newAccount().email, password: 'guess' })
@@ -47,7 +47,7 @@ forEachEngine('failed logins', engine => {
     await new Client(t, site.server).login(account)
   })
 
-  test('only failures are written', async t => {
+  test('only failed logins are recorded', async t => {
     const countFailures = async () =>
       Number((await site.database.query('select count(*) as n from login_failures'))[0]?.n ?? Number.NaN)
     const { account } = await signedIn(t, site.server)
@@ -58,7 +58,7 @@ forEachEngine('failed logins', engine => {
     assert.ok((await countFailures()) > before)
   })
 
-  test('a failure long ago no longer counts', async t => {
+  test('failures older than 15 minutes are not counted', async t => {
     const { account } = await signedIn(t, site.server)
     const attacker = new Client(t, site.server)
     for (let failure = 1; failure <= 6; failure++) await attacker.tryLogin({ ...account, password: 'guess' })

@@ -6,7 +6,7 @@ import { Client, newAccount, signedIn } from '../helper.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
-describe('a mail', () => {
+describe('notification mails', () => {
   const site = sharedSiteWithMail('sqlite')
 
   const changeIdentity = async (client: Client, form: Record<string, string>, headers: Record<string, string> = {}) => {
@@ -16,7 +16,7 @@ describe('a mail', () => {
     assert.equal(response.status, 303)
   }
 
-  test('tells of a changed password, in the language of who changed it, and what to do if it was another', async t => {
+  test('a password change sends a mail in the request’s language, with a link to reset the password', async t => {
     for (const [language, subject] of [
       ['pt', 'A sua palavra-passe foi mudada'],
       ['en', 'Your password has been changed'],
@@ -35,7 +35,7 @@ describe('a mail', () => {
     }
   })
 
-  test('tells both addresses of a changed e-mail, and links that went to the former one are void', async t => {
+  test('an e-mail change notifies both addresses, and invalidates reset links sent to the old one', async t => {
     const client = await signedIn(t, site.server)
     const { email: oldEmail, password } = client.account
     const anonymous = new Client(t, site.server)
@@ -52,7 +52,7 @@ describe('a mail', () => {
     assert.equal((await anonymous.get(link)).status, 410)
   })
 
-  test('is not sent for another name, or another spelling of the same e-mail', async t => {
+  test('no mail is sent for a new name, or for the same e-mail address in a different case', async t => {
     const client = await signedIn(t, site.server)
     const { email, password } = client.account
     await changeIdentity(client, { name: 'Rui', email: email.toUpperCase(), password })
@@ -60,7 +60,7 @@ describe('a mail', () => {
     assert.ok(!site.mailbox.mails.some(({ to }) => to.toLowerCase() === email))
   })
 
-  test('has a name as text, in its header, too', async t => {
+  test('a name with special characters is escaped in the To header and the HTML body', async t => {
     const name = 'Ana "Rui" <b>, Sousa; ção'
     const client = new Client(t, site.server)
     const { email } = await client.signup({ ...newAccount(), name })
@@ -72,7 +72,7 @@ describe('a mail', () => {
     assert.ok(mail?.html.includes('Olá, Ana &quot;Rui&quot; &lt;b&gt;, Sousa; ção.'))
   })
 
-  test('goes to the account that it is about, and to nobody who shares a list with it or asked for it', async t => {
+  test('a reset mail goes only to its account, not to the list member who requested it', async t => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     await joinList(ana, rui)
     await rui.post('/recuperar', { email: ana.account.email })

@@ -6,7 +6,7 @@ import { ApiClient, type Client, createApiToken, sharedSite, visibleText } from 
 describe('membership changes in the history', () => {
   const site = sharedSite('sqlite')
 
-  /** Each line as `user: text`, the oldest first. */
+  /** Returns each history entry as `user: text`, oldest first. */
   const readLines = async (client: Client, base: string) => {
     const { text } = await client.get(`${base}/historico`, { 'accept-language': 'en' })
     return [...text.matchAll(/<p>\s*<a href="[^"]*historico\/\d+">(.*?)<\/a>.*?<bdi[^>]*>(.*?)<\/bdi>/gs)]

@@ -15,10 +15,10 @@ import {
   visibleText
 } from '../helper.ts'
 
-/** Pages that were read, and how many more may be: each page of an item or a change is like the next. */
+/** Limits the crawl, as the pages of items and changes are all alike. */
 const MAX_CRAWLED_PATHS = 150
 
-/** What a page leads to and loads, on this server. */
+/** Returns the local URLs that a page links to or loads. */
 function findLocalUrls(html: string): string[] {
   const urls = [
     ...findTags(html, 'a').map(tag => tag.href),
@@ -31,63 +31,55 @@ function findLocalUrls(html: string): string[] {
 }
 
 forEachEngine(
-  'a server that is ready',
+  'a server that has started',
   engine => {
-    // The folder may be on a storage that all web servers share, and that storage fails.
-    test(
-      'needs nothing more of the folder of its release: any page, and all that it loads',
-      needsOwnProcess,
-      async t => {
-        const cliPath = await createFakeRelease(t, '0.3.0')
-        const folder = dirname(dirname(cliPath))
-        const { env: database } = await createTestDatabase(t, engine)
-        const env = { ...database, FILES_DIR: await createTempFolder(t) }
-        const server = await startServer(t, env, { cli: cliPath })
-        for (const part of ['dist', 'views', 'resources', 'migrations', 'package.json']) {
-          await rm(join(folder, part), { recursive: true })
-        }
-
-        const client = new Client(t, server)
-        await client.get('/signup')
-        const rejected = await client.post('/signup', {
-          name: 'Ana',
-          email: 'ana@example.org',
-          password: 'password1234'
-        })
-        assert.equal(rejected.status, 400, 'the list of common passwords is still available')
-        const publicPaths = ['/', '/nowhere', '/login', '/signup', '/servidor', '/cluster']
-        const signedOut = new Set<string>()
-        for (const path of publicPaths) signedOut.add(path)
-        await crawl(client, signedOut)
-
-        await client.signup(newAccount())
-        await client.get('/carrinho/')
-        assert.equal((await client.addItem()).status, 303)
-        const invalid = await client.addItem({ tipo: '' })
-        assert.equal(invalid.status, 400)
-        assert.match(visibleText(invalid.text), /Artigo/)
-        const [item] = await client.items()
-        const visited = new Set([
-          '/',
-          // Where a row's button leads.
-          `/carrinho/artigo/${item?.id}`,
-          '/carrinho/',
-          '/listas/',
-          '/conta',
-          '/conta/apagar',
-          '/lojas',
-          '/api',
-          '/api/v1/openapi.json'
-        ])
-        await crawl(client, visited)
-        for (const path of ['/carrinho/historico', '/carrinho/habituais', '/carrinho/imprimir', '/conta/tokens']) {
-          assert.ok(visited.has(path), `${path} is linked from none of ${[...visited].join(' ')}`)
-        }
-        assert.ok([...visited].some(path => path.endsWith('/fotografias')))
-        assert.ok([...visited].some(path => /^\/static\/app\.\w+\.js$/.test(path)))
-        await client.logout()
+    // The folder may be on shared storage, which can fail.
+    test('serves every page and asset after its release folder is deleted', needsOwnProcess, async t => {
+      const cliPath = await createFakeRelease(t, '0.3.0')
+      const folder = dirname(dirname(cliPath))
+      const { env: database } = await createTestDatabase(t, engine)
+      const env = { ...database, FILES_DIR: await createTempFolder(t) }
+      const server = await startServer(t, env, { cli: cliPath })
+      for (const part of ['dist', 'views', 'resources', 'migrations', 'package.json']) {
+        await rm(join(folder, part), { recursive: true })
       }
-    )
+
+      const client = new Client(t, server)
+      await client.get('/signup')
+      const rejected = await client.post('/signup', { name: 'Ana', email: 'ana@example.org', password: 'password1234' })
+      assert.equal(rejected.status, 400, 'the list of common passwords is still available')
+      const publicPaths = ['/', '/nowhere', '/login', '/signup', '/servidor', '/cluster']
+      const signedOut = new Set<string>()
+      for (const path of publicPaths) signedOut.add(path)
+      await crawl(client, signedOut)
+
+      await client.signup(newAccount())
+      await client.get('/carrinho/')
+      assert.equal((await client.addItem()).status, 303)
+      const invalid = await client.addItem({ tipo: '' })
+      assert.equal(invalid.status, 400)
+      assert.match(visibleText(invalid.text), /Artigo/)
+      const [item] = await client.items()
+      const visited = new Set([
+        '/',
+        // Reached by a row's button, not by a link.
+        `/carrinho/artigo/${item?.id}`,
+        '/carrinho/',
+        '/listas/',
+        '/conta',
+        '/conta/apagar',
+        '/lojas',
+        '/api',
+        '/api/v1/openapi.json'
+      ])
+      await crawl(client, visited)
+      for (const path of ['/carrinho/historico', '/carrinho/habituais', '/carrinho/imprimir', '/conta/tokens']) {
+        assert.ok(visited.has(path), `${path} is linked from none of ${[...visited].join(' ')}`)
+      }
+      assert.ok([...visited].some(path => path.endsWith('/fotografias')))
+      assert.ok([...visited].some(path => /^\/static\/app\.\w+\.js$/.test(path)))
+      await client.logout()
+    })
 
     async function crawl(client: Client, visited: Set<string>): Promise<void> {
       for (const path of visited) {

@@ -11,10 +11,10 @@ import {
 import { needsManyRows } from '../helper/quick-run.ts'
 import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-forEachEngine('moving, copying and filling', engine => {
+forEachEngine('moving, copying and filling items', engine => {
   const site = sharedSite(engine)
 
-  test('what was moved, copied or filled is taken back by the button beside its message', async t => {
+  test('the undo button in the message reverts a move, copy or fill', async t => {
     const client = await signedIn(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Pão' })
@@ -43,7 +43,7 @@ forEachEngine('moving, copying and filling', engine => {
     }
   })
 
-  test('what is moved is chosen all at once or not at all, without scripts; an item has a link to where it is moved', async t => {
+  test('an item links to the move page, where select all and select none work without JavaScript', async t => {
     const client = await signedIn(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
@@ -72,7 +72,7 @@ forEachEngine('moving, copying and filling', engine => {
     assert.deepEqual(await queryItemNames(site, client, party), ['Leite', 'Pão', 'Sal'])
   })
 
-  test('the items that were chosen to be moved are kept where the form had expired', async t => {
+  test('an expired move form preserves the selection', async t => {
     const client = await signedIn(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
@@ -86,28 +86,32 @@ forEachEngine('moving, copying and filling', engine => {
     assert.deepEqual(await queryItemNames(site, client, party), ['Leite', 'Pão'])
   })
 
-  test('a full list is moved a page at a time, and an item’s link opens its page', needsManyRows, async t => {
-    const client = await signedIn(t, site.server)
-    const party = await createListViaForm(client, 'Festa')
-    const owner = await getAccountId(site, client)
-    const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
-    await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
-    const send = (action: string) => {
-      const [form = ''] = /<form class="sheet".*?<\/form>/s.exec(client.page) ?? []
-      const fields = findTags(form, 'input')
-        .filter(({ type, checked }) => type === 'hidden' || checked !== undefined)
-        .map(({ name = '', value = '' }): [string, string] => [name, value])
-      return client.postRaw('/carrinho/mover', [...fields, ['to', String(party)], ['do', action]])
+  test(
+    'a full list is moved one page at a time, and an item’s link opens the page that contains it',
+    needsManyRows,
+    async t => {
+      const client = await signedIn(t, site.server)
+      const party = await createListViaForm(client, 'Festa')
+      const owner = await getAccountId(site, client)
+      const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
+      await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
+      const send = (action: string) => {
+        const [form = ''] = /<form class="sheet".*?<\/form>/s.exec(client.page) ?? []
+        const fields = findTags(form, 'input')
+          .filter(({ type, checked }) => type === 'hidden' || checked !== undefined)
+          .map(({ name = '', value = '' }): [string, string] => [name, value])
+        return client.postRaw('/carrinho/mover', [...fields, ['to', String(party)], ['do', action]])
+      }
+      const { text } = await client.get(`/carrinho/mover?artigo=${(await getItemIds(client)).at(-1)}`)
+      await send('todos')
+      assert.equal((await send('mover')).status, 303)
+      const moved = await queryItemNames(site, client, party)
+      assert.deepEqual([moved.length, moved[0]], [1000, 'artigo 0'])
+      assert.equal(findTags(text, 'a').find(({ rel }) => rel === 'prev')?.href, '/carrinho/mover?pagina=9')
     }
-    const { text } = await client.get(`/carrinho/mover?artigo=${(await getItemIds(client)).at(-1)}`)
-    await send('todos')
-    assert.equal((await send('mover')).status, 303)
-    const moved = await queryItemNames(site, client, party)
-    assert.deepEqual([moved.length, moved[0]], [1000, 'artigo 0'])
-    assert.equal(findTags(text, 'a').find(({ rel }) => rel === 'prev')?.href, '/carrinho/mover?pagina=9')
-  })
+  )
 
-  test('a template fills a list, and adds up what is there already', async t => {
+  test('a template fills a list, and merges quantities into existing items', async t => {
     const client = await signedIn(t, site.server)
     const template = await createListViaForm(client, 'O costume', { template: '1' })
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo, quantidade: 2 })
@@ -142,7 +146,7 @@ forEachEngine('moving, copying and filling', engine => {
     assert.equal((await getAllLists(client)).templates.length, 0)
   })
 
-  test('an empty template fills nothing and says so, and what is gone is not copied: no change is made', async t => {
+  test('filling from an empty template or copying an unknown item records no change', async t => {
     const client = await signedIn(t, site.server)
     const template = await createListViaForm(client, 'O costume')
     await client.addItem({ tipo: 'Sal' })
@@ -168,7 +172,7 @@ forEachEngine('moving, copying and filling', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('items are moved once however often it is sent, and what is wrong is said with what was chosen kept', async t => {
+  test('a resubmitted move is applied once, and a rejected form preserves the selection', async t => {
     const client = await signedIn(t, site.server)
     const id = await createListViaForm(client, 'Outra')
     await client.addItem({ tipo: 'Sal' })

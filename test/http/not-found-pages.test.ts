@@ -15,7 +15,7 @@ import {
 
 const translate = getTranslatorForLanguage('pt')
 
-describe('a 404 below a list', () => {
+describe('404 pages under a list’s URL', () => {
   const site = sharedSite('sqlite')
 
   const assertNotFound = (response: TestResponse, key: MessageKey, label: string) => {
@@ -38,7 +38,7 @@ describe('a 404 below a list', () => {
     assertNotFound(await client.post(`${base}/artigo/x`, edit), key, 'edit')
   }
 
-  test('names the item or the page while the list exists, and the list once that is gone', async t => {
+  test('refer to the item or page while the list is accessible, and to the list otherwise', async t => {
     const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     const base = `/listas/${await createListViaForm(owner, 'Festa')}`
     await assertItemRoutesNotFound(member, base, 'listClosed.text')

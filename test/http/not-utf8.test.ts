@@ -6,7 +6,7 @@ const FORM_TYPE = 'application/x-www-form-urlencoded'
 const JSON_TYPE = 'application/json'
 const latin1 = (text: string) => Buffer.from(text, 'latin1')
 
-forEachEngine('text that is not UTF-8', engine => {
+forEachEngine('character encoding of requests', engine => {
   const site = sharedSite(engine)
 
   function assertRejected(response: TestResponse, label: string): void {
@@ -16,7 +16,7 @@ forEachEngine('text that is not UTF-8', engine => {
     } else assert.match(response.text, /UTF-8/, label)
   }
 
-  test('in a form is refused, escaped or not, and nothing is stored', async t => {
+  test('invalid UTF-8 in a form is rejected, percent-encoded or raw, and nothing is stored', async t => {
     const client = await signedIn(t, site.server)
     const otherFields = () => `&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
     for (const bytes of [
@@ -48,7 +48,7 @@ forEachEngine('text that is not UTF-8', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('in JSON is refused, as a byte and as half a character', async t => {
+  test('invalid UTF-8 and lone surrogates in JSON are rejected', async t => {
     const client = await signedIn(t, site.server)
     for (const body of [
       latin1('{"product_type": "Caf\xe9", "quantity": 1, "local": "x"}'),
@@ -77,7 +77,7 @@ forEachEngine('text that is not UTF-8', engine => {
   }
   const ASCII_COMPATIBLE = ['iso-8859-1', 'ISO-8859-1', 'ISO8859-15', '"windows-1252"', 'cp1252', 'latin1']
 
-  test('named in the content type is refused, as soon as it would be read as something else', async t => {
+  test('another declared charset is rejected if the body would decode differently', async t => {
     const client = await signedIn(t, site.server)
     for (const type of [FORM_TYPE, JSON_TYPE]) {
       for (const charset of ASCII_COMPATIBLE)
@@ -89,7 +89,7 @@ forEachEngine('text that is not UTF-8', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('named in the content type is taken where all that is sent is the same in UTF-8', async t => {
+  test('an ASCII-compatible charset is accepted for an ASCII body', async t => {
     const client = await signedIn(t, site.server)
     for (const type of [FORM_TYPE, JSON_TYPE]) {
       for (const charset of ASCII_COMPATIBLE) {
@@ -102,7 +102,7 @@ forEachEngine('text that is not UTF-8', engine => {
     }
   })
 
-  test('in a query is refused, on every page', async t => {
+  test('invalid UTF-8 in a query string is rejected on every page', async t => {
     const client = await signedIn(t, site.server)
     const anonymous = new Client(t, site.server)
     for (const query of ['product_type=Caf%E9', 'next=%FF', '%E9=1', 'before=1&x=%C3%28']) {
@@ -113,7 +113,7 @@ forEachEngine('text that is not UTF-8', engine => {
     }
   })
 
-  test('has no sibling among what is UTF-8: that arrives as it was typed', async t => {
+  test('valid UTF-8 arrives unchanged', async t => {
     const client = await signedIn(t, site.server)
     const texts = [
       '🥖 baguete',
@@ -141,7 +141,7 @@ forEachEngine('text that is not UTF-8', engine => {
       const json = await client.postJson('/carrinho/', { product_type: tipo, quantity: 1, local: 'json' })
       assert.equal(json.status, 201, tipo)
     }
-    // As programs write it that escape nothing.
+    // Some clients do not percent-encode anything.
     await client.get('/carrinho/')
     const raw = await client.send('POST', '/carrinho/', {
       headers: { 'content-type': FORM_TYPE },

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { forEachEngine, sharedSite, signedIn } from '../helper.ts'
 
-forEachEngine('an id with a NUL', engine => {
+forEachEngine('an id that contains a NUL character', engine => {
   const site = sharedSite(engine)
 
   for (const path of ['/conta/tokens/revogar', '/carrinho/partilhar/revogar']) {
-    test(`revokes nothing at ${path}`, async t => {
+    test(`POST ${path} redirects instead of failing`, async t => {
       const ana = await signedIn(t, site.server)
       await ana.addItem()
       assert.equal((await ana.post(path, { id: 'a\0b' })).status, 303)

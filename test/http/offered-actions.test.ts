@@ -5,7 +5,7 @@ import { parseForms } from '../../lab/workload/forms.ts'
 import { joinList, signedInAs } from '../helper/invitations.ts'
 import { type Client, findTags, sharedSite } from '../helper.ts'
 
-/** Of the first pages that lead to each other from a list, what there is to press. */
+/** Follows links through at most 40 list pages, and returns the submission of every button on them. */
 async function crawlButtons(client: Client, start: string): Promise<FormSubmission[]> {
   const [visited, queue] = [new Set<string>(), [start]]
   const submissions = new Map<string, FormSubmission>()
@@ -28,11 +28,11 @@ async function crawlButtons(client: Client, start: string): Promise<FormSubmissi
   return [...submissions.values()]
 }
 
-describe('the pages of a list', () => {
+describe('buttons on list pages', () => {
   const site = sharedSite('sqlite')
 
   for (const role of ['reader', 'writer'] as const) {
-    test(`offer a ${role} nothing that is refused then`, async t => {
+    test(`every button shown to a ${role} is permitted for that role`, async t => {
       const ines = await signedInAs(t, site.server, 'Inês')
       await ines.get('/carrinho/')
       for (const tipo of ['Leite', 'Pão']) await ines.addItem({ tipo })

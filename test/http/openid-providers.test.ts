@@ -52,7 +52,7 @@ function mockSite(engine: Engine, { hasMail = true, env = {} as Env } = {}): Moc
 
 const newUser = () => ({ sub: randomUUID(), email: newAccount().email, email_verified: true, name: 'Ana' })
 
-/** Returns the callback's response. */
+/** Signs in through the mock provider, and returns the callback's response. */
 async function signInAt(
   { provider }: MockSite,
   client: Client,
@@ -288,7 +288,7 @@ forEachEngine('an OpenID user without an email claim', engine => {
     return client
   }
 
-  test('types an address once and gets an account, and the missing claim is logged', async t => {
+  test('enters an e-mail address once and gets an account, and the missing claim is logged', async t => {
     const [sub, { email }] = [randomUUID(), newAccount()]
     const client = await openEmailPage(t, sub)
     assertContains(await readPage(client, await client.post(EMAIL_PAGE, { email })), `Rui · ${email}`)
@@ -297,7 +297,7 @@ forEachEngine('an OpenID user without an email claim', engine => {
     assertContains(await readPage(phone, await signInAt(site, phone, { sub }, '/login/openid?next=/conta')), email)
   })
 
-  test('is never connected to an existing account by the typed address', async t => {
+  test('is never linked to an existing account through the entered e-mail address', async t => {
     const { account } = await signedIn(t, site.server)
     const openIdUser = newUser()
     await signInAt(site, new Client(t, site.server), openIdUser)
@@ -311,7 +311,7 @@ forEachEngine('an OpenID user without an email claim', engine => {
     assert.equal(await client.isSignedIn(), false)
   })
 
-  test('gets an invalid or mistyped address back with an error', async t => {
+  test('gets an invalid or mistyped e-mail address back with an error', async t => {
     const client = await openEmailPage(t)
     for (const [email, error] of [
       ['rui', translate('field.email')],
@@ -345,7 +345,7 @@ forEachEngine('an OpenID user without an email claim', engine => {
 describe('with SIGNUP=closed, an OpenID user without an email claim', () => {
   const site = mockSite('sqlite', { hasMail: false, env: { SIGNUP: 'closed' } })
 
-  test('is asked for an address only with an invitation that is still open', async t => {
+  test('is prompted for an e-mail address only with an invitation that is still valid', async t => {
     const client = new Client(t, site.server)
     assertContains(await readPage(client, await signInAt(site, client, { sub: 'rui' })), translate('openid.closed'))
 

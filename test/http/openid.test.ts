@@ -38,7 +38,7 @@ const findPendingCookie = ({ cookies }: Client) => [...cookies].find(([cookie]) 
 interface OpenIdSite extends Site {
   provider: OpenIdProvider
   mailbox: Mailbox
-  /** Of the same site: whoever comes back from the provider is answered by this one. */
+  /** A second server of the same site, which handles the provider's callbacks. */
   other: TestServer
 }
 
@@ -62,7 +62,7 @@ function openIdSite(engine: Engine, settings: Env = {}): OpenIdSite {
   return site
 }
 
-/** What people do: press the button, sign in at the provider, and come back. */
+/** Runs the whole flow: starts at the first server, signs in at the provider, and returns to the second server. */
 async function signInViaProvider(
   t: TestContext,
   { server, other, provider }: OpenIdSite,
@@ -78,13 +78,15 @@ async function signInViaProvider(
   return { path, response: await client.get(path) }
 }
 
-/** Somebody whom the provider knows by an e-mail that it has verified. */
+/** Adds a user with a verified e-mail address to the provider. */
 const addVerifiedUser = ({ provider }: OpenIdSite, email = newAccount().email) => ({
   email,
   login: provider.add(email, { email, email_verified: true, name: 'Ana da Escola' })
 })
 
-/** They are at the login, which has both ways in and says why. */
+/**
+ * Asserts a redirect to the login page, which shows `text` and the password form, and that the client is signed out.
+ */
 async function assertLoginPageShows(client: Client, location: string | undefined, text: string) {
   assert.match(String(location), /^\/login(\?|$)/)
   const { status } = await client.get(String(location))
@@ -94,10 +96,10 @@ async function assertLoginPageShows(client: Client, location: string | undefined
   assert.equal(await client.isSignedIn(), false)
 }
 
-forEachEngine('signing in by OpenID Connect', engine => {
+forEachEngine('OpenID Connect sign-in: accounts', engine => {
   const site = openIdSite(engine)
 
-  test('makes an account for who has none, and finds it again, whatever their e-mail is then', async t => {
+  test('creates an account for a new user, and finds it again after the provider’s e-mail address changes', async t => {
     const { email, login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
     const first = await signInViaProvider(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
@@ -115,7 +117,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     assert.equal(await phone.isSignedIn(), false)
   })
 
-  test('finds the account also where the server died that had just made it', async t => {
+  test('finds the account if the server crashed between creating and linking it', async t => {
     const { login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
     await signInViaProvider(t, site, client, login)
@@ -126,7 +128,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     assert.equal((await secondClient.items())[0]?.tipo, 'Figos')
   })
 
-  test('asks once for the password of who has an account already', async t => {
+  test('asks once for the password to link an existing account with the same e-mail address', async t => {
     const ana = await signedIn(t, site.server)
     await ana.addItem({ tipo: 'Peras' })
     const { login } = addVerifiedUser(site, ana.account.email.toUpperCase())
@@ -155,7 +157,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     )
   })
 
-  test('is parted from an account by its password, which is asked for again to join it', async t => {
+  test('unlinking the provider requires the password, and so does linking it again', async t => {
     const ana = await signedIn(t, site.server)
     const { login } = addVerifiedUser(site, ana.account.email)
     await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
@@ -171,7 +173,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     assert.equal((await signInViaProvider(t, site, phone, login)).response.headers.location, '/login/openid/join')
   })
 
-  test('is parted from an account whose password was set by a link in a mail', async t => {
+  test('a password reset by mail unlinks the provider', async t => {
     const { email } = newAccount()
     const login = site.provider.add(`not ${email}`, { email, name: 'Somebody else' })
     const otherClient = new Client(t, site.server)
@@ -191,7 +193,7 @@ forEachEngine('signing in by OpenID Connect', engine => {
     await assertLoginPageShows(otherClient, response.headers.location, translate('openid.unverified', { name }))
   })
 
-  test('goes with the account, which chooses a password first', async t => {
+  test('an account without a password must set one before deletion, which also removes the provider link', async t => {
     const { email, login } = addVerifiedUser(site)
     const ana = new Client(t, site.server)
     await signInViaProvider(t, site, ana, login)
@@ -226,10 +228,10 @@ forEachEngine('signing in by OpenID Connect', engine => {
   })
 })
 
-describe('signing in by OpenID Connect', () => {
+describe('OpenID Connect sign-in: flow', () => {
   const site = openIdSite('sqlite')
 
-  test('begins at a link of the login and of the sign-up, to where the provider sends back', async t => {
+  test('the login and sign-up pages link to the flow at the public URL, preserving next', async t => {
     const client = new Client(t, site.server)
     for (const path of ['/login', '/signup']) {
       await client.get(`${path}?next=%2Flistas%2F`)
@@ -238,21 +240,21 @@ describe('signing in by OpenID Connect', () => {
     }
   })
 
-  test('does not begin from another site', async t => {
+  test('a cross-site request does not start the flow', async t => {
     const client = new Client(t, site.server)
     const response = await client.get('/login/openid?next=%2Flistas%2F', { 'sec-fetch-site': 'cross-site' })
     assert.equal(response.headers.location, '/login?next=%2Flistas%2F')
     assert.equal(findPendingCookie(client), undefined)
   })
 
-  test('leads nowhere but to this site', async t => {
+  test('ignores a next URL on another site', async t => {
     const client = new Client(t, site.server)
     const from = `/login/openid?next=${encodeURIComponent('//evil.example')}`
     const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { from })
     assert.equal(response.headers.location, '/carrinho/')
   })
 
-  test('takes what was typed along, and of more than a browser keeps the page alone', async t => {
+  test('preserves the query of next, and only its path if it does not fit in a cookie', async t => {
     const withInput = `/carrinho/novo?note=${'ma%C3%A7%C3%A3s+'.repeat(200)}`
     const random = randomBytes(2900).toString('base64url')
     for (const [next, expected] of [
@@ -266,7 +268,7 @@ describe('signing in by OpenID Connect', () => {
     }
   })
 
-  test('joins no account by an e-mail that the provider has not verified, and says so', async t => {
+  test('does not link an account by an unverified e-mail address, and explains why', async t => {
     const ana = await signedIn(t, site.server)
     const { email } = ana.account
     for (const email_verified of [false, undefined]) {
@@ -277,20 +279,20 @@ describe('signing in by OpenID Connect', () => {
     }
   })
 
-  test('asks for an e-mail address if the provider sends none', async t => {
+  test('prompts for an e-mail address if the provider sends none', async t => {
     const client = new Client(t, site.server)
     const { response } = await signInViaProvider(t, site, client, site.provider.add('nobody', { name: 'Rui' }))
     assert.equal(response.headers.location, '/login/openid/email')
     assert.equal(await client.isSignedIn(), false)
   })
 
-  test('ends at the login for who cancels it there', async t => {
+  test('cancelling at the provider returns to the login page with a message', async t => {
     const client = new Client(t, site.server)
     const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { cancels: true })
     await assertLoginPageShows(client, response.headers.location, translate('openid.cancelled', { name }))
   })
 
-  test('takes an answer once, in the browser that asked, and not after its time', async t => {
+  test('a callback is valid once, only in the browser that started the flow, and expires', async t => {
     const { login } = addVerifiedUser(site)
     const staleMessage = translate('openid.stale', { name })
     const client = new Client(t, site.server)
@@ -337,7 +339,7 @@ describe('signing in by OpenID Connect', () => {
     assert.equal((await client.get(path)).headers.location, '/carrinho/')
   })
 
-  test('counts wrong passwords of who joins an account as those of any login', async t => {
+  test('wrong passwords while linking count towards the login throttle', async t => {
     const ana = await signedIn(t, site.server)
     const client = new Client(t, site.server)
     await signInViaProvider(t, site, client, addVerifiedUser(site, ana.account.email).login)
@@ -350,7 +352,7 @@ describe('signing in by OpenID Connect', () => {
     assert.equal((await new Client(t, site.server).tryLogin(ana.account)).status, 429)
   })
 
-  test('does not give another account’s user of the provider away', async t => {
+  test('a provider identity that belongs to another account cannot be linked', async t => {
     const { login } = addVerifiedUser(site)
     await signInViaProvider(t, site, new Client(t, site.server), login)
     const ana = await signedIn(t, site.server)
@@ -360,7 +362,7 @@ describe('signing in by OpenID Connect', () => {
     assert.ok(visibleText(ana.page).includes(translate('openid.others', { name })))
   })
 
-  test('connects no account but the one whose page it began at', async t => {
+  test('does not link an account other than the one that started the flow', async t => {
     const ana = await signedIn(t, site.server)
     const { headers } = await ana.get('/conta/openid/entrar')
     const path = await completeProviderLogin(t, site.provider, String(headers.location), {
@@ -373,7 +375,7 @@ describe('signing in by OpenID Connect', () => {
     assert.ok(!visibleText(ana.page).includes(rui.email))
   })
 
-  test('says nothing of anybody in the log', async t => {
+  test('the log contains no e-mail address, authorization code or client secret', async t => {
     const logOffset = site.other.logs.length
     const { email, login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
@@ -391,10 +393,10 @@ describe('signing in by OpenID Connect', () => {
   })
 })
 
-describe('with SIGNUP=closed, signing in by OpenID Connect', () => {
+describe('OpenID Connect sign-in with SIGNUP=closed', () => {
   const site = openIdSite('sqlite', { SIGNUP: 'closed' })
 
-  test('makes an account for who was invited alone', async t => {
+  test('creates an account only with an invitation', async t => {
     const { login } = addVerifiedUser(site)
     const client = new Client(t, site.server)
     const { response } = await signInViaProvider(t, site, client, login)
@@ -409,7 +411,7 @@ describe('with SIGNUP=closed, signing in by OpenID Connect', () => {
   })
 })
 
-describe('a provider that does not answer', () => {
+describe('an unreachable or unresponsive OpenID provider', () => {
   let port = 0
   const env: Env = {
     PUBLIC_URL: 'https://lista.example',
@@ -423,7 +425,7 @@ describe('a provider that does not answer', () => {
   })
   const site = sharedSite('sqlite', env)
 
-  test('is said at the login, and holds up nobody else', async t => {
+  test('is reported on the login page, and does not block password logins', async t => {
     const ana = await signedIn(t, site.server)
     const client = new Client(t, site.server)
     const unavailableMessage = translate('openid.away', { name })
@@ -440,7 +442,7 @@ describe('a provider that does not answer', () => {
     const [socket] = await connected
     await new Client(t, site.server).login(ana.account)
     assert.equal(hasResponded, false)
-    // Otherwise it is waited for until that takes too long.
+    // Otherwise the server waits until its timeout.
     if (isQuickRun) socket.destroy()
     await assertLoginPageShows(client, (await pending).headers.location, unavailableMessage)
   })

@@ -4,7 +4,7 @@ import { type TestContext, test } from 'node:test'
 import { createInvitationLink, joinList } from '../helper/invitations.ts'
 import { Client, forEachEngine, sharedSite, signedIn } from '../helper.ts'
 
-forEachEngine('a request of the browser’s outbox', engine => {
+forEachEngine('retries from the browser’s outbox', engine => {
   const site = sharedSite(engine)
   const getAccountId = ({ page }: Client) => /data-user="(\d+)"/.exec(page)?.[1] ?? 'guest'
 
@@ -24,7 +24,7 @@ forEachEngine('a request of the browser’s outbox', engine => {
     return { ana, id: String((await ana.items())[0]?.id) }
   }
 
-  test('its retry reports a quantity that was not added, as the first response did', async t => {
+  test('a retry reports a dropped quantity, like the first response', async t => {
     const { ana, id } = await signInWithEggs(t)
     const send = createSender(ana, '/carrinho/', { entry: '12 ovos\ndoce' })
     const [first, retry] = [await send(), await send()]
@@ -35,7 +35,7 @@ forEachEngine('a request of the browser’s outbox', engine => {
       assert.deepEqual(retry[name], first[name], name)
   })
 
-  test('a late duplicate of an addition that changed nothing does not untick the item', async t => {
+  test('a late retry of an addition that changed nothing does not untick the item', async t => {
     const { ana, id } = await signInWithEggs(t)
     const send = createSender(ana, '/carrinho/', { entry: 'ovos' })
     const first = await send()
@@ -49,7 +49,7 @@ forEachEngine('a request of the browser’s outbox', engine => {
     assert.equal((await ana.get('/carrinho/historico')).status, 200)
   })
 
-  test('a writer who became a reader learns that earlier changes were saved, and can make no new ones', async t => {
+  test('an editor who became a viewer gets earlier changes confirmed, and cannot make new ones', async t => {
     const { ana, id } = await signInWithEggs(t)
     const rui = await signedIn(t, site.server)
     const base = await joinList(ana, rui)
@@ -73,7 +73,7 @@ forEachEngine('a request of the browser’s outbox', engine => {
 
     for (const send of sends) assert.equal((await send()).status, 'already')
     assert.equal((await createSender(rui, `${base}/marcar`, { open: id })()).code, 403)
-    // A used key opens nothing, whether it is stored as it is or combined with the action.
+    // A used idempotency key grants no access, whether it is stored as it is or combined with the action.
     for (const form of [{}, { boxes: '1', was: `${id}:1` }] as Record<string, string>[]) {
       const response = await rui.post(`${base}/apagar`, { operation, id, ...form }, { accept: 'application/json' })
       assert.ok(response.status >= 400, response.text)
@@ -81,7 +81,7 @@ forEachEngine('a request of the browser’s outbox', engine => {
     assert.deepEqual(await ana.items(), before)
   })
 
-  test('a guest’s tick is saved once, and only with a link that may write', async t => {
+  test('a guest’s tick is saved once, and only with a writable link', async t => {
     const { ana, id } = await signInWithEggs(t)
     const guest = new Client(t, site.server)
     const [writeLink, readLink] = [

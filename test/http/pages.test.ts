@@ -12,10 +12,10 @@ import {
   visibleText
 } from '../helper.ts'
 
-forEachEngine('health and identity', engine => {
+forEachEngine('health, metrics and server identity', engine => {
   const site = sharedSite(engine)
 
-  test('every answer names the web server and the request', async t => {
+  test('every response has X-Served-By and a unique X-Request-Id', async t => {
     const client = await signedIn(t, site.server)
     const requestIds = new Set<string>()
     for (const path of [
@@ -38,7 +38,7 @@ forEachEngine('health and identity', engine => {
     }
   })
 
-  test('answers that read the database name its node and the time spent in it', async t => {
+  test('responses that read the database have X-Database-Node and Server-Timing', async t => {
     const client = await signedIn(t, site.server)
     for (const response of [
       await client.get('/carrinho/'),
@@ -52,7 +52,7 @@ forEachEngine('health and identity', engine => {
     assert.equal(headers['x-database-node'], undefined)
   })
 
-  test("a trusted balancer's request id is kept, another's is not", needsOwnProcess, async t => {
+  test('an incoming X-Request-Id is kept only from a trusted proxy', needsOwnProcess, async t => {
     const headers = { 'x-request-id': 'balancer-42' }
     const trusted = await request(site.server.url, { headers })
     assert.equal(trusted.headers['x-request-id'], 'balancer-42')
@@ -62,12 +62,12 @@ forEachEngine('health and identity', engine => {
     assert.notEqual(other.headers['x-request-id'], 'balancer-42')
   })
 
-  test('a request id with line breaks or markup in it is not repeated', async () => {
+  test('an X-Request-Id with markup is not echoed', async () => {
     const response = await request(site.server.url, { headers: { 'x-request-id': '<b>1</b>' } })
     assert.ok(!String(response.headers['x-request-id']).includes('<'))
   })
 
-  test('/whoami tells who answered', async () => {
+  test('/whoami reports the server, client IP address, time, version and database', async () => {
     const response = await request(`${site.server.url}/whoami`)
     assert.equal(response.status, 200)
     const whoami = response.json() as Record<string, unknown>
@@ -84,7 +84,7 @@ forEachEngine('health and identity', engine => {
     assert.ok(database.role)
   })
 
-  test('/servidor shows it to a person', async () => {
+  test('/servidor shows the server name, client IP address and time as a page', async () => {
     const response = await request(`${site.server.url}/servidor`, { headers: { accept: 'text/html' } })
     assert.equal(response.status, 200)
     const text = visibleText(response.text)
@@ -93,7 +93,7 @@ forEachEngine('health and identity', engine => {
     assert.match(text, /\d\d:\d\d/)
   })
 
-  test('it is live and ready, and /health is the same as /health/ready', async () => {
+  test('/health/live, /health/ready and /health return 200 with a JSON status', async () => {
     for (const path of ['/health/live', '/health/ready', '/health']) {
       const response = await request(`${site.server.url}${path}`)
       assert.equal(response.status, 200, path)
@@ -102,7 +102,7 @@ forEachEngine('health and identity', engine => {
     }
   })
 
-  test('metrics are in the format of Prometheus, with no name or id of a person in them', async t => {
+  test('/metrics is in Prometheus format, and contains no user data', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Batatas' })
     await client.get('/carrinho/?before=12345')
@@ -110,13 +110,13 @@ forEachEngine('health and identity', engine => {
     assert.equal(response.status, 200)
     assert.match(response.headers['content-type'] ?? '', /text\/plain/)
     assert.match(response.text, /^# TYPE \w+ (counter|gauge|histogram)/m)
-    // Without the figures: any digits may come in one.
+    // Strip the sample values, which may contain any digits.
     const withoutValues = response.text.replace(/^([^#\n].*) \S+$/gm, '$1')
     assert.match(withoutValues, /^process_cpu_seconds_total(\{[^}]*\})?$/m)
     for (const secret of [client.account.email, 'Batatas', '12345']) assert.ok(!withoutValues.includes(secret), secret)
   })
 
-  test('metrics can be kept for who has the token', needsOwnProcess, async t => {
+  test('with METRICS_TOKEN, /metrics requires that bearer token', needsOwnProcess, async t => {
     const token = 'a-token-of-many-letters'
     const server = await startServer(t, { ...site.database.env, METRICS_TOKEN: token })
     const get = (authorization?: string) =>
@@ -149,7 +149,7 @@ forEachEngine('health and identity', engine => {
     assert.ok(!server.logs.join('\n').includes(token))
   })
 
-  test('the log holds no password, no cookie and no e-mail in a path', async t => {
+  test('the log contains no password and no cookie value', async t => {
     const client = await signedIn(t, site.server)
     await client.tryLogin({ email: client.account.email, password: 'a very secret guess' })
     const log = site.server.logs.join('\n')
@@ -176,7 +176,7 @@ forEachEngine(
       '/nowhere'
     ]
 
-    test('nothing on a page comes from another host', async t => {
+    test('pages reference no other host, have no inline code, and send a strict CSP', async t => {
       const client = await signedIn(t, site.server)
       for (const path of pages) {
         const { text, headers } = await client.get(path)
@@ -198,7 +198,7 @@ forEachEngine(
       }
     })
 
-    test('pages are not cached; styles and scripts have hashed names and are cached for a year', async t => {
+    test('pages are not cached, and styles and scripts are immutable for a year', async t => {
       const client = await signedIn(t, site.server)
       for (const path of pages) {
         const { status, headers } = await client.get(path)
@@ -219,7 +219,7 @@ forEachEngine(
       }
     })
 
-    test('a first visit costs less than 60 KB, compressed', async t => {
+    test('a first visit transfers less than 60 KB compressed', async t => {
       const client = await signedIn(t, site.server)
       for (const encoding of ['gzip', 'br']) {
         const page = await client.get('/carrinho/', { 'accept-encoding': encoding })
@@ -241,7 +241,7 @@ forEachEngine(
       }
     })
 
-    test("the language is the browser's, until a person chooses one", async t => {
+    test('the language follows Accept-Language until the user chooses one', async t => {
       const getLang = (html: string) => findTags(html, 'html')[0]?.lang ?? ''
       for (const [accept, expected] of [
         ['pt-PT,pt;q=0.9', /^pt/],
@@ -262,7 +262,7 @@ forEachEngine(
       assert.match(getLang((await client.get('/login', { 'accept-language': 'pt' })).text), /^en/)
     })
 
-    test('choosing a language leads nowhere else and takes only languages there are', async t => {
+    test('POST /idioma never redirects to another site, and tolerates unknown languages', async t => {
       const client = new Client(t, site.server)
       for (const [lang, next] of [
         ['en', 'https://evil.example/'],
@@ -284,7 +284,7 @@ forEachEngine(
       }
     })
 
-    test('a confirmation is shown once, after the redirect', async t => {
+    test('a flash message is shown once, after the redirect', async t => {
       const client = await signedIn(t, site.server)
       await client.addItem({ tipo: 'Alfarroba' })
       const flashPattern = /class="note/
@@ -292,7 +292,7 @@ forEachEngine(
       assert.doesNotMatch((await client.get('/carrinho/')).text, flashPattern)
     })
 
-    test('HEAD gets the headers of a page', async () => {
+    test('HEAD returns a page’s headers without a body', async () => {
       const response = await request(site.server.url, { method: 'HEAD' })
       assert.equal(response.status, 200)
       assert.equal(response.bytes, 0)

@@ -4,7 +4,7 @@ import argon2 from 'argon2'
 import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { Client, findInput, needsOwnProcess, newAccount, runCli, sharedSite, signedIn, visibleText } from '../helper.ts'
 
-/** Each with what is wrong with it, for an account as `newAccount` makes them. */
+/** Weak passwords for an account created by `newAccount`, each with the message key of its error. */
 const weakPasswords: [password: string, key: MessageKey][] = [
   ['password123', 'field.passwordCommon'],
   ['PASSWORD123', 'field.passwordCommon'],
@@ -18,7 +18,7 @@ describe('a weak password', () => {
   const site = sharedSite('sqlite')
 
   for (const language of SUPPORTED_LANGUAGES) {
-    test(`is refused at its field when somebody signs up, in ${language}`, async t => {
+    test(`gets a field error at sign-up, in ${language}`, async t => {
       const account = newAccount()
       for (const [password, key] of [...weakPasswords, [account.email, 'field.passwordOwn'] as const]) {
         const client = await createClient(t, language)
@@ -29,7 +29,7 @@ describe('a weak password', () => {
       }
     })
 
-    test(`is refused at its field when somebody changes it, in ${language}`, async t => {
+    test(`gets a field error at a password change, in ${language}`, async t => {
       const client = await signedIn(t, site.server)
       client.cookies.set('carrinho_lang', language)
       for (const [password, key] of weakPasswords) {
@@ -61,7 +61,7 @@ describe('a weak password', () => {
     assert.ok(visibleText(response.text).includes(message), `${message} for ${password}`)
   }
 
-  test('is refused by the commands, and says why', needsOwnProcess, async t => {
+  test('is rejected with the reason by carrinho user add and user passwd', needsOwnProcess, async t => {
     const account = newAccount()
     const addArgs = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
     for (const [password, key] of [...weakPasswords, [account.email, 'field.passwordOwn'] as const]) {
@@ -80,7 +80,7 @@ describe('a weak password', () => {
     await new Client(t, site.server).login(account)
   })
 
-  test('that an account has from earlier still logs in, and can be changed', async t => {
+  test('that is already stored still logs in, and can be changed', async t => {
     for (const password of ['password123', 'anasousa', 'x']) {
       const client = await signedIn(t, site.server)
       const hash = await argon2.hash(password, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })

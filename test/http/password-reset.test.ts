@@ -5,10 +5,10 @@ import { Client, forEachEngine, newAccount, sharedSite, signedIn, visibleText } 
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
-forEachEngine('a forgotten password', engine => {
+forEachEngine('password reset', engine => {
   const site = sharedSiteWithMail(engine)
 
-  /** Asks on the page that the login leads to. */
+  /** Requests a reset link on the page that the login page links to. */
   const requestReset = async (client: Client, email: string, headers: Record<string, string> = {}) => {
     await client.get('/recuperar', headers)
     return client.post('/recuperar', { email }, headers)
@@ -18,7 +18,7 @@ forEachEngine('a forgotten password', engine => {
     return client.post(link, { new_password: password, new_password_again: confirmation })
   }
 
-  test('is replaced by a link that comes by mail, and all who were signed in are out', async t => {
+  test('a mailed link sets a new password, ends all sessions and triggers a notification', async t => {
     const owner = await signedIn(t, site.server)
     const { email, password } = owner.account
     const client = new Client(t, site.server)
@@ -44,7 +44,7 @@ forEachEngine('a forgotten password', engine => {
     assert.equal(notice?.headers.get('subject'), 'A sua palavra-passe foi mudada')
   })
 
-  test('is set once, and not by another link of before', async t => {
+  test('a link works once, and using it invalidates the account’s other links', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
     await requestReset(client, email)
@@ -62,7 +62,7 @@ forEachEngine('a forgotten password', engine => {
     await client.login({ email, password: NEW_PASSWORD })
   })
 
-  test('is set by one of two who send the form at once', async t => {
+  test('only one of two concurrent submissions succeeds', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const [client, otherClient] = [new Client(t, site.server), new Client(t, site.server)]
     await requestReset(client, email)
@@ -74,7 +74,7 @@ forEachEngine('a forgotten password', engine => {
     assert.deepEqual(responses.map(({ status }) => status).sort(), [303, 410])
   })
 
-  test('is not set by a link that is too old, or that never was', async t => {
+  test('an expired link returns 410, and a truncated one 404', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
     await requestReset(client, email)
@@ -88,7 +88,7 @@ forEachEngine('a forgotten password', engine => {
     assert.match(visibleText(truncated.text), /Não está completa/)
   })
 
-  test('is chosen by the rules of every password, and a refusal uses no link up', async t => {
+  test('the password policy applies, and a rejected password does not consume the link', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
     await requestReset(client, email)
@@ -107,7 +107,7 @@ forEachEngine('a forgotten password', engine => {
     assert.equal((await submitPassword(client, link)).status, 303)
   })
 
-  test('is answered alike for an e-mail that nobody has, which gets no mail', async t => {
+  test('an unknown e-mail address gets the same response as a known one, and no mail', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const unknownEmail = newAccount().email
     const results = []
@@ -127,7 +127,7 @@ forEachEngine('a forgotten password', engine => {
     assert.ok(!site.mailbox.mails.some(({ to }) => to === unknownEmail))
   })
 
-  test('is asked for five times an hour, and then after a wait, whoever asks and whoever it is', async t => {
+  test('the sixth request for an e-mail address returns 429, from any client and whether or not the account exists', async t => {
     const { email } = (await signedIn(t, site.server)).account
     for (const address of [email, newAccount().email]) {
       for (let attempt = 1; attempt <= 5; attempt++)
@@ -140,7 +140,7 @@ forEachEngine('a forgotten password', engine => {
     await site.mailbox.waitForMails(email, 5)
   })
 
-  test('lets whoever failed too often in again', async t => {
+  test('a reset lifts the account’s login throttle', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
     for (let attempt = 1; attempt <= 6; attempt++) await client.tryLogin({ email, password: 'a wrong guess' })
@@ -150,7 +150,7 @@ forEachEngine('a forgotten password', engine => {
     await client.login({ email, password: NEW_PASSWORD })
   })
 
-  test('leaves no token in the log or in the queue, and a line for each step', async t => {
+  test('each step is logged, and the token appears neither in the log nor in the database', async t => {
     const { email } = (await signedIn(t, site.server)).account
     const client = new Client(t, site.server)
     await requestReset(client, email)
@@ -170,10 +170,10 @@ forEachEngine('a forgotten password', engine => {
   })
 })
 
-describe('a forgotten password, of many from one network', () => {
+describe('password reset: limit per network', () => {
   const site = sharedSiteWithMail('sqlite', { LOGIN_LIMIT: '3' })
 
-  test('has to wait, and those of others do not', async t => {
+  test('too many requests from one network return 429, and other networks are unaffected', async t => {
     const requestReset = async (client: Client) => {
       await client.get('/recuperar')
       return (await client.post('/recuperar', { email: newAccount().email })).status
@@ -186,10 +186,10 @@ describe('a forgotten password, of many from one network', () => {
   })
 })
 
-describe('a forgotten password, where there is no mail', () => {
+describe('password reset: mail not configured', () => {
   const site = sharedSite('sqlite')
 
-  test('is what whoever runs the site is asked about', async t => {
+  test('the pages refer the user to the operator, and POST returns 405', async t => {
     const client = new Client(t, site.server)
     assert.match(visibleText((await client.get('/login')).text), /Peça uma nova a quem gere este site/)
     assert.match(visibleText((await client.get('/recuperar')).text), /Peça a quem gere este site uma ligação/)

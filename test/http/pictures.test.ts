@@ -22,10 +22,10 @@ import {
   visibleText
 } from '../helper.ts'
 
-forEachEngine('pictures of an item', engine => {
+forEachEngine('item pictures', engine => {
   const { site, folder } = sharedSiteWithFiles(engine)
 
-  test('are kept upright and small, without where and when, and shown on the item, the list and their page', async t => {
+  test('an upload is rotated, resized and stripped of metadata, and shown on the item, list and pictures pages', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     assert.doesNotMatch((await client.get('/carrinho/')).text, /class="ph"/)
     const sent = await createPhoto(PHONE_PHOTO_SIZE)
@@ -49,13 +49,13 @@ forEachEngine('pictures of an item', engine => {
 
     assert.match((await client.get(`/carrinho/artigo/${id}`)).text, new RegExp(`${path}/pequena`))
     assert.match((await client.get('/carrinho/')).text, /class="ph"/)
-    // The file is what its name says.
+    // The file's name is the hash of its content.
     const hash = path.slice(-64)
     assert.equal(hashPicture(large.body), hash)
     assert.equal(hashPicture(await readFile(join(folder, hash.slice(0, 2), hash))), hash)
   })
 
-  test('that were taken back are told as pictures in the history', async t => {
+  test('the history describes the undo and redo of an upload as picture changes', async t => {
     const { client, id } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     for (const version of ['2', '3']) await client.post('/carrinho/anular', { version })
@@ -63,7 +63,7 @@ forEachEngine('pictures of an item', engine => {
     assert.equal(history.match(/Adicionou uma fotografia a «iogurte»/g)?.length, 3, history)
   })
 
-  test('that the item already has are not said to be added, in JSON either', async t => {
+  test('uploading a picture that the item already has is reported as a duplicate in JSON', async t => {
     const { client, id } = await signedInWithItem(t, site.server)
     const file = await createPhoto()
     await addPictureViaForm(client, id, file)
@@ -71,7 +71,7 @@ forEachEngine('pictures of an item', engine => {
     assert.equal((duplicate.json() as { message: string }).message, 'Essa fotografia já lá estava.')
   })
 
-  test('are changes: numbered, told in the history, taken back and put back', async t => {
+  test('adding and deleting a picture are changes that appear in the history and can be undone', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     await client.get('/carrinho/')
@@ -90,7 +90,7 @@ forEachEngine('pictures of an item', engine => {
     await client.post('/carrinho/anular', { version: '5' })
     assert.deepEqual(findPicturePaths((await client.get(page)).text), paths.slice(0, 1))
 
-    // They go with the item, and come back with it; a copy on another list shows them, too.
+    // Pictures disappear with their item, and return when its deletion is undone.
     await client.get('/carrinho/')
     await client.post('/apagar_artigo', { id: String(id) })
     assert.equal((await client.get(page)).status, 404)
@@ -98,7 +98,7 @@ forEachEngine('pictures of an item', engine => {
     assert.deepEqual(findPicturePaths((await client.get(page)).text), paths.slice(0, 1))
   })
 
-  test('are on the list as it was, small, also of an item that is gone; what was swept is said to be no longer kept', async t => {
+  test('a past version shows thumbnails, also of a deleted item, and notes pictures that are no longer stored', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     await addPictureViaForm(client, id, await createPhoto())
@@ -119,7 +119,7 @@ forEachEngine('pictures of an item', engine => {
     assert.deepEqual(await getPicturesAt(5), { photos: [], lost: undefined })
     for (const path of paths) assert.equal((await client.get(`${path}/pequena`)).status, 200)
 
-    // As the sweep does once no item has named it for a month.
+    // Simulate the sweep, which deletes a picture once no item has referenced it for a month.
     await site.database.query(`delete from pictures where hash = '${hashes[0]}'`)
     assert.deepEqual(await getPicturesAt(3), { photos: paths.slice(1), lost: 'fotografia que tinha' })
     await site.database.query(`delete from pictures where hash = '${hashes[1]}'`)
@@ -130,7 +130,7 @@ forEachEngine('pictures of an item', engine => {
     )
   })
 
-  test('are copied to another list by the form: beside those that the same item has there, up to three', async t => {
+  test('copying an item merges its pictures into those of the matching item, up to three', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     await addPictureViaForm(client, id, await createPhoto())
@@ -148,7 +148,7 @@ forEachEngine('pictures of an item', engine => {
     const copiedId = /\/artigo\/(\d+)/.exec((await client.get(`/listas/${other}/`)).text)?.[1] ?? ''
     const copiedPage = `/listas/${other}/artigo/${copiedId}/fotografias`
     assert.deepEqual(await getHashes(copiedPage), hashes)
-    // One of those is gone there and another one is its own.
+    // Delete a different picture on each list, and add a new one to the source.
     await client.get(copiedPage)
     await client.post(`${copiedPage}/apagar`, { hash: hashes[0] ?? '', operation: client.hidden('operation') ?? '' })
     await client.get(page)
@@ -163,7 +163,7 @@ forEachEngine('pictures of an item', engine => {
     }
   })
 
-  test('are there once: for the same key, and for the same picture', async t => {
+  test('uploads are deduplicated by idempotency key and by content', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     const picture = await createPhoto()
     await client.get(page)
@@ -179,7 +179,7 @@ forEachEngine('pictures of an item', engine => {
     const count = (await listPictureFiles(folder)).length
     await addPictureViaForm(client, id, picture)
     assert.equal(findPicturePaths((await client.get(page)).text).length, 1)
-    // Another account with the same picture has the same files.
+    // Another account's upload of the same picture shares the files.
     const other = await signedInWithItem(t, site.server)
     await addPictureViaForm(other.client, other.id, picture)
     assert.equal((await listPictureFiles(folder)).length, count)
@@ -189,12 +189,12 @@ forEachEngine('pictures of an item', engine => {
     assert.equal(Number(row?.n), 2)
   })
 
-  test('are for who may see the list alone: another’s is not there, in any route', async t => {
+  test('picture routes reject other accounts, anonymous clients, forged forms and invalid hashes', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     const [path = ''] = findPicturePaths((await client.get(page)).text)
     const otherUser = await signedInWithItem(t, site.server)
-    // With a list, and pictures of its own.
+    // The other account has its own list and pictures.
     await addPictureViaForm(otherUser.client, otherUser.id, await createPhoto())
     for (const url of [path, `${path}/pequena`, page, path.replace('/carrinho', '/listas/1')]) {
       assert.equal((await otherUser.client.get(url)).status, 404, url)
@@ -209,7 +209,7 @@ forEachEngine('pictures of an item', engine => {
     const { type, body } = buildMultipartForm({}, [{ bytes: await createPhoto() }])
     const signedOut = await anonymous.send('POST', page, { headers: { 'content-type': type }, body })
     assert.equal(signedOut.status, 302)
-    // Without the form's token, or from another site's page.
+    // Without a CSRF token, or cross-site.
     assert.equal((await client.send('POST', page, { headers: { 'content-type': type }, body })).status, 403)
     await client.get(page)
     const forged = buildMultipartForm({ csrf_token: client.csrf() ?? '' }, [{ bytes: await createPhoto() }])
@@ -235,7 +235,7 @@ forEachEngine('pictures of an item', engine => {
     }
   })
 
-  test('are sent as pictures and nothing else, in parts where that is asked, and not again where they are known', async t => {
+  test('pictures are served as image/jpeg with nosniff and a sandbox CSP, and support Range and If-None-Match', async t => {
     const { client, id, page } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     const [path = ''] = findPicturePaths((await client.get(page)).text)
@@ -269,7 +269,7 @@ forEachEngine('pictures of an item', engine => {
     assert.equal((await client.get(path, { range: 'bytes=0-1,3-4' })).status, 200)
   })
 
-  test('are in the copy of all data, and gone with the account', async t => {
+  test('pictures are included in the data export, and deleted with the account', async t => {
     const account = newAccount()
     const client = new Client(t, site.server)
     await client.signup(account)
@@ -281,7 +281,7 @@ forEachEngine('pictures of an item', engine => {
     assert.equal(exported.items[0].pictures, exported.pictures[0].hash)
     const { hash } = exported.pictures[0]
     assert.match((await client.get('/conta')).text, /href="\/conta\/fotografias\.zip"/)
-    // The bytes come in a file of their own, under the names that the copy has.
+    // The images come in a separate ZIP file, named by the hashes in the JSON export.
     const archive = await client.get('/conta/fotografias.zip')
     assert.equal(archive.headers['content-type'], 'application/zip')
     const stored = (await client.get(`/carrinho/fotografia/${hash}`)).body
@@ -295,7 +295,7 @@ forEachEngine('pictures of an item', engine => {
   })
 })
 
-/** What is in an archive, as its directory says, the sums checked. */
+/** Lists the entries in a ZIP file's central directory, and verifies their checksums. */
 function readZipEntries(archive: Buffer): { name: string; hash: string }[] {
   const end = archive.length - 22
   assert.equal(archive.readUInt32LE(end), 0x06054b50)

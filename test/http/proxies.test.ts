@@ -19,9 +19,9 @@ const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
 type Headers = Record<string, string>
 
 interface HaproxyCase {
-  /** What HAProxy does to a request. */
+  /** HAProxy's `http-request` rules. */
   rules: string[]
-  /** As the browser writes them. */
+  /** Host and Origin as the browser sends them. */
   host: string
   origin: string
   expected?: number
@@ -33,10 +33,10 @@ forEachEngine(
   engine => {
     const site = sharedSite(engine, { TRUST_PROXY: '127.0.0.1, 10.9.0.0/16' })
 
-    test('a form of the site is taken, however the proxy writes the host', async t => {
+    test('a same-origin form is accepted, however the proxy rewrites the host', async t => {
       const client = await signedIn(t, site.server)
       for (const headers of [
-        // The browser's own word.
+        // The browser's Sec-Fetch-Site decides.
         { host: 'shop.example', origin: 'https://shop.example:8443', 'sec-fetch-site': 'same-origin' },
         { host: 'web01:5000', origin: 'https://shop.example', 'sec-fetch-site': 'same-origin' },
         { host: 'web01:5000', origin: 'null', 'sec-fetch-site': 'same-origin' },
@@ -50,7 +50,7 @@ forEachEngine(
         { host: 'shop.example:8443', origin: 'https://shop.example:8443' },
         { host: '[2001:db8::1]:80', origin: 'http://[2001:db8::1]' },
         { host: '[2001:db8::1]:8080', origin: 'http://[2001:db8:0::1]:8080' },
-        // Another host towards the server, the public one beside it.
+        // An internal Host, with the public one in a forwarding header.
         { host: 'web01:5000', 'x-forwarded-host': 'shop.example', origin: 'https://shop.example' },
         { host: 'web01:5000', 'x-forwarded-host': 'shop.example:443', origin: 'https://shop.example' },
         { host: 'web01:5000', 'x-forwarded-host': 'shop.example, inner:8080', origin: 'https://shop.example' },
@@ -75,13 +75,13 @@ forEachEngine(
         }
       ] as Headers[]) {
         const label = JSON.stringify(headers)
-        // No address of its own, which would keep `Forwarded` from counting.
+        // Send no X-Forwarded-For, which would make the server ignore Forwarded.
         const response = await postViaProxy(client, headers)
         assert.equal(response.status, 303, label)
       }
     })
 
-    test('a form of another site is not', async t => {
+    test('a cross-site form is rejected', async t => {
       const client = await signedIn(t, site.server)
       for (const headers of [
         { host: 'shop.example', origin: 'https://shop.example', 'sec-fetch-site': 'cross-site' },
@@ -102,27 +102,33 @@ forEachEngine(
       assert.equal((await client.items()).length, 0)
     })
 
-    test('a refusal logs both hosts once, not once a request, and no flood of them', needsOwnProcess, async t => {
-      const server = await startServer(t, site.database.env)
-      const client = await signedIn(t, server)
-      const getWarnings = () =>
-        server.logs.filter(line => line.includes('refused a form')).map(line => JSON.parse(line))
-      for (let round = 0; round < 5; round++)
-        await postViaProxy(client, { host: 'web01:5000', origin: 'https://shop.example' })
-      // A line may come after the answer: it has a way of its own.
-      await eventually(() => assert.equal(getWarnings().length, 1))
-      const { level, origin, host } = getWarnings()[0]
-      assert.deepEqual({ level, origin, host }, { level: 40, origin: 'https://shop.example', host: 'web01:5000' })
-      await postViaProxy(client, { host: 'web02:5000', origin: 'https://shop.example' })
-      await eventually(() => assert.equal(getWarnings().length, 2))
-      await Promise.all(
-        Array.from({ length: 200 }, (_, n) => postViaProxy(client, { host: 'web01', origin: `https://e${n}.example` }))
-      )
-      assert.ok(getWarnings().length <= 100, `${getWarnings().length} lines`)
-    })
+    test(
+      'a cross-site rejection is logged once per origin and host, and the log is throttled',
+      needsOwnProcess,
+      async t => {
+        const server = await startServer(t, site.database.env)
+        const client = await signedIn(t, server)
+        const getWarnings = () =>
+          server.logs.filter(line => line.includes('refused a form')).map(line => JSON.parse(line))
+        for (let round = 0; round < 5; round++)
+          await postViaProxy(client, { host: 'web01:5000', origin: 'https://shop.example' })
+        // Logging is asynchronous, so the line may arrive after the response.
+        await eventually(() => assert.equal(getWarnings().length, 1))
+        const { level, origin, host } = getWarnings()[0]
+        assert.deepEqual({ level, origin, host }, { level: 40, origin: 'https://shop.example', host: 'web01:5000' })
+        await postViaProxy(client, { host: 'web02:5000', origin: 'https://shop.example' })
+        await eventually(() => assert.equal(getWarnings().length, 2))
+        await Promise.all(
+          Array.from({ length: 200 }, (_, n) =>
+            postViaProxy(client, { host: 'web01', origin: `https://e${n}.example` })
+          )
+        )
+        assert.ok(getWarnings().length <= 100, `${getWarnings().length} lines`)
+      }
+    )
 
     test(
-      'its word for the scheme counts, in a list the one of the browser as far as those who tell it are trusted',
+      'the scheme is taken from X-Forwarded-Proto or Forwarded, following the chain only through trusted proxies',
       needsOwnProcess,
       async t => {
         const untrusted = await startServer(t, { ...site.database.env, TRUST_PROXY: '10.9.0.0/16' })
@@ -139,7 +145,7 @@ forEachEngine(
           [{ 'x-forwarded-proto': 'https, http', 'x-forwarded-for': '192.0.2.7' }, true],
           [{ 'x-forwarded-proto': 'https, http', 'x-forwarded-for': '192.0.2.7, 10.9.0.1' }, true],
           [{ 'x-forwarded-proto': 'http, https', 'x-forwarded-for': '192.0.2.7, 10.9.0.1' }, false],
-          // Whoever wrote the first entry is a stranger.
+          // The first entry was written by an untrusted host.
           [{ 'x-forwarded-proto': 'https, http', 'x-forwarded-for': '192.0.2.7, 192.0.2.8' }, false],
           [{ 'x-forwarded-proto': 'http, https', 'x-forwarded-for': '192.0.2.7, 192.0.2.8' }, true],
           [{ forwarded: 'proto=https' }, true],
@@ -150,7 +156,7 @@ forEachEngine(
           [{ forwarded: 'for=192.0.2.7;proto=https, for=192.0.2.8;proto=http' }, false],
           [{ forwarded: 'for="a,b;proto=https";proto=http' }, false],
           [{ forwarded: ';;,=,"' }, false],
-          // A proxy that writes the one hands on what a client put into the other.
+          // A proxy that sets one kind of header passes on whatever a client put in the other.
           [{ forwarded: 'proto=https', 'x-forwarded-for': '192.0.2.7' }, false],
           [{ forwarded: 'proto=https', 'x-forwarded-proto': 'http' }, false]
         ] as [Headers, boolean][]) {
@@ -165,7 +171,7 @@ forEachEngine(
       }
     )
 
-    test('its word for the address counts, without a port', async t => {
+    test('the client IP address is taken from X-Forwarded-For or Forwarded, without its port', async t => {
       for (const [headers, address] of [
         [{ 'x-forwarded-for': '192.0.2.7' }, '192.0.2.7'],
         [{ 'x-forwarded-for': '192.0.2.7:51234' }, '192.0.2.7'],
@@ -192,7 +198,7 @@ forEachEngine(
       }
     })
 
-    test('the real HAProxy, set up in the ways that people do, brings forms and TLS through', {
+    test('forms and TLS detection work through a real HAProxy in common configurations', {
       skip: skipWithoutHaproxy() ?? false
     }, async t => {
       for (const { rules, host, origin, expected = 303, isTls = false } of [
@@ -216,7 +222,7 @@ forEachEngine(
           host: 'shop.example:8443',
           origin: 'https://shop.example:8443'
         },
-        // A proxy before it wrote a header, and this one adds its own.
+        // An earlier proxy set the header, and this one adds its own.
         {
           rules: ['set-header X-Forwarded-Proto https', 'add-header X-Forwarded-Proto http'],
           host: 'shop.example',
@@ -254,7 +260,7 @@ backend web
 `
         )
         const client = new Client(t, haproxy)
-        // HAProxy writes what a client does not: this one sends nothing of its own.
+        // Only HAProxy adds the scheme and host forwarding headers; the client sends none.
         const headers = { host, origin, 'x-forwarded-for': '192.0.2.7' }
         const page = await client.get('/signup', { host })
         assert.equal(page.headers['strict-transport-security'] !== undefined, isTls, label)
@@ -266,7 +272,7 @@ backend web
       }
     })
 
-    /** The add form from the last page of this client's, as a proxy hands it on. */
+    /** Posts the add form of the client's last page, with the headers that a proxy would forward. */
     const postViaProxy = (client: Client, headers: Headers) =>
       client.send('POST', '/carrinho/', {
         headers: {

@@ -6,7 +6,7 @@ import { ApiClient, createApiToken, sharedSite, signedIn } from '../helper.ts'
 const ORIGIN = 'https://lista.example'
 const site = sharedSite('sqlite', { PUBLIC_URL: `${ORIGIN}/` })
 
-/** What a request may say of where it went. */
+/** Request headers that claim a different host. */
 const SPOOFED_HEADERS = {
   host: 'evil.example',
   origin: 'http://evil.example',
@@ -14,7 +14,7 @@ const SPOOFED_HEADERS = {
   'x-forwarded-host': 'evil.example'
 }
 
-test('each link that leaves the site begins with PUBLIC_URL, whatever the request says', async t => {
+test('invitation and guest links start with PUBLIC_URL, whatever host the request claims', async t => {
   const ana = await signedIn(t, site.server)
   for (const [path, form] of [
     ['convite', {}],

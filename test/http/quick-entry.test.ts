@@ -12,7 +12,7 @@ describe('quick entry', () => {
     return client.postRaw('/carrinho/', { ...quickEntryForm(client, entry), ...(operation ? { operation } : {}) })
   }
 
-  test('one field is understood, and several lines are several items, all or none', async t => {
+  test('parses quantity, unit and shop from a line, and adds several lines atomically', async t => {
     const client = await signedIn(t, site.server)
     assert.equal((await submitEntry(client, '1,5 kg laranjas @Pingo Doce')).status, 303)
     const [oranges] = await getItemRows(client)
@@ -36,7 +36,7 @@ describe('quick entry', () => {
     assert.equal((await getItemRows(client)).length, 4)
   })
 
-  test('a shop with a colon is that of the lines below it, and alone it is said to be no item', async t => {
+  test('a “Shop:” heading applies to the lines below it, and is rejected without items', async t => {
     const client = await signedIn(t, site.server)
     for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'leite\nLidl:', 'Lidl:\nAldi:\nleite']) {
       const rejected = await submitEntry(client, entry)
@@ -56,7 +56,7 @@ describe('quick entry', () => {
     )
   })
 
-  test('what was written and is in no item is told', async t => {
+  test('the message lists the text that became no item', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'pão:\nleite @Lidl')
     assert.match(await getListText(client), /Adicionado: leite, Lidl. Ficou de fora: pão./)
@@ -83,7 +83,7 @@ describe('quick entry', () => {
     ])
   })
 
-  test('a name that begins with a number is a name where it is on the list or remembered', async t => {
+  test('a leading number is part of the name if that name is on the list or in the suggestions', async t => {
     const client = await signedIn(t, site.server)
     const summarise = async () =>
       (await getItemRows(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
@@ -108,7 +108,7 @@ describe('quick entry', () => {
     assert.deepEqual(await summarise(), ['19 Crimes 1', 'ovos 19'])
   })
 
-  test('what is on the list is said, not counted, and adds up by a button; what is ticked comes back', async t => {
+  test('a duplicate is reported with a button to change its quantity, and a ticked duplicate is unticked', async t => {
     const client = await signedIn(t, site.server)
     const summarise = async () =>
       (await getItemRows(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
@@ -144,7 +144,7 @@ describe('quick entry', () => {
     assert.deepEqual([row?.done, row?.thousandths], [false, 4000])
   })
 
-  test('programs that send JSON get more of what is there, as they always did', async t => {
+  test('a duplicate from a JSON client increases the quantity', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'leite')
     for (const body of [{ entry: 'leite' }, { product_type: 'leite', quantity: '1', local: 'Lidl', merge: '1' }]) {
@@ -154,7 +154,7 @@ describe('quick entry', () => {
     assert.equal((await findItemRow(client, 'leite'))?.thousandths, 3000)
   })
 
-  test('a page’s script is told what is there already, and gets the button', async t => {
+  test('a duplicate from the page’s script is reported as JSON, with the action button', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'leite')
     await client.get('/carrinho/')
@@ -172,7 +172,7 @@ describe('quick entry', () => {
     assert.equal((await findItemRow(client, 'leite'))?.thousandths, 2000)
   })
 
-  test('a line that names several things is several items, or one, each with a button for the other meaning', async t => {
+  test('an ambiguous line becomes one item or several, with a button for the other interpretation', async t => {
     const client = await signedIn(t, site.server)
     const summarise = async () => (await getItemRows(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
     await submitEntry(client, '@Lidl: leite, pão e ovos')
@@ -193,7 +193,7 @@ describe('quick entry', () => {
     assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pão Lidl', 'sal e pimenta'])
   })
 
-  test('what is written at once stands on the list in that order, above what was there', async t => {
+  test('items entered together keep their order, above the existing ones', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'sal')
     for (const entry of ['pão, ovos, 2 leites', 'mel\nchá\nsal\narroz']) await submitEntry(client, entry)
@@ -203,7 +203,7 @@ describe('quick entry', () => {
     assert.match(await submitUndo(client), /Anulado. 2 artigos saíram da lista./)
   })
 
-  test('a week’s line is as many items, each with its own shop', async t => {
+  test('a long comma-separated line becomes separate items, each with its own shop', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'pão @Continente')
     await submitEntry(
@@ -222,7 +222,7 @@ describe('quick entry', () => {
     ])
   })
 
-  test('what is written in a shop’s view is of that shop, unless another is named', async t => {
+  test('with a shop filter, items get that shop unless they name another', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'leite @Lidl')
     await client.get('/carrinho/?loja=Lidl')
@@ -235,7 +235,7 @@ describe('quick entry', () => {
     )
   })
 
-  test('what was bought in a shop needs no at sign the next time, on any list, until it is bought wherever', async t => {
+  test('an item gets the shop where it was last bought, until “any shop” is chosen', async t => {
     const client = await signedIn(t, site.server)
     const waitForSuggestedShop = (shop: string) =>
       eventually(async () => {
@@ -270,7 +270,7 @@ describe('quick entry', () => {
     await waitForSuggestedShop('')
   })
 
-  test('a shop that the account knows needs no at sign', async t => {
+  test('a shop that the account already uses is recognised without @', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'pão no Continente')
     await submitEntry(client, 'leite @Continente')
@@ -282,7 +282,7 @@ describe('quick entry', () => {
     ])
   })
 
-  test('what was ticked where it was copied from is in the basket, and said to be', async t => {
+  test('pasted lines with a check mark are added as ticked, and the message reports it', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, '- [x] leite\n- [ ] pão\n☑ 2 ovos')
     const summarise = async () => (await getItemRows(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
@@ -301,7 +301,7 @@ describe('quick entry', () => {
     assert.deepEqual(await summarise(), ['leite true', 'ovos true', 'pão false', 'pão true'])
   })
 
-  test('a row without a shop gets one visibly, and another shop is another row: in the line, in fields, in JSON', async t => {
+  test('an existing item without a shop gets the entered one, and a different shop creates a new item, for every input method', async t => {
     const client = await signedIn(t, site.server)
     const summarise = async (type: string) =>
       (await getItemRows(client))
@@ -347,7 +347,7 @@ describe('quick entry', () => {
     )
   })
 
-  test('whoever names no shop is told at which one the row is that it was added to, alone and among many', async t => {
+  test('a duplicate entered without a shop is reported with the existing item’s shop', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
     await submitEntry(client, 'leite')
@@ -369,12 +369,12 @@ describe('quick entry', () => {
     await client.postJson('/carrinho/marcar', { done: [(await findItemRow(client, 'sal'))?.id], open: [] })
     await submitEntry(client, '✓ sal')
     assert.match(await getListText(client), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
-    // Taken for another by one line of the paste, it is not said to be where it was.
+    // If another line of the paste assigns a shop, the message does not claim that the shop is unchanged.
     const mixed = (await client.postJson('/carrinho/', { entry: 'chá\nchá @Lidl' })).json() as { message: string }
     assert.match(mixed.message, /1 não tinha loja e passou a ter: Lidl.$/)
   })
 
-  test('boxes are more of a box, and the row and the message say so', async t => {
+  test('singular and plural forms of a unit are merged, and inflected in the item and the message', async t => {
     const client = await signedIn(t, site.server)
     const summarise = async () =>
       (await getItemRows(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
@@ -394,7 +394,7 @@ describe('quick entry', () => {
     assert.match(await getListText(client), /«ovos» já estava na lista: agora são 4 caixas./)
   })
 
-  test('a name from right to left leaves the sentence around it in order, and what turns directions is taken off', async t => {
+  test('right-to-left names are isolated in messages, and bidi control characters are stripped from input', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, '2 kg תפוזים @חנות')
     const { text } = await client.get('/carrinho/')
@@ -410,7 +410,7 @@ describe('quick entry', () => {
     assert.ok((await client.get('/listas/')).text.includes('Festa ana'))
   })
 
-  test('the form in fields says what is there as the line does, and what the guide sends is a row each', async t => {
+  test('the form with separate fields detects duplicates too, but the legacy form always adds a row', async t => {
     const client = await signedIn(t, site.server)
     const bread = { tipo: 'Pão', local: 'Lidl' }
     for (let attempt = 0; attempt < 2; attempt++)
@@ -427,7 +427,7 @@ describe('quick entry', () => {
     )
   })
 
-  test('sent again, it adds nothing, even after its items were deleted', async t => {
+  test('a retry adds nothing, even after its items were deleted', async t => {
     const client = await signedIn(t, site.server)
     await submitEntry(client, 'pão\nleite', 'one-paste')
     const added = await getItemRows(client)
@@ -437,7 +437,7 @@ describe('quick entry', () => {
     assert.deepEqual(await getItemRows(client), [])
   })
 
-  test('is kept through a login and an expired form', async t => {
+  test('the text is preserved through an expired form and a login redirect', async t => {
     const client = await signedIn(t, site.server)
     const expired = await client.postRaw('/carrinho/', { entry: 'pão\nleite', csrf_token: 'old' })
     assert.equal(expired.status, 403)

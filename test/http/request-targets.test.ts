@@ -9,7 +9,7 @@ interface RawResponse {
   text: string
 }
 
-/** What a server answers to exactly these bytes, until it closes the connection; the first answer of several. */
+/** Sends exactly these bytes, reads until the server closes the connection, and parses the first response. */
 function sendRaw(port: number, bytes: string): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = []
@@ -27,7 +27,7 @@ function sendRaw(port: number, bytes: string): Promise<RawResponse> {
   })
 }
 
-describe('a request for what is no path', () => {
+describe('malformed request targets', () => {
   const site = sharedSite('sqlite')
   const send = (line: string, ...headers: string[]) =>
     sendRaw(
@@ -37,7 +37,7 @@ describe('a request for what is no path', () => {
   const hasAppHeaders = ({ headers }: RawResponse) =>
     headers.get('x-served-by') === site.server.name && headers.get('x-content-type-options') === 'nosniff'
 
-  test('gets 400, as a page, as JSON and as an API’s problem', async () => {
+  test('invalid percent-encoding gets 400, as a page, as JSON or as problem details', async () => {
     for (const target of ['/%', '/%zz', '/listas/%c3']) {
       for (const method of ['GET', 'HEAD', 'POST', 'DELETE']) {
         const response = await send(`${method} ${target} HTTP/1.1`, 'Accept: text/html', 'Accept-Language: es')
@@ -54,12 +54,12 @@ describe('a request for what is no path', () => {
     assert.equal((JSON.parse(problem.text) as { status: number }).status, 400)
   })
 
-  test('is in the log as one that was refused', async () => {
+  test('an invalid URL is logged', async () => {
     await send('GET /%log HTTP/1.1')
     await eventually(() => assert.ok(site.server.logs.some(line => line.includes('rejected malformed URL'))))
   })
 
-  test('with two slashes in front is not found, and leads to no other host', async () => {
+  test('a path with two leading slashes gets 404, and no link or redirect to another host', async () => {
     for (const target of [
       '//x',
       '//evil.example/',
@@ -76,7 +76,7 @@ describe('a request for what is no path', () => {
     }
   })
 
-  test('of another protocol gets 400', async () => {
+  test('an HTTP/2 preface or a lower-case method gets 400', async () => {
     for (const bytes of ['PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n', 'get / HTTP/1.1\r\nHost: here\r\n\r\n']) {
       const response = await sendRaw(site.server.port, bytes)
       assert.equal(response.status, 400, bytes)

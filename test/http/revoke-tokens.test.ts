@@ -22,7 +22,7 @@ const PASSWORD_FORM = { new_password: NEW_PASSWORD, new_password_again: NEW_PASS
 forEachEngine('revoking all API tokens', engine => {
   const site = sharedSiteWithMail(engine)
 
-  /** An account with a read and a write token. `statuses` are those of an API request with each. */
+  /** Creates an account with a read and a write token. `statuses` returns the status of an API request with each. */
   const createAccountWithTokens = async (t: Scope) => {
     const { email } = (await signedIn(t, site.server)).account
     const tokens = [await createApiToken(site, email, 'read'), await createApiToken(site, email, 'write')]
@@ -69,7 +69,7 @@ forEachEngine('revoking all API tokens', engine => {
     assert.deepEqual(await ana.statuses(), [200, 200])
   })
 
-  test('the form for changing the password says that tokens stay valid, if there are any', async t => {
+  test('the password change form notes that tokens stay valid, if there are any', async t => {
     const ana = await signedIn(t, site.server)
     assert.doesNotMatch((await ana.get('/conta')).text, /não revoga os tokens/)
     await createApiToken(site, ana.account.email)
@@ -85,7 +85,7 @@ forEachEngine('revoking all API tokens', engine => {
     const listValidTokens = (id: number) =>
       site.database.query(`select id from tokens where account_id = ${id} and revoked_at is null`)
 
-    test('a token is refused if the password is replaced while the token is being created', async t => {
+    test('a token is not issued if the password is replaced while the token is being created', async t => {
       const ana = await signedIn(t, site.server)
       const id = await getAccountIdByEmail(site.database, ana.account.email)
       await withTrigger(
@@ -126,7 +126,7 @@ forEachEngine('revoking all API tokens', engine => {
     assert.match(unknown.stderr, /there is no account/)
   })
 
-  test('carrinho user passwd keeps the tokens, and says how to revoke them', needsOwnProcess, async t => {
+  test('carrinho user passwd keeps the tokens, and explains how to revoke them', needsOwnProcess, async t => {
     const ana = await createAccountWithTokens(t)
     const { code, stderr } = await runCli(
       ['user', 'passwd', ana.email, '--password-stdin'],

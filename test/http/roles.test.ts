@@ -25,8 +25,8 @@ import {
 } from '../helper.ts'
 
 /**
- * Each route of the site, by the least that somebody has to be. HEAD goes with GET, and what is below `/listas/:list` is at
- * `/carrinho` for one's own first list. A new route is written down here, too.
+ * Every route of the site, by the lowest access level that it requires. GET implies HEAD, and the routes below
+ * `/listas/:list` also exist below `/carrinho` for the user's own first list. Add every new route here.
  */
 const ROUTES_BY_ACCESS = {
   public: `
@@ -197,7 +197,7 @@ const authenticatedRoutes = routesWithHead.filter(({ access }) => access !== 'pu
 const ROLES = ['reader', 'writer', 'owner'] as const
 type Role = (typeof ROLES)[number]
 
-/** Of the list that is tried, and of nothing else. */
+/** Text that occurs only in the list under test, so that leaks can be detected. */
 const SECRET = 'Xarope de bordo'
 
 interface User {
@@ -208,20 +208,20 @@ interface SharedList {
   list: string
   item: string
   picture: string
-  /** The other list of a request that names two. */
+  /** The second list, for requests that name two. */
   other?: string
-  /** By which the list's members are named. */
+  /** Each member's id in the list. */
   members: Map<User, string>
 }
 
-forEachEngine('who may what', engine => {
+forEachEngine('authorisation of every route', engine => {
   const scope = suiteScope()
   const registered: RouteOptions[] = []
   let site: Awaited<ReturnType<typeof startInProcessSite>>
   let document: OpenApiRequestDocument
 
   before(async () => {
-    // Neither is asked anything: with them all routes are there.
+    // Neither is ever contacted. They are configured so that all routes get registered.
     const [provider, mailbox] = [await startOpenIdProvider(scope), await createMailbox()]
     const recordRoutes = (app: FastifyInstance) => app.addHook('onRoute', route => void registered.push(route))
     site = await startInProcessSite(
@@ -238,7 +238,7 @@ forEachEngine('who may what', engine => {
     return { client, apiClient: new ApiClient(site, await createApiToken(site, client.account.email, 'write')) }
   }
 
-  /** A list with an item and its picture, and these people on it. */
+  /** Creates a list with one item and its picture, and adds these members. */
   const createSharedList = async (owner: User, invitees: [User, 'reader' | 'writer'][]): Promise<SharedList> => {
     const { apiClient } = owner
     const { id: list } = (await apiClient.post('/lists', { name: `Com ${SECRET}` })).json() as { id: string }
@@ -261,7 +261,7 @@ forEachEngine('who may what', engine => {
     }
   }
 
-  /** What a program could send there. */
+  /** Builds a valid JSON body for an API route from its OpenAPI schema. */
   const buildApiBody = ({ method, url }: Route, { list, item, other }: SharedList): string | undefined => {
     const operations = document.paths[url.replace(/:(\w+)/g, '{$1}')]
     const schema = operations?.[method.toLowerCase()]?.requestBody?.content['application/json']?.schema
@@ -277,14 +277,16 @@ forEachEngine('who may what', engine => {
     })
   }
 
-  /** The fields of all forms of a list at once: a route that let the wrong person in would change something. */
+  /**
+   * Builds the fields of all list forms at once, so that a route with a missing access check would change something.
+   */
   const buildForm = ({ url }: Route, { list, item = '', picture = '', other }: SharedList): Record<string, string> => ({
     ...{ entry: 'sal', name: 'Sal', id: item, done: item, step: `${item}:1000`, hash: picture, version: '2' },
     ...{ template: '1', role: 'reader', do: 'mover', from: other ?? list, to: other ?? 'first' },
     ...(url.endsWith('/:item') && { product_type: 'Sal', quantity: '3', local: '' })
   })
 
-  /** Sends what the route takes. `person` is undefined for somebody who is signed out. */
+  /** Sends a valid request to the route. `user` is undefined for an anonymous client. */
   const callRoute = async (
     client: Client,
     user: User | undefined,
@@ -309,12 +311,12 @@ forEachEngine('who may what', engine => {
     }
     if (isRead(route)) {
       const { page } = client
-      // As JSON, because a stream has no end.
+      // Request JSON, because the event stream never ends.
       const headers = url === '/eventos' ? { accept: 'application/json' } : undefined
       const response = await client.send(method, /procurar|sugestoes/.test(path) ? `${path}?q=xarope` : path, {
         headers
       })
-      // Nothing is a page without a form's token.
+      // A HEAD response has no body, so keep the previous page and its CSRF token.
       if (method === 'HEAD') client.page = page
       return response
     }
@@ -324,7 +326,7 @@ forEachEngine('who may what', engine => {
     return client.send(method, path, { headers: { ...asJson, 'content-type': type }, body })
   }
 
-  /** One of the routes signs out. */
+  /** Calls the route as this user, and logs in again first if an earlier route has logged out. */
   const callRouteAs = async (user: User, route: Route, shared: SharedList): Promise<TestResponse> => {
     const { client } = user
     if (!client.cookies.has(SESSION_COOKIE_NAME)) {
@@ -337,14 +339,14 @@ forEachEngine('who may what', engine => {
   const getItems = async ({ apiClient }: User, { list }: SharedList) =>
     (await apiClient.get(`/lists/${list}/items`)).json()
 
-  /** All that a request could change of a list: its version, items, pictures, members and links. */
+  /** Returns everything that a request could change in a list: its version, items, pictures, members and links. */
   const snapshot = async (owner: User, shared: SharedList) => [
     await getItems(owner, shared),
     (await owner.apiClient.get(`/lists/${shared.list}`)).json(),
     (await owner.client.getJson(`/listas/${shared.list}/partilhar`)).json()
   ]
 
-  test('is written down for each route, and is what the route says', () => {
+  test('the access table lists every registered route, and matches each list route’s declared role', () => {
     const routes = registered
       .flatMap(({ method, url, config }) =>
         [method].flat().map(name => ({ method: name, url, needs: config?.requiredRole }))
@@ -365,7 +367,7 @@ forEachEngine('who may what', engine => {
     }
   })
 
-  test('lets nobody in who is signed out, whatever link for guests they have or had', async t => {
+  test('authenticated routes reject anonymous clients, also with a valid, revoked or expired guest link', async t => {
     const owner = await createUser()
     const shared = await createSharedList(owner, [])
     const createGuestLink = async (may: 'read' | 'write') => {
@@ -407,7 +409,7 @@ forEachEngine('who may what', engine => {
     assert.deepEqual(items.map(({ name }) => name).sort(), [SECRET, 'sal'])
   })
 
-  test('lets anybody have what needs no account', async t => {
+  test('public routes are open to anonymous clients', async t => {
     const client = new Client(t, site)
     await client.get('/login')
     for (const route of routesWithHead.filter(({ access }) => access === 'public')) {
@@ -419,7 +421,7 @@ forEachEngine('who may what', engine => {
   })
 
   for (const caller of ['non-member', 'former member'] as const) {
-    test(`answers a ${caller} as it does where there is no such list`, async () => {
+    test(`a ${caller} gets the same status as for an unknown list, and neither sees nor changes anything`, async () => {
       const [owner, user] = [await createUser(), await createUser()]
       const shared = await createSharedList(owner, caller === 'non-member' ? [] : [[user, 'writer']])
       const member = shared.members.get(user)
@@ -435,7 +437,7 @@ forEachEngine('who may what', engine => {
         if (!isListRoute(route)) continue
         const unknownListResponse = await callRouteAs(user, route, { ...shared, list: '999999999' })
         assert.equal(response.status, unknownListResponse.status, formatRoute(route))
-        // What has nothing to show leads on to the list, which is not there.
+        // With nothing to show, /marcados redirects to the list, which then returns 404.
         if (isRead(route)) assert.ok(response.status === 404 || route.url.endsWith('/marcados'), formatRoute(route))
       }
       assert.deepEqual(await snapshot(owner, shared), before)
@@ -443,7 +445,7 @@ forEachEngine('who may what', engine => {
   }
 
   for (const caller of ['non-member', 'former member', 'reader'] as const) {
-    test(`lets no ${caller} reach a list, its items or its pictures by way of a list of their own`, async () => {
+    test(`a ${caller} cannot reach a list, its items or its pictures through a list of their own`, async () => {
       const [owner, user] = [await createUser(), await createUser()]
       const shared = await createSharedList(
         owner,
@@ -474,7 +476,7 @@ forEachEngine('who may what', engine => {
     })
   }
 
-  test('tells each member of a list’s versions, by session and by token, and no guest', async () => {
+  test('/eventos reports a list’s version to every member, by session and by token, and rejects a guest token', async () => {
     const [owner, writer, reader] = [await createUser(), await createUser(), await createUser()]
     const { list } = await createSharedList(owner, [
       [writer, 'writer'],
@@ -490,7 +492,7 @@ forEachEngine('who may what', engine => {
     assert.equal((await getEventsWithToken(url.split('/').at(-1))).status, 401)
   })
 
-  test('lets a member take nobody else off a list', async () => {
+  test('an editor or viewer cannot remove other members', async () => {
     const [owner, writer, reader] = [await createUser(), await createUser(), await createUser()]
     const { list, members } = await createSharedList(owner, [
       [writer, 'writer'],
@@ -504,11 +506,11 @@ forEachEngine('who may what', engine => {
   })
 
   for (const role of ROLES) {
-    test(`refuses the ${role} what needs more, and nothing else`, async () => {
+    test(`the ${role} gets 403 for exactly the routes that require a higher role`, async () => {
       const [owner, user] = [await createUser(), await createUser()]
       const shared = await createSharedList(owner, role === 'owner' ? [] : [[user, role]])
       const actor = role === 'owner' ? owner : user
-      /** What would leave nothing to ask for comes last. */
+      /** Sorts destructive routes last, as they leave nothing for the others to request. */
       const destructiveness = (route: Route) =>
         [
           /^(?!GET|HEAD)/,
@@ -523,7 +525,7 @@ forEachEngine('who may what', engine => {
         if (actor !== owner)
           assert.ok(!text.includes(owner.client.account.email), `${formatRoute(route)} shows an e-mail`)
         const isAllowed = ROLES.indexOf(role) >= ROLES.indexOf(route.access as Role)
-        // A page that one may not see says so in words.
+        // A forbidden page is HTML, without an error code.
         const forbidden = isRead(route) && !isApiRoute(route) ? /^403 / : /^403 .*"not_allowed"/
         if (!isAllowed) assert.match(`${status} ${text}`, forbidden, formatRoute(route))
         else if (isRead(route))
@@ -533,7 +535,7 @@ forEachEngine('who may what', engine => {
     })
   }
 
-  test('is less for a program whose token only reads', async () => {
+  test('a read-only token gets 403 for exactly the API routes that write', async () => {
     const { client, apiClient } = await createUser()
     const shared = await createSharedList({ client, apiClient }, [])
     const readOnlyUser = {

@@ -7,7 +7,7 @@ interface SearchResult {
   items: { id: number; name: string; quantity: number; unit: string; list: { id: number | 'first'; name: string } }[]
 }
 
-forEachEngine('searching one’s lists', engine => {
+forEachEngine('search', engine => {
   const site = sharedSite(engine)
 
   const search = async (client: Client, query: string): Promise<SearchResult> => {
@@ -23,7 +23,7 @@ forEachEngine('searching one’s lists', engine => {
     return Number(row?.id_cliente)
   }
 
-  /** Another list with one item on it. */
+  /** Inserts a list with one item, and returns its id. */
   const addList = async (
     accountId: number,
     name: string,
@@ -41,7 +41,7 @@ forEachEngine('searching one’s lists', engine => {
     return Number(list?.id)
   }
 
-  test('finds names, shops and notes whatever their accents and capitals, with all the words in any order', async t => {
+  test('matches names, shops and notes, ignoring accents and case, with all words in any order', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Pão de forma', local: 'Padaria São João' })
     await client.addItem({ tipo: 'Água com gás', local: 'Mercado' }, { note: 'a da Serra' })
@@ -69,7 +69,7 @@ forEachEngine('searching one’s lists', engine => {
     }
   })
 
-  test('takes what a database has for wildcards, quotes and escapes as the characters that they are', async t => {
+  test('treats SQL wildcards, quotes and backslashes literally', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['leite 0%', 'a_b', "d'água", 'c\\d', 'leite 10']) await client.addItem({ tipo })
     for (const [query, expected] of [
@@ -84,7 +84,7 @@ forEachEngine('searching one’s lists', engine => {
     }
   })
 
-  test('says on which list each is, put away or not, and leaves out lists that were deleted', async t => {
+  test('results name their list, include archived lists and exclude deleted ones', async t => {
     const client = await signedIn(t, site.server)
     const accountId = await getAccountId(client)
     await client.addItem({ tipo: 'sal da primeira' })
@@ -109,7 +109,7 @@ forEachEngine('searching one’s lists', engine => {
     assert.ok(visibleText(page.text).includes('Natal lista arquivada'))
   })
 
-  test('finds nothing of another account’s', async t => {
+  test('never returns another account’s items', async t => {
     const other = await signedIn(t, site.server)
     await other.addItem({ tipo: 'segredo' })
     await addList(await getAccountId(other), 'Outra', 'segredo')
@@ -119,7 +119,7 @@ forEachEngine('searching one’s lists', engine => {
     assert.equal((await searchNames(other, 'segredo')).length, 2)
   })
 
-  test('shows a hundred of many and says that there are more', async t => {
+  test('returns at most 100 results, and reports that there are more', async t => {
     const client = await signedIn(t, site.server)
     const accountId = await getAccountId(client)
     const rows = Array.from({ length: 2300 }, (_, n) =>
@@ -130,11 +130,11 @@ forEachEngine('searching one’s lists', engine => {
     assert.equal(many.items.length, 100)
     assert.equal(many.more, true)
     assert.deepEqual(await searchNames(client, 'artigo 2299'), ['artigo 2299'])
-    // On the last of the pages that are read.
+    // This item is in the last batch that the search reads.
     assert.deepEqual(await searchNames(client, 'o mais antigo'), ['o mais antigo'])
   })
 
-  test('keeps what was typed, and takes anything for a query', async t => {
+  test('accepts any query, escapes it in the page, and requires a login', async t => {
     const client = await signedIn(t, site.server)
     for (const query of [
       'q=%22%3E%3Cscript%3E',

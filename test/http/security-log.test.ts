@@ -34,11 +34,11 @@ const getEvents = (server: TestServer, from = 0): SecurityEvent[] =>
     .filter(line => line.startsWith('{') && line.includes('"event"'))
     .map(line => JSON.parse(line) as SecurityEvent)
 
-forEachEngine('the log of what concerns security', engine => {
-  // The level that is the default.
+forEachEngine('the security log', engine => {
+  // Uses the default log level.
   const site = sharedSite(engine)
 
-  /** The events of what `work` does, once there are as many as expected. */
+  /** Runs `action`, waits until exactly the expected events are logged, and returns them. */
   const expectEvents = async (expected: string[], action: () => Promise<unknown>): Promise<SecurityEvent[]> => {
     const from = site.server.logs.length
     await action()
@@ -57,7 +57,7 @@ forEachEngine('the log of what concerns security', engine => {
     return Number(row?.id_cliente)
   }
 
-  test('has one line for each event, with who it was and from where, and never a secret', async t => {
+  test('has one line per account event, with the account and IP address, and never a secret', async t => {
     const client = new Client(t, site.server)
     const account = newAccount()
     const newPassword = 'uma frase nova e comprida'
@@ -163,7 +163,7 @@ forEachEngine('the log of what concerns security', engine => {
     }
   })
 
-  test('tells who tried to delete what is not theirs, and the answer does not', async t => {
+  test('records an attempt to delete another account’s item, which the response does not reveal', async t => {
     const owner = await signedIn(t, site.server)
     await owner.addItem()
     const [item] = await owner.items()
@@ -182,7 +182,7 @@ forEachEngine('the log of what concerns security', engine => {
     assert.equal((await owner.items()).length, 1)
   })
 
-  test('what is typed cannot add a line to it', async t => {
+  test('user input cannot inject a log line', async t => {
     const client = new Client(t, site.server)
     const [failed] = await expectEvents(['login.failed'], () =>
       client.tryLogin({ email: 'a"},{"event":"login","account":1}@example.org', password: '\n{"event":"login"}' })
@@ -191,7 +191,7 @@ forEachEngine('the log of what concerns security', engine => {
     assert.equal(findInput(client.page, 'email')?.value, 'a"},{"event":"login","account":1}@example.org')
   })
 
-  test('tells of links and members, whether a page or a program changed them', async t => {
+  test('records link and membership changes from both the API and the pages', async t => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     const owner = new ApiClient(site.server, await createApiToken(site, ana.account.email, 'write'))
     const member = new ApiClient(site.server, await createApiToken(site, rui.account.email, 'write'))
@@ -205,12 +205,12 @@ forEachEngine('the log of what concerns security', engine => {
     await expectEvents(joinedAndLeft, async () => rui.post(`${await joinList(ana, rui)}/partilhar/sair`))
   })
 
-  test('tells of a token that the stream of events refused', async () => {
+  test('records a token that the event stream rejected', async () => {
     const headers = { authorization: 'Bearer carrinho_0' }
     await expectEvents(['token.refused'], () => request(`${site.server.url}/eventos`, { headers }))
   })
 
-  test('leaves out the secret of a link, also where no route takes the request', async t => {
+  test('omits a link’s token, also for requests that match no route', async t => {
     const link = await createInvitationLink(await signedIn(t, site.server), { guest: '1' })
     const secret = link.slice('/p/'.length)
     for (const [method, path] of [

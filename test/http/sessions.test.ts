@@ -19,7 +19,7 @@ import {
 forEachEngine('sessions', engine => {
   const site = sharedSite(engine)
 
-  test('signing out needs a confirmation, ends the session and forgets its cookie', async t => {
+  test('logout requires a confirmation, and invalidates the session cookie', async t => {
     const client = await signedIn(t, site.server)
     const stolen = new Map(client.cookies)
     const confirmationPage = await client.get('/logout')
@@ -32,7 +32,7 @@ forEachEngine('sessions', engine => {
     assert.equal(await thief.isSignedIn(), false, 'the old cookie is no longer valid')
   })
 
-  test('signing in replaces the session, so that a planted one is worth nothing', async t => {
+  test('login issues a new session id, which prevents session fixation', async t => {
     const { account } = await signedIn(t, site.server)
     const client = await signedIn(t, site.server)
     const before = client.cookies.get(SESSION_COOKIE_NAME)
@@ -42,7 +42,7 @@ forEachEngine('sessions', engine => {
     assert.notEqual(client.cookies.get(SESSION_COOKIE_NAME), before)
   })
 
-  test('the session cookie is out of reach of scripts and of other sites', async t => {
+  test('the session cookie is HttpOnly and SameSite=Lax', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
     const response = await client.post('/signup', { ...newAccount() })
@@ -53,7 +53,7 @@ forEachEngine('sessions', engine => {
     assert.match(line, /; *Path=\//i)
   })
 
-  test('the database holds no session id and no password as such', async t => {
+  test('the database stores neither session ids nor passwords in plain text', async t => {
     const client = await signedIn(t, site.server)
     const cookie = decodeURIComponent(client.cookies.get(SESSION_COOKIE_NAME) ?? '')
     const rows = [
@@ -67,7 +67,7 @@ forEachEngine('sessions', engine => {
     assert.match(String(row?.password), /^\$argon2id\$/)
   })
 
-  test('the account page shows my sessions, and ends the others', async t => {
+  test('the account page lists the account’s sessions, and ends the others with the password', async t => {
     const client = await signedIn(t, site.server)
     const phone = new Client(t, site.server)
     await phone.login(client.account)
@@ -94,7 +94,7 @@ forEachEngine('sessions', engine => {
     assert.ok(await otherUser.isSignedIn(), 'other accounts stay signed in')
   })
 
-  test('a session ends when its time is over', async t => {
+  test('an expired session is invalid', async t => {
     const client = await signedIn(t, site.server)
     assert.ok(await client.isSignedIn())
     await site.database.query(`update sessions set expires_at = ${Date.now() - 1000}`)
@@ -102,7 +102,7 @@ forEachEngine('sessions', engine => {
     assert.equal((await client.get('/')).status, 200)
   })
 
-  test('forged, truncated and foreign session cookies are signed out, without an error', async t => {
+  test('forged, truncated and malformed session cookies are treated as signed out, without an error', async t => {
     const client = await signedIn(t, site.server)
     const real = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     assert.ok(real.length > 20)
@@ -134,7 +134,7 @@ forEachEngine('sessions', engine => {
     assert.ok(await client.isSignedIn(), 'the real one still works')
   })
 
-  test('who has no session gets none by looking around', async () => {
+  test('anonymous GET requests set no session cookie', async () => {
     for (const path of ['/', '/servidor', '/carrinho/', '/health/ready', '/whoami']) {
       const response = await request(`${site.server.url}${path}`)
       const lines = response.headers['set-cookie'] ?? []
@@ -144,9 +144,9 @@ forEachEngine('sessions', engine => {
 })
 
 forEachEngine(
-  'the life of a session',
+  'session lifetime',
   engine => {
-    test('ends when it was not used for long, and not while it is used', needsOwnProcess, async t => {
+    test('a session expires after SESSION_IDLE_MS without use, and each use extends it', needsOwnProcess, async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...database.env, SESSION_IDLE_MS: '600000' })
       const client = await signedIn(t, server)
@@ -154,7 +154,7 @@ forEachEngine(
         const [row] = await database.query('select expires_at from sessions')
         return Number(row?.expires_at)
       }
-      /** As if that long had gone by since it was last used. */
+      /** Moves the session's timestamps back, as if it had been idle for that long. */
       const simulateIdle = (minutes: number) =>
         database.query(
           `update sessions set last_seen_at = last_seen_at - ${minutes * 60_000}, expires_at = expires_at - ${minutes * 60_000}`
@@ -172,7 +172,7 @@ forEachEngine(
       assert.equal(await client.isSignedIn(), false)
     })
 
-    test('a session that was signed with a secret in rotation goes on', needsOwnProcess, async t => {
+    test('a session stays valid while its secret is in SESSION_SECRET, and no longer', needsOwnProcess, async t => {
       const database = await createTestDatabase(t, engine)
       const oldSecret = 'the old secret of these servers 1234'
       const newSecret = 'the new secret of these servers 5678'
@@ -190,14 +190,14 @@ forEachEngine(
       assert.equal(await oldSecretClient.isSignedIn(), false, 'a removed secret is no longer accepted')
     })
 
-    test('ends at its greatest age, used or not', needsOwnProcess, async t => {
+    test('a session expires after SESSION_MAX_AGE_MS, even if it is in use', needsOwnProcess, async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...database.env, SESSION_MAX_AGE_MS: '600000', SESSION_IDLE_MS: '600000' })
       const client = await signedIn(t, server)
       const [session] = await database.query('select created_at, expires_at from sessions')
       const createdAt = Number(session?.created_at)
       assert.equal(Number(session?.expires_at), createdAt + 600_000)
-      // As if it had begun nine minutes ago: however it is used, its end stays where it was.
+      // Pretend that the session began nine minutes ago: use can extend it by one more minute at most.
       await database.query(
         `update sessions set created_at = ${createdAt - 540_000}, last_seen_at = ${createdAt - 540_000}, expires_at = ${createdAt + 30_000}`
       )

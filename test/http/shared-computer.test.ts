@@ -22,7 +22,7 @@ import {
 const HOUR_MS = 60 * 60_000
 const OLD_SECRET = 'a secret that is being rotated out'
 
-/** The cookies that a response sets, by name, each with whether it outlives the browser. */
+/** Maps the name of each cookie that a response sets to whether it is persistent. */
 function readCookies({ headers }: TestResponse): Record<string, boolean> {
   const lines = (headers['set-cookie'] ?? []).filter(line => !line.includes('Max-Age=0'))
   return Object.fromEntries(lines.map(line => [line.split('=', 1)[0], /Max-Age|Expires/i.test(line)]))
@@ -103,7 +103,7 @@ describe('a session on a shared computer', () => {
     assert.deepEqual([status, headers['cache-control']], [200, 'no-store'])
   })
 
-  test('keeps typed items out of the browser’s form history', async t => {
+  test('keeps entered items out of the browser’s form history', async t => {
     const { client } = await logInShared(t, site)
     await client.get('/carrinho/novo')
     assert.equal(findTags(client.page, 'input').find(({ name }) => name === 'product_type')?.autocomplete, 'off')

@@ -5,10 +5,10 @@ import { addPictureViaForm, findPicturePaths, sharedSiteWithFiles, signedInWithI
 import { createPhoto } from '../helper/uploads.ts'
 import { ApiClient, createApiToken, forEachEngine, parseItemResponse, signedIn } from '../helper.ts'
 
-forEachEngine('a member of a list', engine => {
+forEachEngine('pictures on a shared list', engine => {
   const { site } = sharedSiteWithFiles(engine)
 
-  test('sees the pictures of its items and its history, and none of the owner’s other lists, whatever is typed into a note', async t => {
+  test('a member sees pictures of the list’s items and history, but none from the owner’s other lists, even with the hash in a note', async t => {
     const { client: ana, id, page } = await signedInWithItem(t, site.server)
     for (let n = 0; n < 3; n++) await addPictureViaForm(ana, id, await createPhoto())
     const pictures = findPicturePaths((await ana.get(page)).text).map(path => path.replace('/carrinho', ''))

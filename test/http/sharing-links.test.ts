@@ -19,7 +19,7 @@ import {
   visibleText
 } from '../helper.ts'
 
-forEachEngine('links to a list', engine => {
+forEachEngine('invitation and guest links', engine => {
   const { site, createTestUser } = sharedSiteWithUsers(engine)
 
   test('do not readmit a removed owner who created them, under any account', async t => {
@@ -42,7 +42,7 @@ forEachEngine('links to a list', engine => {
     await shareList(rui, list, ana)
   })
 
-  test('do not give a demoted writer the role back', async t => {
+  test('do not give a demoted editor the role back', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
     const [editorLink, viewerLink] = [
@@ -75,7 +75,7 @@ forEachEngine('links to a list', engine => {
     }
   })
 
-  test('differ for the same idempotency key of two accounts, and are not created twice at once beyond the limit', async t => {
+  test('differ for two accounts with the same idempotency key, and concurrent requests do not exceed the limit', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const headers = { 'idempotency-key': 'link-1' }
     const responses = await Promise.all(
@@ -88,7 +88,7 @@ forEachEngine('links to a list', engine => {
     assert.equal(concurrent.filter(({ status }) => status === 201).length, 19)
   })
 
-  test('reveal neither the list nor its owner once they are used, cancelled or expired', async t => {
+  test('reveal neither the list nor its owner once they are used, revoked or expired', async t => {
     const [ana, rui, otherUser] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
     const list = await createListViaApi(ana)
     const used = await createShareLink(ana, list)
@@ -113,12 +113,12 @@ forEachEngine('links to a list', engine => {
     assert.match((await rui.client.get(`/convite/${used}`)).text, /Festa surpresa/, 'a member still finds the list')
   })
 
-  test('leave no name of a deleted member in the owner’s history or data copy', async t => {
+  test('leave no name of a deleted member in the owner’s history or data export', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     await site.database.query(`update clientes set nome = 'Zacarias' where id_cliente = ${rui.id}`)
     const list = await shareList(ana, await createListViaApi(ana), rui)
     const version = parseVersionResponse(await postRole(ana, list, rui, 'reader'))
-    // As release 1.0 stored it.
+    // Release 1.0 stored the member's name in the change.
     const member = { id: rui.id, name: 'Zacarias', before: 'writer', after: 'reader' }
     await site.database.query(
       `update changes set detail = '${JSON.stringify({ items: [], member })}' where list_id = ${list} and version = ${version}`

@@ -29,7 +29,7 @@ forEachEngine('a shared list', engine => {
     return client.post(`${base}/`, { entry, operation: client.hidden('operation') ?? '' })
   }
 
-  test('is changed by all who were invited, and each sees what the other did', async t => {
+  test('an invited editor can add items, and both accounts see the same list', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
     assert.match(base, /^\/listas\/\d+$/)
     assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
@@ -38,7 +38,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), [], 'the member’s own first list is separate')
   })
 
-  test('can only be seen by a reader, who is told whom to ask', async t => {
+  test('a viewer can read but not write, and the 403 page names the owner', async t => {
     const { rui, base } = await setUpSharedList(t, { role: 'reader' })
     assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
     const rejected = await add(rui, base, 'pão')
@@ -47,7 +47,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
   })
 
-  test('offers nobody what they may not do', async t => {
+  test('pages show a viewer no enabled write action, and an editor can fill the list', async t => {
     const { ana, rui, base } = await setUpSharedList(t, { role: 'reader' })
     const [item] = (await ana.items()) as { id: number }[]
     await ana.get('/carrinho/')
@@ -78,7 +78,7 @@ forEachEngine('a shared list', engine => {
     assert.equal(filled.headers.location, `${base}/`, 'an editor can fill another account’s list')
   })
 
-  test('is not there for a stranger, nor for who was taken off it or left', async t => {
+  test('returns 404 to non-members, removed members and members who left', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
     const otherUser = await signedIn(t, site.server)
     const unknownList = await otherUser.get('/listas/999999999/')
@@ -108,7 +108,7 @@ forEachEngine('a shared list', engine => {
     assert.equal(await getNamesOrStatus(bea, base), 404)
   })
 
-  test('lets one person in by a link, and says why it lets in no other', async t => {
+  test('a single-use invitation admits one account, and a used, revoked or expired one shows the reason', async t => {
     const ana = await signedIn(t, site.server)
     const [rui, bea] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     const link = await createInvitationLink(ana)
@@ -138,7 +138,7 @@ forEachEngine('a shared list', engine => {
     assert.equal((await dora.get('/convite/nunca-existiu')).status, 404)
   })
 
-  test('has room for fifty people beside its owner, which is said at the button and to who comes too late', async t => {
+  test('allows 50 members besides the owner, and reports the limit when inviting and accepting', async t => {
     const ana = await signedIn(t, site.server)
     const rui = await signedIn(t, site.server)
     const link = await createInvitationLink(ana)
@@ -156,7 +156,7 @@ forEachEngine('a shared list', engine => {
     assert.match(rejected.text, /id="e-invite">Uma lista pode ter 50 pessoas/)
   })
 
-  test('invites who has no account yet: after signing up they go on to the invitation', async t => {
+  test('an invitee without an account returns to the invitation after signing up', async t => {
     const ana = await signedIn(t, site.server)
     const link = await createInvitationLink(ana)
     const newcomer = await signedIn(t, site.server)
@@ -176,7 +176,7 @@ forEachEngine('a shared list', engine => {
     assert.equal((await acceptInvitation(newcomer, link)).status, 303)
   })
 
-  test('goes to somebody who stays when its owner deletes the account, with all that is on it', async t => {
+  test('passes to a member, with its items and history, when the owner’s account is deleted', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
     await add(rui, base, 'pão')
     await ana.get('/conta/apagar')
@@ -194,7 +194,7 @@ forEachEngine('a shared list', engine => {
     assert.match(visibleText(rui.page), /dono da lista · é você/)
   })
 
-  test('can be handed over, and its former owner may still write', async t => {
+  test('ownership can be transferred, and the former owner becomes an editor', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
     await ana.get('/carrinho/partilhar')
     const transferred = await ana.post('/carrinho/partilhar/papel', {
@@ -211,7 +211,7 @@ forEachEngine('a shared list', engine => {
     assert.equal((await ana.post(`${base}/apagar-lista`, {})).status, 403)
   })
 
-  test('takes items from, and gives them to, the other lists of whoever moves them', async t => {
+  test('a member can move items to their own list, and undo the move', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
     const [item] = await ana.items()
     await rui.get(`${base}/mover`)

@@ -7,7 +7,7 @@ const getShopOrder = async (client: Client) => ((await client.getJson('/lojas'))
 const getItemOrder = async (client: Client, shop: string) =>
   ((await client.getJson(`/lojas?loja=${encodeURIComponent(shop)}`)).json() as { names: string[] }).names
 
-/** The form of a button by its name to screen readers, with what the button adds. */
+/** Finds the form with a button of this `aria-label`, and returns what pressing that button submits. */
 function findFormByButton(page: string, label: string): { action: string; fields: Record<string, string> } {
   for (const form of page.split('<form').slice(1)) {
     const html = form.split('</form')[0] ?? ''
@@ -20,7 +20,7 @@ function findFormByButton(page: string, label: string): { action: string; fields
   throw new Error(`no button “${label}”`)
 }
 
-forEachEngine('the page of shops', engine => {
+forEachEngine('the shops page', engine => {
   const site = sharedSite(engine)
 
   const pressButton = async (client: Client, page: string, label: string) => {
@@ -30,7 +30,7 @@ forEachEngine('the page of shops', engine => {
     return { action, fields, location: response.headers.location ?? '' }
   }
 
-  test('says why no further shop gets an order', async t => {
+  test('shows an error when the limit of stored shop orders is reached', async t => {
     const client = await signedIn(t, site.server)
     const [account] = await site.database.query(
       `select id_cliente from clientes where email = '${client.account.email}'`
@@ -49,7 +49,7 @@ forEachEngine('the page of shops', engine => {
     assert.ok(visibleText(page).includes((rejected.json() as { message: string }).message))
   })
 
-  test('moves shops up and down without scripts, and says where they are', async t => {
+  test('moves shops up and down without JavaScript, and announces the new position', async t => {
     const client = await signedIn(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Lidl', 'Talho'])
@@ -57,7 +57,7 @@ forEachEngine('the page of shops', engine => {
     assert.equal(location, '/lojas#p-1')
     assert.ok(visibleText((await client.get('/lojas')).text).includes('«Talho» está agora em 2.º lugar.'))
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
-    // The browser sent it again.
+    // The browser resubmits the form.
     await client.postRaw(action, fields)
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
     await pressButton(client, '/lojas', 'Descer: Aldi')
@@ -65,7 +65,7 @@ forEachEngine('the page of shops', engine => {
     assert.deepEqual(await getShopOrder(client), ['Talho', 'Lidl', 'Aldi'])
   })
 
-  test('is that of the list as it was, too', async t => {
+  test('the shop order also applies to past versions of the list', async t => {
     const client = await signedIn(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     await pressButton(client, '/lojas', 'Subir: Talho')
@@ -80,7 +80,7 @@ forEachEngine('the page of shops', engine => {
     )
   })
 
-  test('moves what is bought in a shop, whatever it is called, and forgets places', async t => {
+  test('reorders a shop’s items and resets their positions, also with special characters in names', async t => {
     const client = await signedIn(t, site.server)
     const local = `Mercado "Zé" & <b>filhos</b> +1/2%`
     for (const tipo of ['Água', 'Bolo <i>', "D'ouro & prata"]) await client.addItem({ tipo, local })
@@ -101,7 +101,7 @@ forEachEngine('the page of shops', engine => {
     assert.deepEqual(await getItemOrder(client, local), ['Água', 'Bolo <i>', "D'ouro & prata"])
   })
 
-  test('learns the order, or not, as is wanted', async t => {
+  test('order learning can be turned off and on', async t => {
     const client = await signedIn(t, site.server)
     const isLearning = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
     assert.equal(await isLearning(), true)
@@ -114,7 +114,7 @@ forEachEngine('the page of shops', engine => {
     }
   })
 
-  test('answers programs as it answers people', async t => {
+  test('accepts moves as JSON, and returns the new order', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl, Aldi' })
     await client.get('/lojas')
@@ -127,7 +127,7 @@ forEachEngine('the page of shops', engine => {
     })
   })
 
-  test('is how the list is shown, which learns from what is ticked off and cleared; one shop can be seen alone', async t => {
+  test('the list follows the shop order, learns item order from ticking and clearing, and can be filtered by shop', async t => {
     const client = await signedIn(t, site.server)
     const getSections = async (path = '/carrinho/') => {
       const { text } = await client.get(path)
@@ -154,7 +154,7 @@ forEachEngine('the page of shops', engine => {
       ['Lidl', 'Pão', 'Leite', 'Sal']
     ])
     assert.deepEqual(await getSections('/carrinho/?loja=aldi'), [['Aldi', 'Leite']])
-    // What may be bought anywhere is below, also once it is ticked.
+    // Items without a shop appear below the filtered shop, and stay visible once ticked.
     await client.get('/carrinho/')
     await client.addItem({ tipo: 'Velas', local: '' })
     const [candles] = await client.items()
@@ -192,7 +192,7 @@ forEachEngine('the page of shops', engine => {
     ])
   })
 
-  test('knows nobody else’s shops', async t => {
+  test('another account’s shops can be neither seen nor changed', async t => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     for (const tipo of ['a', 'b']) await ana.addItem({ tipo, local: 'Clínica' })
     await rui.get('/lojas')
@@ -204,7 +204,7 @@ forEachEngine('the page of shops', engine => {
     assert.deepEqual(await getItemOrder(ana, 'Clínica'), ['a', 'b'])
   })
 
-  test('refuses what no page sends, and changes nothing', async t => {
+  test('rejects malformed, forged and anonymous requests, and changes nothing', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl' })
     await client.get('/lojas')

@@ -36,7 +36,7 @@ forEachEngine('suggestions', engine => {
   const site = sharedSite(engine)
 
   const page = '/carrinho/habituais'
-  /** The boxes of the page that can be ticked, by what their labels say, with what each would send. */
+  /** Returns the page's suggestion checkboxes, each with its label text and its value. */
   const parseCheckboxes = (html: string): [label: string, entry: string][] =>
     html
       .split('<label')
@@ -45,7 +45,7 @@ forEachEngine('suggestions', engine => {
         const box = findTags(label, 'input').find(({ name }) => name === 'entry')
         return box ? [[visibleText(`<p${label.split('</label')[0]}`).trim(), box.value ?? '']] : []
       })
-  /** Marks boxes of the page that is open, and presses a button. */
+  /** Submits the current page's form with these checkboxes selected. */
   const submitSelection = (client: Client, entries: string[], path = page) => {
     const hidden = ['csrf_token', 'operation', 'seen'].map((name): [string, string] => [
       name,
@@ -57,14 +57,14 @@ forEachEngine('suggestions', engine => {
     const items = (await client.items()) as unknown as Record<string, unknown>[]
     return items.map(({ tipo, thousandths, unit, local }) => [tipo, thousandths, unit, local].join('|')).sort()
   }
-  /** Buys all that is on the first list. */
+  /** Ticks and then deletes every item of the first list. */
   const buyAll = async (client: Client) => {
     const ids = (await client.items()).map(({ id }) => id)
     await client.postJson('/carrinho/marcar', { done: ids, open: [] })
     for (const id of ids) await client.postJson('/apagar_artigo', { id })
   }
 
-  test('what was added is suggested afterwards, with its quantity and shop, as JSON and on a page', async t => {
+  test('an added item is suggested afterwards, with its quantity and shop, as JSON and on the page', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Maçã <b>reineta</b>', quantidade: 3, local: 'Mercado do Bolhão' })
     await waitForNames(client, 'maca', ['Maçã <b>reineta</b>'])
@@ -79,7 +79,7 @@ forEachEngine('suggestions', engine => {
     assert.equal((await client.get('/sugestoes?q=maca')).headers.location, `${page}?q=maca`, 'the legacy URL redirects')
   })
 
-  test('all that is marked is put on the list one came from by one button, once however often it is sent, and taken back at once', async t => {
+  test('selected suggestions are added to the current list as one idempotent change, which can be undone', async t => {
     const client = await signedIn(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', {
@@ -113,7 +113,7 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual(await summariseList(client), before, 'with their units, decimals and shops')
   })
 
-  test('what is to buy already is marked and not offered, nor what was deleted before anybody bought it', async t => {
+  test('items on the list are marked instead of offered, and items deleted unticked are not suggested', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['Arroz', 'Manteiga', 'Mantiega']) await client.addItem({ tipo, quantidade: 1 })
     await waitForNames(client, 'm', ['Mantiega', 'Manteiga'])
@@ -130,7 +130,7 @@ forEachEngine('suggestions', engine => {
     )
     assert.ok(visibleText(text).includes(`Manteiga ${getTranslatorForLanguage('pt')('usual.there')}`))
 
-    // What comes back is wanted after all.
+    // Undoing a deletion restores the suggestion.
     const removal = (await client.postJson('/apagar_artigo', { id: await getItemId('Manteiga') })).json() as {
       version: number
     }
@@ -139,13 +139,13 @@ forEachEngine('suggestions', engine => {
     await waitForNames(client, 'm', ['Manteiga'])
   })
 
-  test('what is marked is not suggested again, unless it was bought since, and the list stays as it is', async t => {
+  test('dismissed suggestions are deleted unless bought since, and the list is unchanged', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['Arroz', 'Salsa', 'Pato']) await client.addItem({ tipo, quantidade: 1 })
     await eventually(async () => assert.equal((await getSuggestions(client)).length, 3))
     const beforePurchase = Date.now()
     await buyAll(client)
-    // That it was bought is remembered a moment later, and would count as bought since.
+    // The purchase is recorded asynchronously. Wait for it, or it would count as bought since.
     await eventually(async () =>
       assert.ok((await getSuggestions(client)).every(({ boughtAt }) => boughtAt >= beforePurchase))
     )
@@ -167,7 +167,7 @@ forEachEngine('suggestions', engine => {
     assert.equal((await client.items()).length, 1)
   })
 
-  test('a form without a mark says so, and one of no box is refused', async t => {
+  test('an empty selection gets an error message, and invalid or too many entries get 400', async t => {
     const client = await signedIn(t, site.server)
     await client.get(page)
     for (const path of [page, `${page}/esquecer`]) {
@@ -189,7 +189,7 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  test('forms of the page that earlier releases had add to the first list, and forget', async t => {
+  test('legacy forms still add to the first list and dismiss suggestions', async t => {
     const client = await signedIn(t, site.server)
     await client.addItem({ tipo: 'Arroz', quantidade: 2, local: 'Mercado' })
     await waitForNames(client, '', ['Arroz'])
@@ -206,7 +206,7 @@ forEachEngine('suggestions', engine => {
     await waitForNames(client, '', [])
   })
 
-  test('one and several of a unit are one, in the form that goes with the quantity', async t => {
+  test('singular and plural units are one suggestion, inflected for the quantity', async t => {
     const client = await signedIn(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', { entry: '1 caixa de ovos', operation: 'box' })
@@ -237,7 +237,7 @@ forEachEngine('suggestions', engine => {
     )
   })
 
-  test('what was ticked off counts as bought when it goes, and what was forgotten meanwhile stays forgotten', async t => {
+  test('clearing ticked items counts them as bought, but does not restore a dismissed suggestion', async t => {
     const client = await signedIn(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo, quantidade: 1 })
     const getScores = async () =>
@@ -262,7 +262,7 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual((await getSuggestions(client)).map(({ name }) => name).sort(), ['Leite', 'Pão'])
   })
 
-  test('a name that is forgotten loses its place in every shop, and is nowhere among what was learned', async t => {
+  test('dismissing a suggestion also removes its name from every shop’s order and learned trips', async t => {
     const client = await signedIn(t, site.server)
     for (const local of ['Lidl', 'Aldi']) {
       for (const tipo of ['Medicamento', 'Pão']) await client.addItem({ tipo, quantidade: 1, local })
@@ -280,7 +280,7 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual((await forget()).json(), { forgotten: false })
   })
 
-  test("nobody's names are ever another's, nor forgotten by another", async t => {
+  test('an account can neither see nor dismiss another account’s suggestions', async t => {
     const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
     await ana.addItem({ tipo: 'Medicamento' })
     await waitForNames(ana, '', ['Medicamento'])
@@ -293,7 +293,7 @@ forEachEngine('suggestions', engine => {
     await waitForNames(ana, '', ['Medicamento'])
   })
 
-  test('whoever is signed out is asked to log in, programs with 401', async t => {
+  test('an anonymous client is redirected to the login page, or gets 401 as JSON', async t => {
     const client = await signedIn(t, site.server)
     await client.logout()
     assert.equal((await client.getJson('/sugestoes?q=a')).status, 401)
@@ -301,7 +301,7 @@ forEachEngine('suggestions', engine => {
     assert.equal(page.headers.location, `/login?next=${encodeURIComponent('/sugestoes?q=a')}`)
   })
 
-  test('a query of anything is answered', async t => {
+  test('unusual queries and seen values cause no error', async t => {
     const client = await signedIn(t, site.server)
     for (const q of ['%00', '%', '_', "'", '%F0%9F%A7%80', 'a'.repeat(3000), '&q=a&q=b', '%EF%BF%BF', '%E2%80%8F']) {
       assert.equal((await client.getJson(`/sugestoes?q=${q}`)).status, 200, q)
@@ -313,7 +313,7 @@ forEachEngine('suggestions', engine => {
     assert.equal((await client.postJson('/sugestoes/esquecer', { name: ['x'], seen: 1 })).status, 400)
   })
 
-  test('a server that leaves remembers first what was added just before', needsOwnProcess, async t => {
+  test('a server that shuts down first stores its pending suggestions', needsOwnProcess, async t => {
     const stoppingServer = await startServer(t, site.database.env)
     const client = await signedIn(t, stoppingServer)
     const names = Array.from({ length: 5 }, (_, n) => `Artigo ${n}`)
@@ -324,10 +324,10 @@ forEachEngine('suggestions', engine => {
   })
 })
 
-forEachEngine('what cannot be remembered', engine => {
+forEachEngine('a failure to store a suggestion', engine => {
   const site = sharedSite(engine)
 
-  test('is added to the list all the same, and said in the log', async t => {
+  test('is logged, and the item is still added', async t => {
     const client = await signedIn(t, site.server)
     await site.database.query('drop table remembered')
     assert.equal((await client.addItem({ tipo: 'Sal' })).status, 303)

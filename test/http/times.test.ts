@@ -4,7 +4,7 @@ import { SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { needsOwnProcess, signedIn, startServer } from '../helper.ts'
 
 describe('times', () => {
-  test('have their zone beside them without scripts, on every page and in every language', {
+  test('show their time zone without JavaScript, on every page and in every language', {
     ...needsOwnProcess
   }, async t => {
     const server = await startServer(t, { TZ: 'Asia/Kolkata' })

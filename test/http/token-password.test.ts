@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { Client, newAccount, sharedSite } from '../helper.ts'
 
-describe('the form that makes a token', () => {
+describe('the form for creating an API token', () => {
   const site = sharedSite('sqlite')
 
-  test('takes the password as the login does: with spaces around it, and up to 256 characters', async t => {
+  test('accepts the password like the login does: with surrounding spaces, and up to 256 characters', async t => {
     const ana = new Client(t, site.server)
     const { password } = await ana.signup({ ...newAccount(), password: ' uma frase com espaços ' })
     await ana.get('/conta/tokens')

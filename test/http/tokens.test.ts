@@ -25,7 +25,7 @@ import {
 
 const TOKENS_PATH = '/conta/tokens'
 
-forEachEngine('tokens on the account page', engine => {
+forEachEngine('API tokens on the account page', engine => {
   const site = sharedSite(engine)
   type SignedInClient = Awaited<ReturnType<typeof signedIn>>
 
@@ -41,7 +41,7 @@ forEachEngine('tokens on the account page', engine => {
   const getTokenRows = (token: string) =>
     site.database.query(`select * from tokens where token_hash = '${computeDigest(token)}'`)
 
-  test('a token is made there and shown once, and the database has its hash', async t => {
+  test('a new token is shown once, and only its hash is stored', async t => {
     const client = await signedIn(t, site.server)
     const page = await client.get(TOKENS_PATH)
     assert.ok(visibleText(page.text).includes(getTranslatorForLanguage('pt')('tokens.none')))
@@ -69,7 +69,7 @@ forEachEngine('tokens on the account page', engine => {
     )
   })
 
-  test('the form sent again makes no second one, and shows the same token', async t => {
+  test('resubmitting the form shows the same token until it is used, and creates no second one', async t => {
     const client = await signedIn(t, site.server)
     await client.get(TOKENS_PATH)
     const submitted = buildForm(client)
@@ -87,7 +87,7 @@ forEachEngine('tokens on the account page', engine => {
     assert.equal(withNewKey.status, 200)
   })
 
-  test('what is wrong is said at the field, with what was typed, and nothing is made', async t => {
+  test('invalid input gets 400, preserves the name and creates no token', async t => {
     const client = await signedIn(t, site.server)
     await client.get(TOKENS_PATH)
     for (const [invalid, status] of [
@@ -111,7 +111,7 @@ forEachEngine('tokens on the account page', engine => {
     assert.deepEqual(tokens, [])
   })
 
-  test('one more than an account may have is refused', async t => {
+  test('an account can have at most 50 tokens, also with concurrent requests', async t => {
     const client = await signedIn(t, site.server)
     await client.get(TOKENS_PATH)
     const first = findToken((await client.post(TOKENS_PATH, buildForm(client))).text) ?? ''
@@ -142,7 +142,7 @@ forEachEngine('tokens on the account page', engine => {
     assert.equal(results.filter(result => result !== 'full').length, 1, 'simultaneous requests do not exceed the limit')
   })
 
-  test('is revoked there, by its owner alone', async t => {
+  test('only its owner can revoke a token', async t => {
     const owner = await signedIn(t, site.server)
     await owner.get(TOKENS_PATH)
     const token = findToken((await owner.post(TOKENS_PATH, buildForm(owner))).text) ?? ''
@@ -166,7 +166,7 @@ forEachEngine('tokens on the account page', engine => {
     })
   })
 
-  test('needs somebody signed in', async t => {
+  test('the tokens page requires a login', async t => {
     const client = new Client(t, site.server)
     assert.equal((await client.get(TOKENS_PATH)).status, 302)
     assert.equal((await client.getJson(TOKENS_PATH)).status, 401)
@@ -174,7 +174,7 @@ forEachEngine('tokens on the account page', engine => {
 })
 
 forEachEngine('carrinho token add', engine => {
-  test('prints a token of the account, and nothing else', needsOwnProcess, async t => {
+  test('prints only the new token, and applies the options or their defaults', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startServer(t, database.env)
     const { account } = await signedIn(t, server)
@@ -195,7 +195,7 @@ forEachEngine('carrinho token add', engine => {
     assert.deepEqual([other?.scope, other?.expires_at], ['read', null])
   })
 
-  test('refuses what it does not understand, and whom it does not know, in a line each', needsOwnProcess, async t => {
+  test('rejects invalid options and an unknown account, with one line per error', needsOwnProcess, async t => {
     const { env } = await createTestDatabase(t, engine)
     const email = newAccount().email
     for (const [args, expected, lines] of [

@@ -12,13 +12,13 @@ import {
 } from '../helper/users.ts'
 import { assertProblem, forEachEngine, IF_MATCH_ANY, parseItemResponse, parseListResponse, toNames } from '../helper.ts'
 
-forEachEngine('the undo of a move to a list that the user cannot write on', engine => {
+forEachEngine('undoing a move to a list that the user cannot write to', engine => {
   const { createTestUser, getItems } = sharedSiteWithUsers(engine)
 
   const undo = ({ apiClient }: TestUser, list: string, version: number) =>
     apiClient.post(`/lists/${list}/changes/${version}/undo`)
 
-  /** Rui, a writer, moves Ana's milk to a list of his own. */
+  /** Rui, an editor, moves Ana's milk to his private list. */
   const moveToPrivateList = async (t: TestContext) => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
@@ -58,7 +58,7 @@ forEachEngine('the undo of a move to a list that the user cannot write on', engi
     assert.deepEqual([await getItems(ana.apiClient, list), await getItems(rui.apiClient, privateList)], [[], [edited]])
   })
 
-  test('works by the history page, also if the user can read the other list', async t => {
+  test('works from the history page, also if the user can read the other list', async t => {
     const { ana, rui, list, privateList, version } = await moveToPrivateList(t)
     await shareList(rui, privateList, ana, 'reader')
     await ana.client.get(`/listas/${list}/historico`)
@@ -66,21 +66,21 @@ forEachEngine('the undo of a move to a list that the user cannot write on', engi
     for (const listId of [list, privateList]) assert.deepEqual(toNames(await getItems(ana.apiClient, listId)), ['milk'])
   })
 
-  test('is refused if the items were moved back meanwhile', async t => {
+  test('is rejected if the items were moved back meanwhile', async t => {
     const { ana, rui, list, privateList, version } = await moveToPrivateList(t)
     parseVersionResponse(await rui.apiClient.post(`/lists/${privateList}/move`, { items: ['milk'], to: list }))
     assertProblem(await undo(ana, list, version), 409, 'overtaken')
     assert.deepEqual(toNames(await getItems(ana.apiClient, list)), ['milk'])
   })
 
-  test('works after the other list was deleted, for the person who moved the items', async t => {
+  test('works after the other list was deleted, for the user who moved the items', async t => {
     const { rui, list, privateList, version } = await moveToPrivateList(t)
     parseVersionResponse(await rui.apiClient.delete(`/lists/${privateList}`, IF_MATCH_ANY))
     parseVersionResponse(await undo(rui, list, version))
     assert.deepEqual(toNames(await getItems(rui.apiClient, list)), ['milk'])
   })
 
-  test('is part of going back to an earlier version, before and after an undo of the move itself', async t => {
+  test('is included in reverting to an earlier version, whether or not the move was already undone', async t => {
     for (const isUndoneFirst of [false, true]) {
       const { ana, rui, list, privateList, before, version } = await moveToPrivateList(t)
       if (isUndoneFirst) parseVersionResponse(await undo(ana, list, version))
@@ -94,7 +94,7 @@ forEachEngine('the undo of a move to a list that the user cannot write on', engi
     }
   })
 
-  test('leaves the other half to be undone on its own list', async t => {
+  test('leaves the other half of the move to be undone on its own list', async t => {
     const { ana, rui, list, privateList, version, privateVersion } = await moveToPrivateList(t)
     parseVersionResponse(await undo(ana, list, version))
     parseVersionResponse(await undo(rui, privateList, privateVersion))
@@ -104,7 +104,7 @@ forEachEngine('the undo of a move to a list that the user cannot write on', engi
     )
   })
 
-  test('removes items that came from such a list, and their sender can still get them back', async t => {
+  test('in the other direction, removes the items, and their sender can still restore them', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const list = await shareList(ana, await createListViaApi(ana), rui)
     parseItemResponse(await rui.apiClient.post('/lists/first/items', { id: 'beer', name: 'beer' }))
@@ -115,7 +115,7 @@ forEachEngine('the undo of a move to a list that the user cannot write on', engi
     assert.deepEqual([await getItems(ana.apiClient, list), toNames(await getItems(rui.apiClient))], [[], ['beer']])
   })
 
-  test('brings the pictures back for a new owner', async t => {
+  test('restores the pictures for a new owner', async t => {
     const { ana, list, version } = await moveToPrivateList(t)
     const eva = await createTestUser(t)
     await shareList(ana, list, eva)

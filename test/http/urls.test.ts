@@ -3,11 +3,11 @@ import { test } from 'node:test'
 import { Client, createApiToken, findTags, forEachEngine, request, sharedSite, signedIn } from '../helper.ts'
 
 forEachEngine(
-  'an address',
+  'URLs',
   engine => {
     const site = sharedSite(engine)
 
-    test('of a page is the same with a slash at its end and without', async t => {
+    test('pages are served with and without a trailing slash', async t => {
       const client = await signedIn(t, site.server)
       await client.addItem({ tipo: 'Pão' })
       for (const path of [
@@ -27,7 +27,7 @@ forEachEngine(
       assert.equal((await anonymous.get('/login/')).status, 200)
     })
 
-    test('of the API is, too, and says what may be done there', async t => {
+    test('API routes accept a trailing slash, and return 405 with Allow for an unsupported method', async t => {
       const { account } = await signedIn(t, site.server)
       const headers = { authorization: `Bearer ${await createApiToken(site, account.email, 'write')}` }
       const send = (path: string, method = 'GET') => request(`${site.server.url}/api/v1${path}`, { method, headers })
@@ -41,7 +41,7 @@ forEachEngine(
       assert.match(String(rejected.headers.allow), /GET.*POST/)
     })
 
-    test('that password managers know leads to where the password is changed', async t => {
+    test('/.well-known/change-password redirects to the expanded password section', async t => {
       const wellKnownPath = '/.well-known/change-password'
       const client = await signedIn(t, site.server)
       const { status, headers } = await client.get(wellKnownPath)

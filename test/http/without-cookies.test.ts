@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { Client, findInput, newAccount, sharedSite, visibleText } from '../helper.ts'
 
-describe('a browser that keeps no cookies', () => {
+describe('a browser that blocks cookies', () => {
   const site = sharedSite('sqlite')
   const account = newAccount()
 
@@ -12,13 +12,13 @@ describe('a browser that keeps no cookies', () => {
     ['/signup', { ...account }],
     ['/idioma', { lang: 'en', next: '/' }]
   ] as const) {
-    test(`is told that they are needed, by ${path} in each language, and keeps what was typed`, async t => {
+    test(`gets a “cookies required” message from ${path} in each language, with the input preserved`, async t => {
       const client = new Client(t, site.server)
       for (const lang of SUPPORTED_LANGUAGES as Language[]) {
         const translate = getTranslatorForLanguage(lang)
         const headers = { 'accept-language': lang }
         await client.get(path === '/idioma' ? '/' : path, headers)
-        // However often it is tried.
+        // A retry gets the same response.
         for (let n = 0; n < 2; n++) {
           client.cookies.clear()
           const { status, text } = await client.post(path, form, headers)
@@ -30,7 +30,7 @@ describe('a browser that keeps no cookies', () => {
     })
   }
 
-  test('goes on from there once it does', async t => {
+  test('can resubmit the form once it accepts cookies', async t => {
     const client = new Client(t, site.server)
     await client.get('/signup')
     client.cookies.clear()
@@ -38,7 +38,7 @@ describe('a browser that keeps no cookies', () => {
     assert.equal((await client.post('/signup', { ...account })).status, 303)
   })
 
-  test('is not meant where a form is merely old', async t => {
+  test('is not assumed if the form has merely expired', async t => {
     const client = new Client(t, site.server)
     const translate = getTranslatorForLanguage('pt')
     await client.get('/login')

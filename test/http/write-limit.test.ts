@@ -64,7 +64,7 @@ describe('the write limit', () => {
     assert.equal((await ana.addItem()).status, 303)
   })
 
-  test('lets the user end a session that has used it up', async t => {
+  test('lets the user end a session that has exhausted the limit', async t => {
     const ana = await signInOnFakeClock(t)
     const other = new Client(t, site.server)
     await other.login(ana.account)

@@ -10,7 +10,7 @@ import { apacheArguments, buildApacheConfig } from '../helper/apache.ts'
 import { startProxyProcess } from '../helper/proxy-process.ts'
 import { createTempFolder, defer, freePort, request, skipWithoutProxy } from '../helper.ts'
 
-test('balancer.conf: every method of the API reaches a web server, and nothing that only a balancer may say', {
+test("Apache's balancer.conf forwards every API method, blocks PROPFIND, and drops proxy headers sent by the client", {
   skip: skipWithoutProxy('apache') ?? false
 }, async t => {
   const echoServer = http.createServer(({ method, headers }, response) =>
@@ -20,7 +20,7 @@ test('balancer.conf: every method of the API reaches a web server, and nothing t
   await once(echoServer, 'listening')
   defer(t, () => echoServer.close())
   const folder = await createTempFolder(t)
-  // Apache serves as another user.
+  // Apache runs as another user.
   await chmod(folder, 0o755)
   const port = await freePort()
   const site = (await readFile(join(LAB_DIR, 'config/apache/balancer.conf'), 'utf8'))

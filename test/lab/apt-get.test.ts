@@ -11,13 +11,13 @@ import { createTempFolder, REPO_ROOT, skipUnlessInCi } from '../helper.ts'
 const run = promisify(execFile)
 const skipReason = skipUnlessInCi(existsSync('/usr/bin/apt-get') ? undefined : 'this machine has no apt-get')
 
-test('what the lab and the tests install waits for an apt-get that is running', {
+test('scripts/apt-get.sh waits while another apt-get holds the lock, and passes other errors on', {
   skip: skipReason ?? false
 }, async t => {
   const folder = await createTempFolder(t)
   await mkdir(join(folder, 'lists/partial'), { recursive: true })
   await writeFile(join(folder, 'status'), '')
-  // Lists and locks of this test's own, from no server.
+  // Use private lists and locks, and no package sources.
   const options = [
     `Dir::State::lists=${folder}/lists`,
     `Dir::State::status=${folder}/status`,

@@ -29,7 +29,7 @@ const additions = [add('a'), add('b')]
 const findProblems = (overrides: Partial<ListChangeSummary>, history: readonly RequestRecord[] = additions) =>
   checkChangeVersions([list(overrides)], history, RUN).problems
 
-test('changes 1 to the version that lead to the items are as they should be', () => {
+test("checkChangeVersions accepts consecutive versions from 1 that add up to the list's items", () => {
   assert.deepEqual(checkChangeVersions([list()], additions, RUN), { lists: 1, changes: 3, listsInRun: 1, problems: [] })
 })
 
@@ -43,15 +43,15 @@ for (const [defect, overrides] of [
   ['an item that disappeared without a change', { items: 0 }],
   ['a version without changes', { changes: 0, numbers: 0, first: 0, last: 0, came: 0, went: 0, items: 0 }]
 ] as const) {
-  test(`${defect} is wrong`, () => assert.equal(findProblems(overrides).length > 0, true))
+  test(`checkChangeVersions reports ${defect}`, () => assert.equal(findProblems(overrides).length > 0, true))
 }
 
-test('an acknowledged addition without its change is wrong, and so is a change that nobody asked for', () => {
+test('checkChangeVersions reports an acknowledged addition without a change, and a change without a request', () => {
   assert.equal(findProblems({}, [...additions, add('c')]).length, 1)
   assert.equal(findProblems({}, [add('a')]).length, 1)
 })
 
-test('a step that was made twice is wrong, and so is one that was acknowledged and not made', () => {
+test('checkChangeVersions reports an acknowledged quantity step that was recorded twice or not at all', () => {
   const step: RequestRecord = {
     at: 2,
     ms: 1,
@@ -70,7 +70,7 @@ test('a step that was made twice is wrong, and so is one that was acknowledged a
   assert.equal(findProblemsWith(0).length, 1)
 })
 
-test('a step of an item that somebody else had taken off is no change', () => {
+test('checkChangeVersions expects no change for a quantity step on a removed item', () => {
   const step = { at: 2, ms: 1, what: 'adjust', who: 'c01', item: 'a', delta: 1000, outcome: 'ok' } as const
   const history: RequestRecord[] = [
     ...additions,
@@ -82,7 +82,7 @@ test('a step of an item that somebody else had taken off is no change', () => {
   assert.deepEqual([findProblemsWith(0).length, findProblemsWith(1).length, findProblemsWith(2).length], [1, 0, 1])
 })
 
-test('a clearing that found nothing as it was seen is no change, one that did is', () => {
+test('checkChangeVersions expects a change only for a clear that removed items', () => {
   const clearRequest = (cleared: string[], operation: string): RequestRecord => ({
     ...{ at: 3, ms: 1, what: 'clear', who: 'c01', asked: ['a'], outcome: 'ok' },
     cleared,
@@ -94,27 +94,27 @@ test('a clearing that found nothing as it was seen is no change, one that did is
   assert.deepEqual([findProblemsWith(0).length, findProblemsWith(1).length, findProblemsWith(2).length], [1, 0, 1])
 })
 
-test('an addition whose answer was lost may have its change or not', () => {
+test('checkChangeVersions accepts an addition with an unknown outcome with or without a change', () => {
   assert.deepEqual(findProblems({}, [...additions, add('c', 'unknown')]), [])
   assert.deepEqual(findProblems({}, [add('a'), add('b', 'unknown')]), [])
 })
 
-test('an addition that was refused first and acknowledged then is one', () => {
+test('checkChangeVersions counts an unknown or failed addition and its acknowledged retry as one write', () => {
   assert.deepEqual(findProblems({}, [add('a', 'unknown'), add('a'), add('b', 'fail'), add('b')]), [])
 })
 
-test('what several tabs add counts for the list that they share', () => {
+test('checkChangeVersions counts the additions of all members towards their shared list', () => {
   assert.deepEqual(findProblems({}, [add('a'), add('b', 'ok', 'c01/2')]), [])
 })
 
-test('a customer whose list is not there is told', () => {
+test('checkChangeVersions reports a customer who wrote but has no list', () => {
   const earlier = list({ owner: 'c02.r0@example.org' })
   assert.deepEqual(checkChangeVersions([list(), earlier], [...additions, add('x', 'ok', 'c02')], RUN).problems, [
     'c02: no list'
   ])
 })
 
-test('a list of an earlier time may begin with what was there before changes were kept', () => {
+test('checkChangeVersions lets the changes of a list from before the run start above version 1', () => {
   const old = { owner: 'ines@example.org', version: 7, first: 5, last: 7, changes: 3, numbers: 3, items: 9 }
   assert.deepEqual(checkChangeVersions([list(old)], [], RUN).problems, [])
   assert.equal(checkChangeVersions([list({ ...old, last: 8 })], [], RUN).problems.length > 0, true)

@@ -39,29 +39,29 @@ const customerRequest = (
   ...overrides
 })
 
-test('the longest gap lies between two good answers and ignores failures', () => {
+test('findLongestGap measures between successful probes and ignores failed ones', () => {
   const history = [probe(0), probe(20), probe(40, 'fail'), probe(60, 'fail'), probe(740), probe(760)]
   assert.deepEqual(findLongestGap(history, 30, 800), { fromMs: 25, toMs: 745, ms: 720 })
 })
 
-test('a slow answer counts when it arrives', () => {
+test('findLongestGap counts a slow response at its arrival time', () => {
   assert.equal(findLongestGap([probe(0), probe(20, 'ok', 900), probe(40, 'ok', 890)], 0, 1000)?.ms, 915)
 })
 
-test('a gap outside the window is not the window’s', () => {
+test('findLongestGap ignores gaps outside the window', () => {
   const history = [probe(0), probe(500), probe(520), probe(540), probe(560)]
   assert.equal(findLongestGap(history, 530, 600)?.ms, 20)
 })
 
-test('an outage that never ends lasts as long as it was asked', () => {
+test('findLongestGap measures an outage that never ends up to the last probe sent', () => {
   assert.equal(findLongestGap([probe(0), probe(20, 'fail'), probe(2005, 'fail')], 0, 3000)?.ms, 2000)
 })
 
-test('no answer at all is no measurement', () => {
+test('findLongestGap returns undefined if no probe succeeded', () => {
   assert.equal(findLongestGap([probe(0, 'fail')], 0, 100), undefined)
 })
 
-test('a customer’s pause counts from the first attempt to the last answer', () => {
+test("findLongestPause measures from an action's first attempt to its last response", () => {
   const history = [
     customerRequest(0, 'add', { attempt: 1, outcome: 'unknown' }),
     customerRequest(600, 'add', { attempt: 2, outcome: 'unknown' }),
@@ -71,7 +71,7 @@ test('a customer’s pause counts from the first attempt to the last answer', ()
   assert.deepEqual(findLongestPause(history, 0, 2000), { fromMs: 0, ms: 1505, who: 'c01', what: 'add' })
 })
 
-test('a page that asks for a login again is counted', () => {
+test('countSessions counts logins, repeated logins and sessions that moved between servers', () => {
   const history = [
     customerRequest(0, 'signup', { server: 'web01' }),
     customerRequest(10, 'read', { server: 'web02' }),
@@ -81,7 +81,7 @@ test('a page that asks for a login again is counted', () => {
   assert.deepEqual(countSessions(history), { logins: 2, repeatedLogins: 1, movedBetweenServers: 1 })
 })
 
-test('a login is repeated only for who was signed in', () => {
+test('countSessions counts a repeated login only if the customer was signed in before', () => {
   const history = [
     customerRequest(0, 'signup', { outcome: 'fail', status: 500 }),
     customerRequest(10, 'read', { outcome: 'fail', loggedOut: true }),
@@ -95,7 +95,7 @@ test('a login is repeated only for who was signed in', () => {
   )
 })
 
-test('a list is spread when several customers wrote on it through several servers and nodes', () => {
+test("a list's writes count as spread only with several customers, web servers and database nodes", () => {
   const first = customerRequest(0, 'add', { who: 'c01', server: 'web01', node: 'a' })
   const second = customerRequest(10, 'remove', { who: 'c01/2', server: 'web02', node: 'b' })
   assert.deepEqual(countListsWithSpreadWrites([first, second]), { lists: 1, spread: 1 })
@@ -106,14 +106,14 @@ test('a list is spread when several customers wrote on it through several server
   assert.deepEqual(countListsWithSpreadWrites([first, { ...second, outcome: 'fail' }]), { lists: 1, spread: 0 })
 })
 
-test('a write without an answer is counted once, however often it was sent again', () => {
+test('countUnconfirmedWrites counts a write with unknown attempts once, however often it was retried', () => {
   const add = (at: number, outcome: RequestRecord['outcome']) =>
     customerRequest(at, 'add', { outcome, item: 'x', operation: 'k' })
   assert.equal(countUnconfirmedWrites([add(0, 'unknown'), add(10, 'unknown'), add(20, 'ok')]), 1)
   assert.equal(countUnconfirmedWrites([add(0, 'fail'), add(20, 'ok')]), 0)
 })
 
-test('a request may fail where its trial allows it, and only as it allows it', () => {
+test('areFailuresAllowed accepts only the failures that each kind of allowance permits', () => {
   const failure = (at: number, ms: number, status = 503, server = 'web01') => ({ at, ms, status, server })
   const failures = (count: number) => Array.from({ length: count }, () => failure(0, 1))
   assert.equal(areFailuresAllowed(0, [], [[]], 20), true)
@@ -143,7 +143,7 @@ test('a request may fail where its trial allows it, and only as it allows it', (
   assert.equal(areAllowed(failure(0, 8_010, 500)), false)
 })
 
-test('shares are judged against the weights', () => {
+test('checkRequestShares passes only if the request counts match the weights', () => {
   assert.equal(checkRequestShares({ a: 120, b: 80, c: 40 }, { a: 3, b: 2, c: 1 }).holds, true)
   assert.equal(checkRequestShares({ a: 80, b: 80, c: 80 }, { a: 3, b: 2, c: 1 }).holds, false)
   assert.equal(checkRequestShares({ a: 120, b: 120 }, { a: 1, b: 1, c: 1 }).holds, false)
@@ -151,12 +151,12 @@ test('shares are judged against the weights', () => {
   assert.equal(checkRequestShares({}, { a: 1 }).holds, false)
 })
 
-test('the median of an even number of values lies between the middle two', () => {
+test('median returns the middle value, or the mean of the two middle values', () => {
   assert.equal(median([4, 1, 3, 2]), 2.5)
   assert.equal(median([9, 1, 3]), 3)
 })
 
-test('adverts are read from tcpdump’s lines, of both versions', () => {
+test('parseVrrpAdverts parses VRRP version 2 and 3 adverts and skips other packets', () => {
   const lines = [
     '1700000000.500000 IP (tos 0xc0, ttl 255, proto VRRP (112), length 40) 172.30.1.183 > 224.0.0.18: vrrp 172.30.1.183 > 224.0.0.18: VRRPv2, Advertisement, vrid 11, prio 101, authtype simple, intvl 1s, length 20',
     '1700000000.700000 IP (tos 0xc0) 172.30.1.184 > 224.0.0.18: vrrp 172.30.1.184 > 224.0.0.18: VRRPv3, Advertisement, vrid 11, prio 0, intvl 20cs, length 12',
@@ -168,7 +168,7 @@ test('adverts are read from tcpdump’s lines, of both versions', () => {
   ])
 })
 
-test('a write without an answer is unknown once it was sent, and failed when it never was', () => {
+test('classifyOutcome marks a write as unknown after a 5xx or a lost response, and as failed if it was never sent or rejected', () => {
   assert.equal(classifyOutcome(true, new NoResponseError('ECONNRESET', true)), 'unknown')
   assert.equal(classifyOutcome(true, new NoResponseError('ECONNREFUSED', false)), 'fail')
   assert.equal(classifyOutcome(false, new NoResponseError('ECONNRESET', true)), 'fail')
@@ -177,7 +177,7 @@ test('a write without an answer is unknown once it was sent, and failed when it 
   assert.equal(classifyOutcome(true, { status: 303, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'ok')
 })
 
-test('answers of web servers that name no database node are a gap of the database alone', () => {
+test('findLongestGap counts responses without a database node only as a database gap', () => {
   const history = [0, 20, 40, 60, 80].map(at => ({
     ...probe(at),
     ...(at === 0 || at === 80 ? { node: 'mariadb01' } : {})
@@ -186,7 +186,7 @@ test('answers of web servers that name no database node are a gap of the databas
   assert.equal(findLongestGap(history, 0, 100, hasDatabaseNode)?.ms, 80)
 })
 
-test('a slope is that of the best line, and needs two places', () => {
+test('fitSlope returns the least-squares slope, and throws without two distinct x values', () => {
   assert.equal(
     fitSlope([
       { x: 0, y: 1 },
@@ -203,13 +203,13 @@ test('a slope is that of the best line, and needs two places', () => {
   )
 })
 
-test('a quantile is a value that was there', () => {
+test('quantile returns one of the values, and throws for an empty array', () => {
   assert.equal(quantile([3, 1, 2, 4], 0.5), 2)
   assert.equal(quantile([3, 1, 2, 4], 0.99), 4)
   assert.throws(() => quantile([], 0.5))
 })
 
-test('what is noticed while nothing is broken is told apart from the faults', () => {
+test('findGapsOutsideFaults excludes gaps that overlap a fault', () => {
   const workloadSpan = { fromMs: 0, toMs: 1_000 }
   const fault = { fromMs: 300, toMs: 500 }
   const probes = [0, 20, 250, 270, 290, 310, 490, 510, 600].map(at => ({ ...probe(at), node: 'pg01' }))
@@ -221,7 +221,7 @@ test('what is noticed while nothing is broken is told apart from the faults', ()
   assert.equal(findGapsOutsideFaults([probe(0), probe(20)], [workloadSpan], []).longestDatabaseGapMs, null)
 })
 
-test('between two times of shopping nobody asked, which is no gap', () => {
+test('findGapsOutsideFaults does not count the time between two workloads as a gap', () => {
   const probes = [0, 20, 9_000, 9_020].map(at => probe(at))
   const spans = [
     { fromMs: 0, toMs: 100 },
@@ -230,7 +230,7 @@ test('between two times of shopping nobody asked, which is no gap', () => {
   assert.equal(findGapsOutsideFaults(probes, spans, []).longestGapMs, 20)
 })
 
-test('a wait and a failure count as calm only when their action began and ended without a fault', () => {
+test('findGapsOutsideFaults counts a wait or failure only if its action has not overlapped a fault', () => {
   const fault = { fromMs: 1_000, toMs: 2_000 }
   const history = [
     probe(0),
@@ -247,7 +247,7 @@ test('a wait and a failure count as calm only when their action began and ended 
   )
 })
 
-test('an answer that breaks off in the middle is no answer, and nobody waits for the rest', async () => {
+test('SimulatedBrowser rejects a truncated response with NoResponseError', async () => {
   const server = createServer((_request, response) => {
     response.writeHead(200, { 'content-length': 100 })
     response.write('half', () => response.destroy())

@@ -10,7 +10,10 @@ import type { RequestRecord } from '../../lab/workload/history.ts'
 const CUSTOMERS = ['c01', 'c02', 'c03', 'c04', 'c05', 'c06']
 const NODE = 'pg01'
 
-/** Ten seconds of shopping with a fault from the third to the seventh; a probe each 20 ms and each customer's reads are answered, but for what `happens`. */
+/**
+ * Runs `checkFaultSurvived` on a simulated 10 s history with a fault from 3 s to 7 s. A probe every 20 ms and all
+ * customer reads succeed, unless `getOverrides` changes them.
+ */
 async function runSurvivalChecks(
   getOverrides: (at: number, request: RequestRecord) => Partial<RequestRecord>,
   criteria: SurvivalCriteria,
@@ -79,13 +82,13 @@ const listFailedChecks = ({ claims }: RunResult) =>
 
 const isRead = (request: RequestRecord) => request.what === 'read'
 
-test('a fault that nobody notices is survived', async () => {
+test('checkFaultSurvived passes if no request fails or is slow', async () => {
   const result = await runSurvivalChecks(() => ({}), { withinMs: 3_000 })
   assert.deepEqual(listFailedChecks(result), [])
   assert.equal(result.passed, true)
 })
 
-test('a page that apologises is a failed request, however short the gap of the probe was', async () => {
+test("checkFaultSurvived fails on 503 responses to customers, even if the probe's gap is short", async () => {
   const errorPages = (at: number, request: RequestRecord): Partial<RequestRecord> =>
     isRead(request) && at >= 3_000 && at < 4_000 ? { outcome: 'fail', status: 503 } : {}
   const result = await runSurvivalChecks(errorPages, { withinMs: 3_000 })
@@ -93,7 +96,7 @@ test('a page that apologises is a failed request, however short the gap of the p
   assert.match(listFailedChecks(result).join('\n'), /^functional: .*× read 503\)$/)
 })
 
-test('what was in flight on a dead host may fail where a scenario says so: once for each customer', async () => {
+test('the "in flight" allowance permits one failed request per customer', async () => {
   const lost =
     (until: number) =>
     (at: number, request: RequestRecord): Partial<RequestRecord> =>
@@ -104,7 +107,7 @@ test('what was in flight on a dead host may fail where a scenario says so: once 
   assert.equal((await runSurvivalChecks(lost(7_000), criteria)).passed, false)
 })
 
-test('a double click and its retries are one interrupted action while the address moves', async () => {
+test('the "in flight" allowance counts a double click and its retries as one interrupted action', async () => {
   const refused = { outcome: 'fail', error: 'ECONNREFUSED' } as const
   const criteria = { withinMs: 3_000, mayFail: 'in flight' } as const
   // Each of the six customers fails once from 3,200 ms on. `extra` is a seventh failure, of the first customer.

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FAULT_NAMES, parseFault } from '../../lab/faults/index.ts'
 
-test('a fault is asked for by its name and its hosts', () => {
+test('parseFault creates a fault from its name and hosts', () => {
   assert.equal(parseFault('kill', ['web01', 'web02']).name, 'kill -9 of web01 and web02')
   assert.equal(parseFault('stop-keepalived', ['haproxy01']).name, 'keepalived stopped on haproxy01')
   assert.equal(parseFault('power-cut', []).name, 'power cut of everything')
 })
 
-test('what is wrong with the asking is said', () => {
+test('parseFault rejects unknown faults, wrong host counts and unsupported hosts', () => {
   assert.throws(() => parseFault('explode', ['web01']), /unknown fault "explode"; expected one of .*kill.*power-cut/)
   assert.throws(() => parseFault('constructor', ['web01']), /unknown fault/)
   assert.throws(() => parseFault('kill', []), /kill takes one or more hosts/)
@@ -21,7 +21,7 @@ test('what is wrong with the asking is said', () => {
   assert.throws(() => parseFault('stop-haproxy', ['web01']), /stop-haproxy does not apply to web01/)
 })
 
-test('there is a fault for each way of dying that the lab promises', () => {
+test('the list of fault names includes every documented fault', () => {
   for (const kind of [
     'kill',
     'stop',

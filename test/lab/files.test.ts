@@ -23,7 +23,7 @@ const fileOperation = (
 const onBothHosts = (files: Record<string, string>) =>
   new Map(['web01', 'web02'].map(host => [host, new Map(Object.entries(files))]))
 
-test('an acknowledged file must be there for every host, with its own bytes', () => {
+test('checkFileLedger reports an acknowledged file that is missing or corrupted on any host', () => {
   const operations = [
     fileOperation(0, 'write', 'aa'),
     fileOperation(50, 'write', 'bb'),
@@ -42,7 +42,7 @@ test('an acknowledged file must be there for every host, with its own bytes', ()
   assert.deepEqual(damaged.corrupted, ['web02: aa'])
 })
 
-test('a write that ended with an error may be there or not, and is half a file only when it is there with other bytes', () => {
+test('checkFileLedger accepts a failed write as present or absent, and reports it as partial if its content differs', () => {
   const operations = [
     fileOperation(0, 'write', 'aa'),
     fileOperation(50, 'write', 'bb', { outcome: 'fail', error: 'ENOTCONN' })
@@ -54,14 +54,14 @@ test('a write that ended with an error may be there or not, and is half a file o
   assert.deepEqual(checkFileLedger(operations, onBothHosts({ aa: 'aa', bb: 'b' })).partial, ['web01: bb', 'web02: bb'])
 })
 
-test('who reads an acknowledged file and does not find it, or finds other bytes, has misread; who gets an error has not', () => {
+test('checkFileLedger counts missing and corrupted reads as bad reads, but not errors', () => {
   const outcomes = ['missing', 'wrong', 'fail', 'ok'] as const
   const operations = outcomes.map((outcome, index) => fileOperation(index * 50, 'read', 'aa', { outcome }))
   const { badReads, reads } = checkFileLedger(operations, onBothHosts({}))
   assert.deepEqual({ badReads, reads }, { badReads: 2, reads: 4 })
 })
 
-test('the longest gap is between two good ends, whatever failed in between, or from the last one to the last attempt', () => {
+test('findLongestFileGap measures between successful operations, or from the last success to the last attempt', () => {
   const operations = [0, 50, 100, 1300, 1350].map(at => fileOperation(at, 'write', `${at}`))
   operations.push(fileOperation(600, 'write', 'failed', { outcome: 'fail' }))
   assert.equal(findLongestFileGap(operations, 200, 400)?.ms, 1200)
@@ -71,7 +71,7 @@ test('the longest gap is between two good ends, whatever failed in between, or f
   assert.equal(findLongestFileGap([], 0, 100), undefined)
 })
 
-test('each writer and each reader of each storage has a row of its own in the plot, assets one, and failures are in it', () => {
+test('the timeline has one row per storage, host and operation kind, even with only failures, and one row for all assets', () => {
   const operations = [
     fileOperation(10, 'write', 'aa'),
     fileOperation(20, 'read', 'aa', { host: 'web02' }),

@@ -4,7 +4,10 @@ import { findForm, getForm, parseForms } from '../../lab/workload/forms.ts'
 import { ItemPage, ListPage } from '../../lab/workload/list-page.ts'
 import { parseWriteResult } from '../../lab/workload/write-result.ts'
 
-/** As the list's page has them: some buttons of the log-out form, and the fields that add, belong to the rows' form. */
+/**
+ * A list page like the real one: some buttons in the logout form, and the add fields, belong to the rows' form through
+ * their `form` attribute.
+ */
 const page = `<body data-user="7">
 <form method="post" action="/logout"><input type="hidden" name="csrf_token" value="t"><button form="items" formaction="/carrinho/"></button><button class="plain" form="items" formaction="/carrinho/sair">Sair</button></form>
 <form id="quick" action="/carrinho/"><input type="hidden" name="csrf_token" value="t"><input type="hidden" name="operation" value="k1"><textarea form="items" name="entry">
@@ -15,13 +18,13 @@ const page = `<body data-user="7">
 <li id="item-8" data-item="8" data-version="3"><label><input type="checkbox" name="done" value="8" checked autocomplete="off" aria-label="leite"><span class="i">leite</span></label><button name="artigo" value="8">&hellip;</button></li>
 <button formaction="/carrinho/limpar">Limpar</button></form></body>`
 
-test('a form is found by its own action, not by what a button elsewhere posts to', () => {
+test("findForm matches a form's own action, not a button's formaction", () => {
   assert.equal(findForm(page, '/carrinho/')?.id, 'quick')
   assert.equal(findForm(page, '/login'), undefined)
   assert.throws(() => getForm(page, '/login'), /no form that posts to \/login/)
 })
 
-test('a form sends what a browser sends: hidden, typed, ticked, what names it from elsewhere, and the button', () => {
+test('a form submission includes hidden, text and checked fields, controls linked by the form attribute, and the button', () => {
   const items = parseForms(page).find(({ id }) => id === 'items')
   assert.deepEqual(items?.buildSubmission({}, items.findButton('/carrinho/marcar', '9')), {
     path: '/carrinho/marcar',
@@ -33,7 +36,7 @@ test('a form sends what a browser sends: hidden, typed, ticked, what names it fr
   assert.throws(() => items?.buildSubmission({ merge: '1' }), /has no field merge/)
 })
 
-test('with scripts the fields that add are in forms of their own', () => {
+test('with scripts, parseForms assigns the add fields to their enclosing form', () => {
   const add = parseForms(page, true).find(({ id }) => id === 'add')
   assert.deepEqual(add?.buildSubmission({ product_type: 'chá' }), {
     path: '/carrinho/',
@@ -44,7 +47,7 @@ test('with scripts the fields that add are in forms of their own', () => {
   })
 })
 
-test('the list’s page shows its items, and what can be done with them', () => {
+test('ListPage parses its rows, and offers quantity steps and undo of any version only with scripts', () => {
   const list = new ListPage(page, false)
   assert.deepEqual(
     list.rows.map(({ id, name, done, thousandths, version }) => [id, name, done, thousandths, version]),
@@ -60,7 +63,7 @@ test('the list’s page shows its items, and what can be done with them', () => 
   assert.notEqual(new ListPage(page, true).undo(4), undefined)
 })
 
-test('an item’s page counts it, deletes it, and takes another quantity', () => {
+test('ItemPage prepares quantity steps, removal and quantity edits', () => {
   const item = new ItemPage(
     `<form action="/carrinho/quantidade"><input type="hidden" name="operation" value="k3"><button name="step" value="9:-1000" disabled>−</button><button name="step" value="9:1000">+</button><button name="id" value="9" formaction="/carrinho/apagar">Apagar</button></form>
 <form action="/carrinho/artigo/9"><input type="hidden" name="operation" value="k3"><input type="hidden" name="seen_quantity" value="1,5"><input name="quantity" value="1,5"></form>`,
@@ -85,7 +88,7 @@ const parseFlashResponse = (flash: object) => {
   })
 }
 
-test('what an answer says of a write is the same, whether a script or a page is told', () => {
+test('parseWriteResult returns equivalent results for JSON responses and flash cookies', () => {
   assert.deepEqual(parseJsonResponse({ status: 'done', version: 3, missing: [] }), { version: 3 })
   assert.deepEqual(parseFlashResponse({ kind: 'success', key: 'list.js.ticked', undo: { version: 3 } }), { version: 3 })
   assert.deepEqual(parseJsonResponse({ status: 'done', missing: [7], message: 'gone' }), { missing: true })

@@ -19,7 +19,7 @@ const add = (item: string, outcome: RequestRecord['outcome'] = 'ok', overrides: 
 const remove = (item: string, outcome: RequestRecord['outcome'] = 'ok') => record('remove', outcome, { item })
 const final = (items: string[], who = 'c01') => record('final', 'ok', { items, who })
 
-test('items that were acknowledged and are there make a good history', () => {
+test('checkLedger passes a history whose final list matches the acknowledged writes', () => {
   const { ledger, verdict } = checkLedger([add('a'), add('b'), remove('b'), final(['a'])])
   assert.equal(verdict, 'good')
   assert.deepEqual(ledger, {
@@ -33,32 +33,32 @@ test('items that were acknowledged and are there make a good history', () => {
   })
 })
 
-test('an acknowledged item that is not there is lost', () => {
+test('checkLedger reports a missing acknowledged item as lost', () => {
   const { ledger, verdict, evidence } = checkLedger([add('a'), add('b'), final(['b'])])
   assert.equal(verdict, 'bad')
   assert.equal(ledger.lost, 1)
   assert.deepEqual(evidence, ['lost: a'])
 })
 
-test('an item that is there twice is found', () => {
+test('checkLedger reports a duplicated item', () => {
   const { ledger, verdict } = checkLedger([add('a'), final(['a', 'a'])])
   assert.equal(verdict, 'bad')
   assert.equal(ledger.twice, 1)
 })
 
-test('a removed item that is there came back', () => {
+test('checkLedger reports a removed item that is still present', () => {
   const { ledger, verdict } = checkLedger([add('a'), add('b'), remove('b'), final(['a', 'b'])])
   assert.equal(verdict, 'bad')
   assert.equal(ledger.back, 1)
 })
 
-test('an item that was refused, or that nobody wrote, must not be there', () => {
+test('checkLedger reports a present item that was rejected or never written', () => {
   const { ledger, verdict } = checkLedger([add('a'), add('b', 'fail'), final(['a', 'b', 'c'])])
   assert.equal(verdict, 'bad')
   assert.equal(ledger.back, 2)
 })
 
-test('an unknown write may have been done or not', () => {
+test('checkLedger accepts an addition with an unknown outcome as applied or not', () => {
   for (const items of [['a'], ['a', 'b']]) {
     const { ledger, verdict } = checkLedger([add('a'), add('b', 'unknown'), final(items)])
     assert.equal(verdict, 'good')
@@ -66,53 +66,53 @@ test('an unknown write may have been done or not', () => {
   }
 })
 
-test('an unknown write that is done twice is found all the same', () => {
+test('checkLedger reports a duplicate of an addition with an unknown outcome', () => {
   assert.equal(checkLedger([add('a'), add('b', 'unknown'), final(['a', 'b', 'b'])]).ledger.twice, 1)
 })
 
-test('a write that was unknown and then acknowledged under the same key must be there once', () => {
+test('checkLedger requires exactly one item after an unknown attempt and an acknowledged retry with the same key', () => {
   const attempts = [add('b', 'unknown', { operation: 'k', attempt: 1 }), add('b', 'ok', { operation: 'k', attempt: 2 })]
   assert.equal(checkLedger([...attempts, final(['b'])]).verdict, 'good')
   assert.equal(checkLedger([...attempts, final([])]).ledger.lost, 1)
   assert.equal(checkLedger([...attempts, final(['b', 'b'])]).ledger.twice, 1)
 })
 
-test('a removal that was unknown leaves both ends open, also when its repetition finds nothing', () => {
+test('checkLedger accepts either result of an unknown removal, even if its retry fails', () => {
   const history = [add('a'), add('b'), remove('b', 'unknown'), remove('b', 'fail')]
   assert.equal(checkLedger([...history, final(['a'])]).verdict, 'good')
   assert.equal(checkLedger([...history, final(['a', 'b'])]).verdict, 'good')
 })
 
-test('a removal that was refused leaves the item to be there', () => {
+test('checkLedger requires an item to remain after a failed removal', () => {
   assert.equal(checkLedger([add('a'), remove('a', 'fail'), final([])]).ledger.lost, 1)
 })
 
-test('each customer’s items are looked for in that customer’s list', () => {
+test("checkLedger compares each customer's items with that customer's own list", () => {
   const other = add('b', 'ok', { who: 'c02' })
   assert.equal(checkLedger([add('a'), other, final(['a']), final(['b'], 'c02')]).verdict, 'good')
   assert.equal(checkLedger([add('a'), other, final(['a', 'b']), final([], 'c02')]).verdict, 'bad')
 })
 
-test('a history without acknowledged writes proves nothing', () => {
+test('checkLedger returns "nothing proved" without acknowledged writes', () => {
   assert.equal(checkLedger([]).verdict, 'nothing proved')
   assert.equal(checkLedger([add('a', 'fail'), final([])]).verdict, 'nothing proved')
 })
 
-test('a history without a final list of a customer who wrote proves nothing', () => {
+test('checkLedger returns "nothing proved" if a customer who wrote has no final read', () => {
   const { verdict, evidence } = checkLedger([add('a'), add('b', 'ok', { who: 'c02' }), final(['a'])])
   assert.equal(verdict, 'nothing proved')
   assert.match(evidence.join(), /c02/)
 })
 
-test('a history that removed all it had acknowledged proves nothing about loss', () => {
+test('checkLedger returns "nothing proved" if every acknowledged item was removed', () => {
   assert.equal(checkLedger([add('a'), remove('a'), final([])]).verdict, 'nothing proved')
 })
 
-test('a loss is reported even when another customer’s list is missing', () => {
+test("checkLedger reports a loss even if another customer's final read is missing", () => {
   assert.equal(checkLedger([add('a'), add('b', 'ok', { who: 'c02' }), final([])]).verdict, 'bad')
 })
 
-test('customers keep at least half of what they add, however the dice fall, and a list stays short', () => {
+test('chooseNextAction keeps at least half of the added items and limits the list size, for any random sequence', () => {
   const generators = [() => 0, () => 0.15, () => 0.2, () => 0.34, () => 0.9, createRandom('ledger')]
   for (const random of generators) {
     for (const actions of [10, 100, 180, 2_000]) {
@@ -140,7 +140,7 @@ test('customers keep at least half of what they add, however the dice fall, and 
   }
 })
 
-test('customers do everything that the site offers', () => {
+test('chooseNextAction can choose every kind of write', () => {
   const randomValues = Array.from({ length: 100 }, (_, n) => n / 100)
   const state = {
     open: 20,
@@ -153,7 +153,7 @@ test('customers do everything that the site offers', () => {
   assert.deepEqual([...actions].sort(), ['add', 'adjust', 'clear', 'edit', 'remove', 'tick', 'undo', 'untick'])
 })
 
-test('a ledger that compares few of many items does not prove much', () => {
+test('hasEnoughCoverage is false if only a few of many acknowledged items remain', () => {
   const ledger = checkLedger([]).ledger
   assert.equal(hasEnoughCoverage({ ...ledger, acknowledged: 500, present: 35 }, 6), false)
   assert.equal(hasEnoughCoverage({ ...ledger, acknowledged: 70, present: 35 }, 6), true)
@@ -161,7 +161,7 @@ test('a ledger that compares few of many items does not prove much', () => {
   assert.equal(hasEnoughCoverage(ledger, 6), false)
 })
 
-/** Items as a final list has them: quantity, and whether they are ticked off. */
+/** Builds a final read from each item's quantity and ticked state. */
 const finalState = (rows: Record<string, [quantity: number, done?: boolean]>) =>
   record('final', 'ok', {
     items: Object.keys(rows),
@@ -203,18 +203,18 @@ const assertAltered = (history: RequestRecord[], pattern: RegExp) => {
   assert.match(evidence, pattern)
 }
 
-test('what was ticked, counted and typed last is what an item ends as', () => {
+test('checkLedger accepts a final state that matches the sequence of ticks, steps and edits', () => {
   assertGood([addTwo('a'), tick('a', true), finalState({ a: [2, true] })])
   assertGood([addTwo('a'), tick('a', true), tick('a', false), finalState({ a: [2] })])
   assertGood([addTwo('a'), adjust('a', 1), adjust('a', -1), adjust('a', 1), finalState({ a: [3] })])
   assertGood([addTwo('a'), edit('a', 2.5), adjust('a', 1), tick('a', true), finalState({ a: [3.5, true] })])
 })
 
-test('a tick that was lost is found', () => {
+test('checkLedger reports a lost tick', () => {
   assertAltered([addTwo('a'), tick('a', true), finalState({ a: [2] })], /^unticked but should be ticked: a$/)
 })
 
-test('a tick that came back after it was taken off is found', () => {
+test('checkLedger reports an item that is still ticked after an untick or undo', () => {
   assertAltered(
     [addTwo('a'), tick('a', true), tick('a', false), finalState({ a: [2, true] })],
     /^ticked but should be unticked: a$/
@@ -223,7 +223,7 @@ test('a tick that came back after it was taken off is found', () => {
   assertAltered([a, ticked, undo(ticked), finalState({ a: [2, true] })], /^ticked but should be unticked: a$/)
 })
 
-test('a step that was counted twice, or not at all, is found', () => {
+test('checkLedger reports a quantity step that was applied twice or lost', () => {
   assertAltered([addTwo('a'), adjust('a', 1), finalState({ a: [4] })], /4 instead of 3, as if \+1 counted twice: a/)
   assertAltered(
     [addTwo('a'), adjust('a', -1), finalState({ a: [2] })],
@@ -238,19 +238,19 @@ test('a step that was counted twice, or not at all, is found', () => {
   assertAltered([a, ...attempts, finalState({ a: [4] })], /counted twice/)
 })
 
-test('a step that was counted twice is found by its answer, too', () => {
+test('checkLedger detects a doubled quantity step from the quantity in its response', () => {
   assertAltered(
     [addTwo('a'), adjust('a', 1, 'ok', { left: 4_000 }), finalState({ a: [4] })],
     /^no order of its writes explains/
   )
 })
 
-test('an edit that was lost, or that overwrote what nobody had seen, is found', () => {
+test('checkLedger reports an edit that was lost or that overwrote an unseen quantity', () => {
   assertAltered([addTwo('a'), edit('a', 2.5), finalState({ a: [2] })], /2 instead of 2.5, an edit lost: a/)
   assertAltered([addTwo('a'), adjust('a', 1), edit('a', 2.5, { seen: 2_000 }), finalState({ a: [2.5] })], /^no order/)
 })
 
-test('what is undone is as it was, and what is undone twice is found', () => {
+test('checkLedger requires an undo to be applied exactly once', () => {
   const [a, step] = [addTwo('a'), adjust('a', 1)]
   assertGood([a, step, undo(step), finalState({ a: [2] })])
   assertAltered([a, step, undo(step), finalState({ a: [1] })], /undone twice/)
@@ -259,7 +259,7 @@ test('what is undone is as it was, and what is undone twice is found', () => {
   assertGood([a, step, undo(step), undo(step, 'fail', { refused: '409' }), finalState({ a: [2] })])
 })
 
-test('a removal that is undone brings the item back as it was, with its tick', () => {
+test('checkLedger requires an undone removal to restore the item with its tick', () => {
   const history = () => {
     const before = [addTwo('a'), addTwo('b'), tick('a', true)]
     const removal = record('remove', 'ok', { item: 'a', operation: `remove ${clock}` })
@@ -274,14 +274,14 @@ test('a removal that is undone brings the item back as it was, with its tick', (
   )
 })
 
-test('an addition that is undone is gone', () => {
+test('checkLedger requires an undone addition to remove the item', () => {
   const added = addTwo('a')
   const history = [added, addTwo('b'), undo(added)]
   assertGood([...history, finalState({ b: [2] })])
   assert.equal(summarise([...history, finalState({ a: [2], b: [2] })]).back, 1)
 })
 
-test('clearing takes what its answer says, and no more; undoing it brings all of that back', () => {
+test('checkLedger requires a clear to remove exactly the items in its response, and its undo to restore them', () => {
   const before = [addTwo('a'), addTwo('b'), addTwo('c'), tick('a', true), tick('b', true)]
   const cleared = clear(['a', 'b'], ['a'])
   assertGood([...before, cleared, finalState({ b: [2, true], c: [2] })])
@@ -292,7 +292,7 @@ test('clearing takes what its answer says, and no more; undoing it brings all of
   assertAltered([addTwo('a'), addTwo('b'), clear(['a'], ['a']), finalState({ b: [2] })], /^no order/)
 })
 
-test('a write without an answer may have been done or not, once', () => {
+test('checkLedger accepts an unknown step, tick or clear as applied at most once', () => {
   for (const quantity of [2, 3]) assertGood([addTwo('a'), adjust('a', 1, 'unknown'), finalState({ a: [quantity] })])
   assertAltered([addTwo('a'), adjust('a', 1, 'unknown'), finalState({ a: [4] })], /4 instead of/)
   for (const done of [true, false]) assertGood([addTwo('a'), tick('a', true, 'unknown'), finalState({ a: [2, done] })])
@@ -301,7 +301,7 @@ test('a write without an answer may have been done or not, once', () => {
   }
 })
 
-test('of two at the same moment either may have been last, but both count', () => {
+test('checkLedger accepts concurrent writes in either order, but requires both to be applied', () => {
   const a = addTwo('a')
   const at = clock + 100
   const concurrentTicks = [
@@ -319,7 +319,7 @@ test('of two at the same moment either may have been last, but both count', () =
   assertAltered([a, ...steps(3, 3), finalState({ a: [3] })], /^no order/)
 })
 
-test('what is written to an item that is gone changes nothing, and says so', () => {
+test('checkLedger requires a write to a removed item to report that the item is missing', () => {
   const before = [addTwo('a'), addTwo('b'), record('remove', 'ok', { item: 'a', operation: 'remove a' })]
   assertGood([...before, tick('a', true, 'ok', { missing: true }), finalState({ b: [2] })])
   assertAltered([...before, tick('a', true), finalState({ b: [2] })], /^no order/)

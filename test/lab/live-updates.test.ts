@@ -8,7 +8,7 @@ const write = (at: number, who: string, version: number): RequestRecord => {
 }
 const update = (at: number, who: string, version: number): LiveUpdateRecord => ({ at, who, heard: version })
 
-test('a change is heard of when somebody else is told of it, or of a later one', () => {
+test('measureLiveUpdateDelays measures until another member receives that version or a later one', () => {
   const history = [write(0, 'c01', 1), write(100, 'c01/2', 2), write(200, 'c01', 3), write(300, 'c01', 3)]
   const updates = [update(5, 'c01/2', 1), update(900, 'c01', 3), update(950, 'c01/2', 2), update(10, 'c02', 9)]
   const { ms } = measureLiveUpdateDelays(history, updates, 1_000, () => true)

@@ -11,7 +11,7 @@ retries_total_other{cause="1213"} 9
 plain 4.5
 `
 
-test('a metric is added up by its label, and no other metric with it', () => {
+test('sumMetricByLabel sums a metric by label and ignores metrics with similar names', () => {
   assert.deepEqual(
     [...sumMetricByLabel(TEXT, 'retries_total', 'cause')],
     [

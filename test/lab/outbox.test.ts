@@ -18,7 +18,7 @@ const page = () =>
   )
 const getRows = ({ rows }: ListPage) => rows.map(({ name, done, thousandths }) => [name, done, thousandths / 1_000])
 
-/** What somebody does without a signal: counts and ticks the milk, takes off the rice, writes down tea. */
+/** Queues four offline writes: increments and ticks the milk, removes the rice, and adds tea. */
 function enqueueWrites(outbox: SimulatedOutbox): PendingWrite[] {
   const { page } = outbox
   const [milk, rice] = page.rows as [ItemRow, ItemRow]
@@ -33,7 +33,7 @@ function enqueueWrites(outbox: SimulatedOutbox): PendingWrite[] {
   return writes
 }
 
-test('a phone without a signal shows what was done there', () => {
+test('SimulatedOutbox applies queued writes to the open page', () => {
   const outbox = new SimulatedOutbox(page())
   assert.deepEqual(getRows(outbox.page), [
     ['leite', false, 2],
@@ -43,7 +43,7 @@ test('a phone without a signal shows what was done there', () => {
   assert.deepEqual(getRows(outbox.page), [['leite', true, 3]])
 })
 
-test('what was done without a signal is sent in its order, again under its key where an answer was lost', async t => {
+test('SimulatedOutbox sends queued writes in order, and a lost response is retried with the same idempotency key', async t => {
   const receivedKeys: string[] = []
   const server = createServer((request, response) => {
     let body = ''
@@ -53,7 +53,7 @@ test('what was done without a signal is sent in its order, again under its key w
     request.on('end', () => {
       const operation = body.startsWith('{') ? JSON.parse(body).operation : new URLSearchParams(body).get('operation')
       receivedKeys.push(operation)
-      // Done, and nobody is told.
+      // Simulate a write that is applied but whose response is lost.
       if (receivedKeys.length === 2) request.socket.destroy()
       else response.writeHead(200, { 'content-type': 'application/json', connection: 'close' }).end('{"status":"done"}')
     })
@@ -93,7 +93,7 @@ const getVerdict = (...history: RequestRecord[]) => {
   return `${verdict}: ${evidence.join()}`
 }
 
-test('the ledger demands what was noted on a phone, though no server ever heard of it', () => {
+test('checkLedger requires a write queued offline to be applied, even if it never reached a server', () => {
   const [milk, tea] = [record('add', { item: 'leite' }), record('add', { item: 'chá', noted: true })]
   assert.match(getVerdict(milk, tea, final('leite')), /^bad: lost: chá$/)
   assert.match(getVerdict(milk, tea, final('leite', 'chá')), /^good/)
@@ -107,7 +107,7 @@ test('the ledger demands what was noted on a phone, though no server ever heard 
   assert.match(getVerdict(milk, ticked, read(['leite'])), /^good/)
 })
 
-test('what was noted on a phone does not have to be on the list before it was sent', () => {
+test('checkLedger does not require a write queued offline to take effect before it is sent', () => {
   const milk = record('add', { item: 'leite' })
   const queued = record('remove', { item: 'leite', noted: true })
   const adjusted = record('adjust', { item: 'leite', delta: 1_000, left: 2_000, who: 'c01/2' })
@@ -115,7 +115,7 @@ test('what was noted on a phone does not have to be on the list before it was se
   assert.match(getVerdict(milk, record('add', { item: 'chá' }), queued, adjusted, removed, final('chá')), /^good/)
 })
 
-test('a refusal is no loss where somebody else had taken the item away, and a loss where nobody had', () => {
+test('checkLedger accepts a rejected offline write only if another customer had removed the item', () => {
   const [milk, tea] = [record('add', { item: 'leite' }), record('add', { item: 'chá' })]
   const ticked = record('tick', { item: 'leite', done: true, noted: true })
   const removed = record('remove', { item: 'leite', who: 'c01/2' })

@@ -7,8 +7,8 @@ import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
 import { promisify } from 'node:util'
 
-// The scripts that decide who may form a Galera cluster, asked with the answers of nodes that the test makes up: what must never
-// happen cannot be waited for in the lab.
+// Tests the scripts that decide which node may bootstrap a Galera cluster, against stubbed node statuses. The lab
+// cannot show that something never happens.
 
 const SCRIPTS = resolve('lab/images/mariadb')
 const [SELF, OTHER, ARBITRATOR] = ['10.0.0.1', '10.0.0.2', '10.0.0.9']
@@ -17,7 +17,7 @@ const CLUSTER_UUID = '11111111-1111-1111-1111-111111111111'
 let dir: string
 let server: ChildProcess
 
-/** What a node's agent says; `undefined` takes a line away. */
+/** The status lines that a node's agent reports. An undefined value omits the line. */
 type AgentStatus = Record<string, string | number | undefined>
 const running = (status: string, state: number, seqno: number, overrides: AgentStatus = {}): AgentStatus => ({
   phase: 'running',
@@ -65,10 +65,10 @@ const environment = () => ({
 
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'quorum-'))
-  // Who has no answer does not answer.
+  // A host without a status file does not respond.
   stubCommand('ask', `cat "${dir}/answer-$1" 2>/dev/null`)
   stubCommand('mariadb', `echo "$*" >>"${dir}/statements"`)
-  // A second passes at once, and the script ends after so many.
+  // `sleep` returns immediately, and ends the script after seven calls or once a statement has run.
   stubCommand('sleep', `echo >>"${dir}/seconds"; [ $(wc -l <"${dir}/seconds") -le 7 ] && [ ! -e "${dir}/statements" ]`)
   server = spawn('/bin/sleep', ['60'])
 })
@@ -84,7 +84,10 @@ interface ClusterState {
   arbitrator?: AgentStatus
 }
 
-/** @returns what it did to this node's server in seven seconds in which nothing else changed, with its patience at two and four */
+/**
+ * Runs restore-quorum for seven simulated seconds in an unchanging cluster, with its thresholds set to two and four
+ * polls. Returns what it did to this node's server.
+ */
 async function runRestoreQuorum({ local, other, arbitrator }: ClusterState): Promise<'nothing' | 'forms' | 'lobby'> {
   stubAgent('127.0.0.1', local)
   stubAgent(OTHER, other)
@@ -109,35 +112,35 @@ async function runRestoreQuorum({ local, other, arbitrator }: ClusterState): Pro
 
 const waiting: AgentStatus = { phase: 'waiting' }
 
-test('out of quorum, nobody has more: forms the cluster', async () => {
+test('restore-quorum bootstraps a node without quorum if no peer has newer data', async () => {
   assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: joining(20), arbitrator: waiting }), 'forms')
 })
 
-test('out of quorum, the other is empty: forms the cluster', async () => {
+test('restore-quorum bootstraps a node without quorum if its peer has no data', async () => {
   const other = lobby(-1, { uuid: '00000000-0000-0000-0000-000000000000' })
   assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other, arbitrator: waiting }), 'forms')
 })
 
-test('out of quorum, and an arbitrator that is away altogether stores nothing', async () => {
+test('restore-quorum bootstraps a node without quorum even if the arbitrator is unreachable', async () => {
   assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: outOfQuorum(20) }), 'forms')
 })
 
-test('out of quorum, the one that waits has more: makes way', async () => {
+test('restore-quorum returns a node without quorum to the lobby if the waiting peer has newer data', async () => {
   assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: lobby(21), arbitrator: waiting }), 'lobby')
 })
 
-test('a joiner with nobody to join goes back', async () => {
+test('restore-quorum returns a joining node to the lobby if there is no cluster to join', async () => {
   assert.equal(await runRestoreQuorum({ local: joining(20), other: lobby(25), arbitrator: waiting }), 'lobby')
 })
 
-test('Primary with nothing, and without a donor, goes back', async () => {
+test('restore-quorum returns an unsynced Primary node to the lobby if it has no donor', async () => {
   assert.equal(
     await runRestoreQuorum({ local: running('Primary', 1, 20), other: lobby(25), arbitrator: waiting }),
     'lobby'
   )
 })
 
-test('thrown out of the group: goes back, whatever the others do', async () => {
+test('restore-quorum returns a disconnected node to the lobby, even while its peer is serving', async () => {
   assert.equal(await runRestoreQuorum({ local: running('Disconnected', 0, 20), other: serving(30) }), 'lobby')
 })
 
@@ -162,9 +165,10 @@ const noActionCases: Record<string, ClusterState> = {
 }
 
 for (const [condition, state] of Object.entries(noActionCases))
-  test(`nothing is done while ${condition}`, async () => assert.equal(await runRestoreQuorum(state), 'nothing'))
+  test(`restore-quorum does nothing while ${condition}`, async () =>
+    assert.equal(await runRestoreQuorum(state), 'nothing'))
 
-/** @returns what a node in the lobby decides */
+/** Runs the `decide` script and returns the decision of a node that is waiting in the lobby. */
 async function runDecide(
   position: { seqno: number; safe?: 0 | 1 },
   other?: AgentStatus,
@@ -183,20 +187,20 @@ async function runDecide(
   return stdout.trim().replace(/:.*/, '')
 }
 
-test('in the lobby: who serves, or forms the cluster, is joined', async () => {
+test('decide joins a peer that is serving, bootstrapping or may regain quorum', async () => {
   assert.equal(await runDecide({ seqno: 20 }, serving(30)), 'join')
   assert.equal(await runDecide({ seqno: 20 }, running('Primary', 2, 30)), 'join')
   assert.equal(await runDecide({ seqno: 20 }, joining(30, { forms: 'yes' })), 'join')
   assert.equal(await runDecide({ seqno: 20 }, outOfQuorum(20)), 'join', 'Galera may regain quorum with this node')
 })
 
-test('in the lobby: the one with most forms the cluster, of equals the first', async () => {
+test('decide bootstraps the node with the highest seqno, or the first node on a tie', async () => {
   assert.equal(await runDecide({ seqno: 21 }, lobby(20), waiting), 'bootstrap')
   assert.equal(await runDecide({ seqno: 20 }, lobby(20), waiting), 'bootstrap')
   assert.equal(await runDecide({ seqno: 20 }, lobby(21), waiting), 'wait')
 })
 
-test('in the lobby: waits while it cannot be known who has most', async () => {
+test('decide waits while it is unknown which node has the newest data', async () => {
   assert.equal(await runDecide({ seqno: 20 }), 'wait', 'the peer does not respond')
   rmSync(join(dir, `answer-${OTHER}`), { force: true })
   assert.equal(await runDecide({ seqno: 20, safe: 1 }), 'bootstrap', 'the node was the last to stop')

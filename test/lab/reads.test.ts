@@ -4,7 +4,7 @@ import { checkLedger } from '../../lab/checker/ledger.ts'
 import { checkReads } from '../../lab/checker/reads.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
 
-/** Two customers, `c01` and `c01/2`, share a list. Each request takes 5 ms. */
+/** Builds a request that takes 5 ms. The customers `c01` and `c01/2` share a list. */
 const record = (at: number, what: RequestRecord['what'], overrides: Partial<RequestRecord> = {}): RequestRecord => {
   return { at, ms: 5, who: 'c01', what, outcome: 'ok', operation: `${what} ${at}`, server: 'web01', ...overrides }
 }
@@ -29,7 +29,7 @@ const assertAnomaly = (kind: string, text: RegExp, ...history: RequestRecord[]) 
   assert.match(examples.join('; '), text)
 }
 
-test('2 that became 4 for a while, and were 2 at the end, are found', () => {
+test('checkReads reports a temporarily doubled quantity that the final list does not show', () => {
   const history = [
     add(0, 'a'),
     add(10, 'b', 1, { who: 'c01/2' }),
@@ -42,26 +42,26 @@ test('2 that became 4 for a while, and were 2 at the end, are found', () => {
   assert.equal(checkLedger(history).verdict, 'good', 'the final list alone does not reveal it')
 })
 
-test('a read that misses what was acknowledged is wrong: stale where the whole list was so before, else lost', () => {
+test('checkReads reports a missing acknowledged item as stale if the whole list once looked like that, otherwise as lost', () => {
   const history = [add(0, 'a'), add(10, 'b')]
   assertAnomaly('stale', /stale by 15 ms \(lost: b\)/, ...history, read(30, { a: [2] }))
   assertAnomaly('lost', /: lost: a$/, ...history, read(30, { b: [2] }))
   assertAnomaly('stale', /lost: a, lost: b/, ...history, read(30, {}))
 })
 
-test('a read that shows what was taken away is stale, or it came back', () => {
+test('checkReads reports a removed or never written item as stale or resurrected', () => {
   const history = [add(0, 'a'), record(10, 'remove', { item: 'a' })]
   assertAnomaly('stale', /removed but still present: a/, ...history, read(20, { a: [2] }))
   assertAnomaly('back', /removed but still present: a/, ...history, add(20, 'b'), read(30, { a: [2], b: [2] }))
   assertAnomaly('back', /present but never written: c/, ...history, read(20, { c: [1] }))
 })
 
-test('an item that is there twice is wrong, though each is as it should be', () => {
+test('checkReads reports a duplicated item even if each copy has the right state', () => {
   const duplicated = { items: ['a', 'a'], quantities: [2_000, 2_000], ticked: [] }
   assertAnomaly('twice', /2 times: a/, add(0, 'a'), record(10, 'read', duplicated))
 })
 
-test('a read that shows an older tick or quantity is stale', () => {
+test('checkReads reports an outdated tick, quantity or cleared item as stale', () => {
   const ticked = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true })]
   assertAnomaly('stale', /unticked but should be ticked: a/, ...ticked, read(20, { a: [2] }))
   const undone = [...ticked, record(20, 'undo', { undoes: 'tick 10' })]
@@ -72,7 +72,7 @@ test('a read that shows an older tick or quantity is stale', () => {
   assertAnomaly('stale', /still present: a/, ...cleared, read(30, { a: [2, true] }))
 })
 
-test('what is under way while a list is read may be in it or not', () => {
+test('checkReads accepts a read with or without a concurrent write, but not with a later one', () => {
   const concurrent = (what: RequestRecord['what'], overrides: Partial<RequestRecord>) =>
     record(103, what, { ms: 20, who: 'c01/2', ...overrides })
   for (const rows of [{}, { a: [2] }] as Rows[])
@@ -83,25 +83,25 @@ test('what is under way while a list is read may be in it or not', () => {
   assertAnomaly('back', /still present: a/, read(100, { a: [2] }), add(106, 'a'))
 })
 
-test('who sees a later write sees the earlier one, too', () => {
+test('checkReads rejects a read that shows a later write without an earlier one', () => {
   const steps = [101, 111].map(at => record(at, 'adjust', { item: 'a', delta: at === 101 ? 1_000 : 5_000 }))
   for (const quantity of [2, 3, 8]) assertNoAnomaly(add(0, 'a'), ...steps, read(100, { a: [quantity] }, { ms: 30 }))
   assertAnomaly('altered', /7 instead of/, add(0, 'a'), ...steps, read(100, { a: [7] }, { ms: 30 }))
 })
 
-test('what is added to what is there stays as it is, and says so; what was ticked is to buy again', () => {
+test('checkReads expects a duplicate addition to leave an unticked item unchanged and to untick a ticked one', () => {
   const duplicate = add(10, 'a', 3, { who: 'c01/2', missing: true })
   assertNoAnomaly(add(0, 'a'), duplicate, read(20, { a: [2] }))
   assertAnomaly('altered', /5 instead of 2, as if 3 was added twice/, add(0, 'a'), duplicate, read(20, { a: [5] }))
   assertNoAnomaly(add(0, 'a'), record(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3), read(30, { a: [3] }))
   const readded = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3)]
   assertNoAnomaly(...readded, record(30, 'undo', { undoes: 'add 20' }), read(40, { a: [2, true] }))
-  // Of a double click the first said so, and before the second it was ticked.
+  // A double click: the first request reported a duplicate, and the item was ticked before the second.
   const clicks = [add(10, 'a', 3, { operation: 'k', missing: true }), add(20, 'a', 3, { operation: 'k' })]
   assertNoAnomaly(add(0, 'a'), ...clicks, record(15, 'tick', { item: 'a', done: true }), read(40, { a: [3] }))
 })
 
-test('a double click, a repetition and an old form that is sent again count once', () => {
+test('checkReads counts a double click or resubmitted form with the same idempotency key as one write', () => {
   const key = { operation: 'k' }
   const clicks = [add(0, 'a', 2, { ...key, ms: 50 }), add(1, 'a', 2, key)]
   assertNoAnomaly(...clicks, read(10, { a: [2] }), read(60, { a: [2] }))
@@ -111,14 +111,14 @@ test('a double click, a repetition and an old form that is sent again count once
   assertAnomaly('altered', /5 instead of 3/, ...resubmitted, read(90_010, { a: [5] }))
 })
 
-test('a write without an answer may be done at any time since, or never', () => {
+test('checkReads accepts a write with an unknown outcome as applied at any later time, or never', () => {
   const step = record(10, 'adjust', { item: 'a', delta: 1_000, outcome: 'unknown' })
   assertNoAnomaly(add(0, 'a'), step, read(20, { a: [2] }), read(30, { a: [3] }))
   assertAnomaly('altered', /4 instead of/, add(0, 'a'), step, read(20, { a: [4] }))
   assertNoAnomaly(read(0, {}), record(10, 'add', { item: 'a', outcome: 'unknown' }), read(20, {}))
 })
 
-test('a page does not show how much there is of what is ticked', () => {
+test("checkReads accepts a page that omits a ticked item's quantity, but still checks its tick", () => {
   const ticked = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true })]
   assertNoAnomaly(...ticked, record(20, 'page', { items: ['a'], ticked: ['a'], quantities: [null] }))
   assertAnomaly(
@@ -129,7 +129,7 @@ test('a page does not show how much there is of what is ticked', () => {
   )
 })
 
-test('reads after a write are counted, and those through another server or node', () => {
+test('checkReads counts the reads after a write, and those served by another server or node', () => {
   const history = [
     read(0, {}),
     add(10, 'a', 2, { node: 'mariadb01' }),

@@ -13,7 +13,7 @@ test('plain `docker compose up` starts scenario 04', () => {
   assert.equal(readFileSync(resolvePath('.env'), 'utf8'), readFileSync(resolvePath('lab/scenarios/04.env'), 'utf8'))
 })
 
-test('every scenario’s file carries its number and names only hosts that there are', () => {
+test("every scenario's env file has its number and names only known hosts", () => {
   for (const { number } of scenarios) {
     const variables = readEnvFile(resolvePath(`lab/scenarios/${number}.env`))
     assert.equal(variables.SCENARIO, number)
@@ -26,7 +26,7 @@ test('every scenario’s file carries its number and names only hosts that there
   }
 })
 
-test('the compose file gives each host the address that the runner knows', () => {
+test('docker-compose.yml gives each host the IP address that the runner expects', () => {
   const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
   for (const [host, octet] of Object.entries(HOST_OCTETS)) {
     const service = compose.slice(compose.indexOf(`\n  ${host}:\n`))
@@ -35,7 +35,7 @@ test('the compose file gives each host the address that the runner knows', () =>
   }
 })
 
-test('the runner tells where the compose file publishes the site, and of HTTPS where its balancers speak it', () => {
+test("the runner's published ports and HTTPS support match docker-compose.yml and the balancer configuration", () => {
   const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
   const defaults = getPublishedEndpoints({})
   for (const { variable, port, address } of defaults.ports) {
@@ -58,7 +58,7 @@ test('the runner tells where the compose file publishes the site, and of HTTPS w
   }
 })
 
-test('hosts of one kind have one image, and one of them, there wherever the others are, builds it', () => {
+test('each image has exactly one service that builds it, and every scenario that uses the image includes that service', () => {
   const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
   const [kinds = '', services = ''] = compose.split('\nservices:\n')
   const imageByKind = new Map<string, string>()
@@ -92,7 +92,7 @@ test('hosts of one kind have one image, and one of them, there wherever the othe
   }
 })
 
-test('the lab’s databases are made for all text, whatever locale their hosts have', () => {
+test("the lab's databases are created with full Unicode encodings, regardless of the host's locale", () => {
   const postgres = readFileSync(resolvePath('lab/images/postgres/entrypoint.sh'), 'utf8')
   assert.match(postgres, /\binitdb .*--encoding UTF8\b/)
   const mariadb = readFileSync(resolvePath('lab/images/mariadb/entrypoint.sh'), 'utf8')

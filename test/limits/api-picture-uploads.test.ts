@@ -28,7 +28,7 @@ import {
   wait
 } from '../helper.ts'
 
-/** The body follows, by whoever calls. */
+/** Starts a picture upload. The caller writes the body. */
 const startUpload = ({ url }: { url: string }, { token }: ApiClient, path: string, length: number) =>
   http.request(`${url}/api/v1${path}`, {
     method: 'POST',
@@ -48,7 +48,7 @@ async function awaitStatus(upload: http.ClientRequest): Promise<number | undefin
 }
 
 forEachEngine(
-  'what the API takes for no picture',
+  'invalid picture uploads to the API',
   engine => {
     const folder = createFilesDir()
     const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: folder, FILES_MS: '60000' })
@@ -71,7 +71,7 @@ forEachEngine(
       ['more than 32 MB', oversized, 413, 'too_large', /32 MB/]
     ]
     for (const [title, buildBody, status, code, detail] of cases) {
-      test(`${title}: is refused with the reason, nothing is kept, and the key is free`, async t => {
+      test(`${title}: is rejected with a reason, stores nothing and leaves the idempotency key unused`, async t => {
         const { apiClient } = await createUser(t)
         const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
         const path = `/lists/first/items/${id}/pictures`
@@ -95,7 +95,7 @@ forEachEngine(
       })
     }
 
-    test('another type than one of pictures is refused before it is read as anything', async t => {
+    test('returns 415 for a non-image content type or a compressed body', async t => {
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
@@ -122,7 +122,7 @@ forEachEngine(
         const reply = await uploadPictureViaApi(apiClient, path, jpeg, { headers: { 'content-type': type } })
         assertProblem(reply, 415, 'unsupported_media_type')
       }
-      // Nor does any other route take a picture, or more than it did.
+      // Other routes accept no picture, and keep their smaller body limit.
       for (const otherPath of ['/lists/first/items', `/lists/first/items/${id}/adjust`, '/lists']) {
         assertProblem(await uploadPictureViaApi(apiClient, otherPath, jpeg), 415, 'unsupported_media_type')
         const longBody = { raw: JSON.stringify({ name: 'x'.repeat(70_000) }) }
@@ -135,7 +135,7 @@ forEachEngine(
       assert.equal((await apiClient.get(path)).text.includes('"pictures":[]'), true)
     })
 
-    test('a picture that is cut off is not added', async t => {
+    test('an aborted upload stores nothing', async t => {
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
@@ -153,7 +153,7 @@ forEachEngine(
       assert.equal((await listPictureFiles(folder)).length, before.length + 2)
     })
 
-    test('a file that the disk has lost or changed is not there, and the others are', async t => {
+    test('a corrupted file returns 404 until it is uploaded again, and other pictures are unaffected', async t => {
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
@@ -167,7 +167,7 @@ forEachEngine(
       assert.equal((await apiClient.get(stripApiPrefix(bad.url))).status, 200)
     })
 
-    test('of three at a time of an account one is told to come again, while the others arrive', async t => {
+    test("an account's third concurrent upload gets 503 while the other two complete", async t => {
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
@@ -180,7 +180,7 @@ forEachEngine(
       assert.deepEqual((await Promise.all(statuses)).sort(), [201, 201, 503])
     })
 
-    test('the document says what a picture may be, and is no JSON', async () => {
+    test('the OpenAPI document declares pictures as binary bodies with their media types', async () => {
       const { paths } = await fetchOpenApiDocument(site.server.url)
       const operation = paths['/api/v1/lists/{list}/items/{item}/pictures']?.post as unknown as {
         requestBody: { required: boolean; content: Record<string, { schema: { type: string; format: string } }> }
@@ -203,12 +203,12 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a picture that is sent slowly',
+  'a slow picture upload',
   engine => {
     const limitMs = Number(scaledTimeout(2000))
     const site = sharedSite(engine, { FILES_DIR: createFilesDir(), FILES_MS: '60000', DB_REQUEST_MS: String(limitMs) })
 
-    test('is added although sending it took longer than the database may take', async t => {
+    test('succeeds even if it takes longer than DB_REQUEST_MS', async t => {
       const { account } = await signedIn(t, site.server)
       const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'write'))
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))

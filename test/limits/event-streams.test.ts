@@ -3,10 +3,10 @@ import { connect } from 'node:net'
 import { describe, type TestContext, test } from 'node:test'
 import { type Client, eventually, request, sharedSite, signedIn } from '../helper.ts'
 
-describe('the stream of events', () => {
+describe('GET /eventos', () => {
   const site = sharedSite('sqlite')
 
-  /** Sends these requests on one connection without waiting for their answers, and collects what comes back. */
+  /** Pipelines these requests on one connection, and collects the responses. */
   const sendPipelined = async (t: TestContext, client: Client, ...lines: string[]) => {
     const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
     const socket = connect(site.server.port, '127.0.0.1').on('error', () => {})
@@ -20,12 +20,12 @@ describe('the stream of events', () => {
     return connection
   }
 
-  test('answers HEAD with its headers, and leaves the connection free', async t => {
+  test('HEAD returns the headers and leaves the connection usable', async t => {
     const connection = await sendPipelined(t, await signedIn(t, site.server), 'HEAD /eventos', 'GET /whoami')
     await eventually(() => assert.match(connection.text, /text\/event-stream.*uptimeSeconds/s))
   })
 
-  test('ends the oldest of more than twenty, also after one whose client left before it began', async t => {
+  test('closes the oldest stream beyond twenty, even after a client left before its stream began', async t => {
     const ana = await signedIn(t, site.server)
     const abandoned = await sendPipelined(t, ana, 'GET /eventos', 'GET /eventos')
     await eventually(() => assert.match(abandoned.text, /event: ready/))

@@ -33,7 +33,7 @@ import {
   visibleText
 } from '../helper.ts'
 
-/** A letter of four bytes, which a browser counts as two. */
+/** A four-byte letter, which a browser counts as two characters. */
 const ASTRAL_LETTER = '𝒳'
 
 type FormResponse = Pick<TestResponse, 'status' | 'text'>
@@ -42,7 +42,7 @@ interface FormCase {
   form: AnyForm
   page: string
   action: string
-  /** All fields, filled in well; by their names. */
+  /** Valid values for all fields, by field name. */
   validValues: Record<string, string>
   isSignedIn?: false
 }
@@ -62,7 +62,7 @@ function casesFor(client: Client & { account: { password: string; email: string 
       form: signupForm,
       page: '/signup',
       action: '/signup',
-      /** Nobody signs up twice. */
+      /** Uses a new e-mail address each time, because an address can sign up only once. */
       get validValues() {
         return { name: 'Ana', email: newAccount().email, password }
       },
@@ -127,7 +127,7 @@ function casesFor(client: Client & { account: { password: string; email: string 
   ]
 }
 
-/** The forms of a page that are sent there, each with its fields that are typed in. */
+/** Returns the text fields of each form on the page that posts to `action`. */
 function findForms(html: string, action: string): Attributes[][] {
   return [...html.matchAll(/<form\b([^>]*)>([\s\S]*?)<\/form>/g)]
     .filter(([, head]) => findTags(`<form${head}>`, 'form')[0]?.action === action)
@@ -147,20 +147,22 @@ const getFieldError = (html: string, { id = '' }: Attributes): string =>
     new RegExp(`<p class="wrong" id="${id.replace(/^f-/, 'e-')}">[\\s\\S]*?</p>`).exec(html)?.[0] ?? ''
   ).trim()
 
-forEachEngine('what a form’s fields say of their limits', engine => {
-  // Without mail nobody is asked whose password is forgotten.
+forEachEngine('form field limits', engine => {
+  // The password reset form exists only when mail is configured.
   const site = sharedSiteWithMail(engine)
 
   const createUserWithCases = async (t: Scope) => {
     const client = await signedIn(t, site.server)
     await client.addItem()
     const [{ id = 0 } = {}] = await getItemRows(client)
-    // So that there are other sessions to end.
+    // Log in again, so that there is another session to end.
     await new Client(t, site.server).login(client.account)
     return { client, cases: casesFor(client, id) }
   }
 
-  /** Each field of each form, with what to send of the others. */
+  /**
+   * Calls `check` for each field of each form. `send` submits a value for that field, with valid values for the others.
+   */
   async function forEachField(
     t: Scope,
     check: (
@@ -195,7 +197,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
       }
     }
   }
-  test('each is what the server takes: that long passes, one longer is refused at the field', async t => {
+  test("each field's limit matches the server's: the maximum passes, and one more is a field error", async t => {
     const checkedLimits: string[] = []
     await forEachField(t, async ({ name, isSecret }, input, { page, send }) => {
       const { maxlength, 'data-max': max } = input
@@ -215,7 +217,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
       for (const buildValue of name === 'email' ? [emailOfLength] : textBuilders) {
         const value = buildValue(length)
         const atLimit = await send(value)
-        // The e-mail of a login is nobody’s, which is not said at the field.
+        // No account has this e-mail address, but that is not reported as a field error.
         if (page === '/login') assert.equal(getFieldError(atLimit.text, input), '', label)
         else assert.ok(atLimit.status < 400, `${label}: ${atLimit.status} ${visibleText(atLimit.text)}`)
         const longer = value.startsWith(ASTRAL_LETTER) ? ASTRAL_LETTER + value : `x${value}`
@@ -233,7 +235,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
       assert.ok(checkedLimits.includes(expected), expected)
   })
 
-  test('a note’s lines count as one character each, as in the field', async t => {
+  test('a line break in a note counts as one character, as in the browser', async t => {
     const { client } = await createUserWithCases(t)
     const send = async (note: string) => {
       await client.get('/carrinho/')
@@ -243,9 +245,9 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     assert.equal((await send(`${'x\r\n'.repeat(249)}xxx`)).status, 400)
   })
 
-  test('what has to be filled in is refused empty, at the field, and nothing else is', async t => {
+  test('an empty value is a field error exactly for the required fields', async t => {
     await forEachField(t, async ({ name }, input, { page, send, action }) => {
-      // Of nothing everything is found.
+      // An empty search matches everything.
       if (name === 'q') return assert.equal(input.required, undefined)
       const { status, text } = await send('')
       const label = `${page}: ${name}`
@@ -255,7 +257,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     })
   })
 
-  test('a new password of the longest length is taken, and one longer refused at its field', async t => {
+  test('a new password of the maximum length is accepted, and a longer one is a field error', async t => {
     const { client } = await createUserWithCases(t)
     const longest = `senha ${'abc défg '.repeat(30)}`.slice(0, 256)
     for (const [value, status] of [
@@ -270,7 +272,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     }
   })
 
-  test('what is looked for may be as long as its field, and of more the beginning is looked for', async t => {
+  test('a search query may be as long as its field, and a longer one is truncated', async t => {
     const { client } = await createUserWithCases(t)
     const longest = 'x'.repeat(140)
     await client.get('/carrinho/')
@@ -286,7 +288,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     }
   })
 
-  test('each choice that is offered is taken', async t => {
+  test('every option of the token form is accepted', async t => {
     const { client, cases } = await createUserWithCases(t)
     const { validValues = {} } = cases.find(({ form }) => form === newTokenForm) ?? {}
     const { text } = await client.get('/conta/tokens')
@@ -304,9 +306,9 @@ forEachEngine('what a form’s fields say of their limits', engine => {
     }
   })
 
-  test('every form of a schema is looked at here, and every field of those pages is of one', async t => {
+  test('these tests cover every form schema, and every field on their pages belongs to a schema', async t => {
     const { client, cases } = await createUserWithCases(t)
-    // The guide’s names alone, for programs; and the two fields of `passwordForm` that choose a new one.
+    // Exempt: the legacy field names, which only API clients send, and the two new-password fields of `passwordForm`.
     const coveredForms = new Set([...cases.map(({ form }) => form), legacyItemForm, newPasswordForm])
     const source = join(REPO_ROOT, 'src')
     const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(name =>
@@ -335,7 +337,7 @@ forEachEngine('what a form’s fields say of their limits', engine => {
   })
 })
 
-test('no template has a limit of its own', () => {
+test('no template hard-codes a field limit', () => {
   for (const file of readdirSync(VIEWS_FOLDER)) {
     const text = readFileSync(join(VIEWS_FOLDER, file), 'utf8')
     assert.doesNotMatch(text, /\b(maxlength|minlength|pattern|min|max)=/, file)

@@ -17,7 +17,7 @@ forEachEngine('a full list', engine => {
     return Number(rows[0]?.n)
   }
 
-  /** An account's first list with so many items, of few changes, as pasted lists make it. */
+  /** Creates a first list with `size` items but few changes, as pasting lists does. */
   async function createListOfSize(size: number): Promise<ListAccess> {
     const { access } = await createAccountWithItems('a')
     const row = `(${access.ownerId}, 'x', 1, 'y')`
@@ -29,7 +29,7 @@ forEachEngine('a full list', engine => {
   }
   const buildItems = (size: number) => Array.from({ length: size }, (_, n) => buildItem(`novo ${n}`))
 
-  test('takes no more, in whichever way they come', async () => {
+  test('rejects new items from add, move, copy and fill, but allows merging', async () => {
     const where = await createListOfSize(MAX_ITEMS)
     const other = await createList(where.ownerId, 'Outra')
     const [moved = 0] = await add(other, buildItem('m'))
@@ -46,7 +46,7 @@ forEachEngine('a full list', engine => {
     assert.equal(await countItems(where), MAX_ITEMS)
   })
 
-  test('is reached by many at a time, and not passed, also where two add at once', async () => {
+  test('concurrent additions reach the limit but never exceed it', async () => {
     const where = await createListOfSize(MAX_ITEMS - 300)
     const bulkResults = await Promise.all(
       [deviceA, deviceB, deviceA, deviceB].map(({ itemService, db }) =>
@@ -65,7 +65,7 @@ forEachEngine('a full list', engine => {
     assert.equal(await countItems(where), MAX_ITEMS)
   })
 
-  test('gets back what was taken off it, although others came in its place', async () => {
+  test('undo restores removed items even beyond the limit', async () => {
     const where = await createListOfSize(MAX_ITEMS - 2)
     const other = await createList(where.ownerId, 'Outra')
     const [first = 0, second = 0] = await add(where, buildItem('b'), buildItem('c'))

@@ -21,11 +21,14 @@ const HUNDRED_MB = 100 * MEGABYTE
 interface RawRequest {
   path: string
   headers: Record<string, string>
-  /** Of the body, in the order in which they are sent. */
+  /** The parts of the body, in sending order. */
   parts?: Iterable<string | Buffer>
 }
 
-/** What is heard of the answer to a POST until it is whole. The connection is kept open, and `rest` goes on sending. */
+/**
+ * Sends a raw POST and returns the complete response. Sending stops once the response is complete, unless
+ * `sendsWholeBody` is set. The connection stays open.
+ */
 async function postRaw(t: Scope, port: number, { path, headers, parts = [] }: RawRequest, sendsWholeBody = false) {
   const socket = net.connect({ port, host: '127.0.0.1', allowHalfOpen: true })
   defer(t, () => socket.destroy())
@@ -84,7 +87,7 @@ forEachEngine(
   engine => {
     const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
 
-    /** A request to each kind of route that takes a body, and what its answer says. */
+    /** Returns a request for each kind of route that accepts a body, with the expected error message. */
     async function buildRequests(t: Scope): Promise<[RawRequest, RegExp][]> {
       const { url } = site.server
       const { client, page } = await signedInWithItem(t, site.server)
@@ -107,7 +110,7 @@ forEachEngine(
       ]
     }
 
-    test('is refused by its Content-Length, before any of it was sent', async t => {
+    test('is rejected by its Content-Length before any of it is sent', async t => {
       for (const [{ path, headers }, message] of await buildRequests(t)) {
         const requestHeaders = { ...headers, 'content-length': String(HUNDRED_MB) }
         const response = await postRaw(t, site.server.port, { path, headers: requestHeaders })
@@ -116,12 +119,12 @@ forEachEngine(
       }
     })
 
-    test('is refused once more than the limit came, where its length is not said', async t => {
+    test('is rejected once a chunked body exceeds the limit', async t => {
       for (const [{ path, headers }, message] of await buildRequests(t)) {
         const requestHeaders = { ...headers, 'transfer-encoding': 'chunked' }
         const head =
           headers['content-type'] === FILE_FORM ? [`${FILE_HEAD.length.toString(16)}\r\n${FILE_HEAD}\r\n`] : []
-        // The last chunk never comes.
+        // The final chunk is never sent.
         const parts = [...head, ...zeros(34 * MEGABYTE, true)]
         const response = await postRaw(t, site.server.port, { path, headers: requestHeaders, parts })
         assert.match(response, /^HTTP\/1\.1 413 /, path)
@@ -129,7 +132,7 @@ forEachEngine(
       }
     })
 
-    test('is refused where it comes a byte at a time, as each chunk costs far more memory than its byte', async t => {
+    test('is rejected when sent in one-byte chunks, which cost far more memory than their size', async t => {
       for (const [{ path, headers }] of await buildRequests(t)) {
         const parts = [
           `${FILE_HEAD.length.toString(16)}\r\n${FILE_HEAD}\r\n`,
@@ -141,7 +144,7 @@ forEachEngine(
       }
     })
 
-    test('does not cost the answer whoever sends all of it first, also on a connection that closes then', async t => {
+    test('still gets its error response if the client sends the whole body first, even with Connection: close', async t => {
       for (const connection of ['keep-alive', 'close']) {
         for (const [{ path, headers }, message] of await buildRequests(t)) {
           const requestHeaders = { ...headers, connection, 'content-length': String(HUNDRED_MB) }
@@ -151,7 +154,7 @@ forEachEngine(
       }
     })
 
-    test('is refused at the field of a picture in the language of who sent it', async t => {
+    test("is reported as an error on the picture field, in the user's language", async t => {
       const { client, page } = await signedInWithItem(t, site.server)
       for (const [language, message] of [
         ['pt', 'A fotografia tem mais de 32 MB. Escolha uma mais pequena.'],

@@ -23,7 +23,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
   const countRows = async (from: string) =>
     Number((await site.database.query(`select count(*) as n from ${from}`))[0]?.n)
 
-  test('reads, copies, hands over and deletes a history of 270 MB', async t => {
+  test('reads, exports, transfers and deletes a history of 270 MB', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const rows = Array.from({ length: ITEM_COUNT }, (_, n) => `item ${n},${'n'.repeat(499)}`)
     const file = { raw: Buffer.from(['name,note', ...rows].join('\n')), headers: { 'content-type': 'text/csv' } }
@@ -95,7 +95,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     assert.equal(await countRows(`changes where list_id = ${list}`), 0)
   })
 
-  test('deletes and restores a list that undos have filled beyond the limit of items', async t => {
+  test('deletes and restores a list that undos have filled beyond the item limit', async t => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
     for (let part = 0; part < 20; part++) {

@@ -15,13 +15,13 @@ import {
   visibleText
 } from '../helper.ts'
 
-/** What cameras of 50 megapixels take. */
+/** The image size of a 50-megapixel camera. */
 const LARGEST_SIZE = { width: 8192, height: 6144 }
 const FILE_BYTES = 25 * 1024 * 1024
 
 const cameraImage = () => sharp({ create: { ...LARGEST_SIZE, channels: 3, background: '#795' } })
 const rotatedImage = () => cameraImage().withMetadata({ orientation: 6 })
-/** As large as a file with details. */
+/** Pads the file to the size of a detailed photograph. */
 const padToFileSize = (file: Buffer) => Buffer.concat([file, Buffer.alloc(FILE_BYTES - file.length)])
 
 forEachEngine(
@@ -29,7 +29,7 @@ forEachEngine(
   engine => {
     const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
 
-    test('are taken of several people at a time, without scripts and by the API, and kept upright', async t => {
+    test('are accepted concurrently through the form and the API, and stored upright and scaled down', async t => {
       const progressive = padToFileSize(
         await rotatedImage().jpeg({ progressive: true, chromaSubsampling: '4:4:4' }).toBuffer()
       )

@@ -15,14 +15,14 @@ import {
 interface LogLine {
   status?: number
   code?: string
-  /** What it counts, instead of telling of one. */
+  /** Set on a summary line: the kind of event that `more` counts. */
   kind?: string
   more?: number
 }
 
 const REQUEST_COUNT = 400
 
-/** What is in the log of refusals that begin so, as in `404 not_found`. */
+/** Returns the log lines whose status and code start with `prefix`, such as `404 not_found`. */
 const findLogLines = ({ logs }: TestServer, prefix: string): LogLine[] =>
   logs
     .filter(line => line.startsWith('{'))
@@ -31,7 +31,7 @@ const findLogLines = ({ logs }: TestServer, prefix: string): LogLine[] =>
 
 const countEvents = (lines: LogLine[]) => lines.reduce((sum, { more }) => sum + (more ?? 1), 0)
 
-/** What a stranger sends as many of as they like. */
+/** Invalid requests that an anonymous client can send without limit. */
 const badRequests: Record<string, (server: TestServer) => Promise<number | string>> = {
   'a body that is too large': async ({ url }) =>
     (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'x'.repeat(70_000) })).status,
@@ -74,10 +74,10 @@ async function sendRaw(port: number, text: string): Promise<string> {
 }
 
 forEachEngine(
-  'a flood of',
+  'log throttling',
   engine => {
     for (const [title, send] of Object.entries(badRequests)) {
-      test(`${title} is a line, and a count of them a second`, async t => {
+      test(`logs the first rejection and then one summary a second: ${title}`, async t => {
         const { env } = await createTestDatabase(t, engine)
         const server = await startServer(t, { ...env, METRICS_TOKEN: 'a-token-of-many-letters' })
         const startedAt = performance.now()
@@ -100,7 +100,7 @@ forEachEngine(
       })
     }
 
-    test('logins while there is too much to do has no stack in the log', async t => {
+    test('logins rejected for overload are summarised without a stack trace', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, env)
       const startedAt = performance.now()
@@ -118,7 +118,7 @@ forEachEngine(
       assert.ok(!server.logs.some(line => line.includes('"stack"')))
     })
 
-    test('logins that have to wait is one event, and then counted, with the address in each line', async t => {
+    test('throttled logins are logged once and then summarised, with the IP address in each line', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, LOGIN_LIMIT: '1' })
       const client = new Client(t, server)
@@ -131,7 +131,7 @@ forEachEngine(
       assert.ok(events().length <= (performance.now() - startedAt) / 1000 + 2, `${events().length} lines`)
     })
 
-    test('one kind hides no other, and what was counted is told at the end', async t => {
+    test('one kind of rejection does not suppress another, and pending counts are logged at shutdown', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, env)
       for (let n = 0; n < 20; n++) await request(`${server.url}/nowhere`)

@@ -24,7 +24,7 @@ const t = getTranslatorForLanguage('pt')
 const random = createRandom('throttle')
 const randomIndex = (length: number) => Math.floor(random() * length)
 
-/** What tells one refusal from another, but for how long to wait: all that a guesser learns. */
+/** Returns everything that an attacker can learn from a rejection, except the wait time. */
 function fingerprint({ status, text, headers }: TestResponse, email: string): string {
   const words = visibleText(text)
     .replaceAll(email, '…')
@@ -35,7 +35,7 @@ function fingerprint({ status, text, headers }: TestResponse, email: string): st
 const countStatuses = (replies: TestResponse[], ...statuses: number[]) =>
   replies.filter(({ status }) => statuses.includes(status)).length
 
-forEachEngine('guesses that come together', engine => {
+forEachEngine('concurrent password guesses', engine => {
   const scope = suiteScope()
   let database: TestDatabase
   let servers: TestServer[]
@@ -45,7 +45,7 @@ forEachEngine('guesses that come together', engine => {
     servers = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
   })
 
-  /** Browsers of strangers at the login, half of them at each server. */
+  /** Opens the login page in `count` new browsers, half on each server. */
   const openLoginPages = (scope: Parameters<typeof signedIn>[0], count: number) =>
     Promise.all(
       Array.from({ length: count }, async (_, index) => {
@@ -55,11 +55,11 @@ forEachEngine('guesses that come together', engine => {
       })
     )
 
-  test('are not more than five, right and wrong ones together, at two servers, however many failed before', async scope => {
+  test('at most five fail across two servers, counting earlier failures, and the rest are throttled alike', async scope => {
     const fingerprints = new Set<string>()
     for (let round = 0; round < FREE_ATTEMPTS; round++) {
       const { account } = await signedIn(scope, servers[0] as TestServer)
-      // All rounds but the first begin with failures there, up to one less than are free.
+      // Each round starts with one more earlier failure, up to one below the limit.
       const earlier = round
       const [first] = await openLoginPages(scope, 1)
       for (let failure = 0; failure < earlier; failure++) {
@@ -81,7 +81,7 @@ forEachEngine('guesses that come together', engine => {
         `${failed} of ${replies.length} failed after ${earlier} earlier ones`
       )
       assert.equal(countStatuses(replies, 401, 303, 429), replies.length, String(replies.map(({ status }) => status)))
-      // The right one came to its turn, or was refused as all the others.
+      // The correct password either got its turn or was throttled like the others.
       assert.ok(
         [303, 429].includes(replies[correctIndex]?.status ?? 0),
         `the correct password got ${replies[correctIndex]?.status}`
@@ -95,7 +95,7 @@ forEachEngine('guesses that come together', engine => {
     assert.equal(fingerprints.size, 1, 'throttled responses reveal nothing about the password')
   })
 
-  test('that are all right are all let in', async scope => {
+  test('concurrent logins with the correct password all succeed', async scope => {
     const { account } = await signedIn(scope, servers[0] as TestServer)
     const replies = await Promise.all(
       (await openLoginPages(scope, 12)).map(client => client.post('/login', { ...account }))
@@ -103,7 +103,7 @@ forEachEngine('guesses that come together', engine => {
     assert.equal(countStatuses(replies, 303), 12, String(replies.map(({ status }) => status)))
   })
 
-  test('at the current password are not more than five, whatever they ask for', async scope => {
+  test('at most five wrong current passwords are checked, across the account forms', async scope => {
     for (let round = 1; round <= 4; round++) {
       const client = await signedIn(scope, servers[0] as TestServer)
       const thieves = await Promise.all(
@@ -123,7 +123,7 @@ forEachEngine('guesses that come together', engine => {
           return thief.post('/conta/password', { password, new_password: next, new_password_again: next })
         })
       )
-      // Whom the right one signed out is sent to the login, and learns nothing there.
+      // Sessions that the correct guess ended are redirected to the login page, which reveals nothing.
       const wrongPasswordCount = countStatuses(replies, 400)
       assert.ok(wrongPasswordCount <= FREE_ATTEMPTS, `${wrongPasswordCount} guesses were reported as wrong`)
       for (const reply of replies.filter(({ status }) => status === 429)) {
@@ -155,7 +155,7 @@ forEachEngine('the login throttle', engine => {
     return attacker
   }
 
-  test('a stranger who fails on an account does not lock out the browsers that were there before', async scope => {
+  test("an attacker's failures do not lock out the account's known browsers", async scope => {
     const owner = await signedIn(scope, server)
     const phone = new Client(scope, other)
     await phone.login(owner.account)
@@ -169,7 +169,7 @@ forEachEngine('the login throttle', engine => {
     await phone.login(owner.account)
   })
 
-  test('such a browser has five guesses of its own, and takes nothing from others', async scope => {
+  test('a known browser has five attempts of its own, which do not count against others', async scope => {
     const owner = await signedIn(scope, server)
     const phone = new Client(scope, server)
     await phone.login(owner.account)
@@ -184,7 +184,7 @@ forEachEngine('the login throttle', engine => {
     await new Client(scope, server).login(owner.account)
   })
 
-  test('such a proof is worth nothing for another account, changed, or made up', async scope => {
+  test("a device token is ignored if it is another account's, altered or forged", async scope => {
     const owner = await signedIn(scope, server)
     const attacker = await signedIn(scope, server)
     await attacker.logout()
@@ -214,7 +214,7 @@ forEachEngine('the login throttle', engine => {
     }
   })
 
-  test('after a change of password the browsers of before share five guesses, apart from those of strangers', async scope => {
+  test('after a password change, earlier browsers share five attempts and do not lock out the owner', async scope => {
     const thief = await signedIn(scope, server)
     const { account } = thief
     const second = new Client(scope, server)
@@ -235,7 +235,7 @@ forEachEngine('the login throttle', engine => {
     await owner.login({ ...account, password })
   })
 
-  test('the addresses of one IPv6 network are one, and IPv4 ones in its clothes are not', async scope => {
+  test('an IPv6 /64 counts as one address, but IPv4-mapped addresses count separately', async scope => {
     const LIMIT = 6
     const strict = await startServer(scope, { ...database.env, LOGIN_LIMIT: String(LIMIT) })
     const guess = async (address: string) => {
@@ -244,7 +244,7 @@ forEachEngine('the login throttle', engine => {
       await client.get('/login', headers)
       return (await client.post('/login', { email: newAccount().email, password: 'guess' }, headers)).status
     }
-    // An address that failed as often as it may, in all the ways that it can be written.
+    // Fails `count` logins, replacing the N in the IP address with a different number each time.
     const fail = async (addressPattern: string, count: number) => {
       for (let index = 0; index < count; index++)
         assert.equal(await guess(addressPattern.replace('N', (index + 1).toString(16))), 401)
@@ -258,7 +258,7 @@ forEachEngine('the login throttle', engine => {
     assert.equal(await guess('::ffff:203.0.113.8'), 401, 'mapped IPv4 addresses are not grouped by their /64')
   })
 
-  test('failures that a clock wrote which was ahead make nobody wait', async scope => {
+  test('failures recorded by a clock that was far ahead do not throttle', async scope => {
     const { account } = await signedIn(scope, server)
     await lockOut(scope, account.email)
     for (const hours of [24, 24 * 365]) {
@@ -267,7 +267,7 @@ forEachEngine('the login throttle', engine => {
     }
   })
 
-  test('a clock that was a little ahead makes nobody wait longer than a quarter of an hour', async scope => {
+  test('failures recorded by a clock that was slightly ahead throttle for at most 15 minutes', async scope => {
     const { account } = await signedIn(scope, server)
     await lockOut(scope, account.email)
     await database.query(`update login_failures set failed_at = ${Date.now() + 10 * 60_000}`)
@@ -277,7 +277,7 @@ forEachEngine('the login throttle', engine => {
   })
 })
 
-forEachEngine('signing up', engine => {
+forEachEngine('the sign-up throttle', engine => {
   const LIMIT = 20
   const scope = suiteScope()
   let database: TestDatabase
@@ -301,7 +301,7 @@ forEachEngine('signing up', engine => {
     return client.post('/signup', { ...account }, headers)
   }
 
-  test('an address that makes many accounts has to wait, at every server, and others do not', async scope => {
+  test('throttles one network on every server, but not other networks or logins', async scope => {
     const { account } = await signedIn(scope, servers[0])
     const address = (index: number) => `2001:db8:77:1::${index.toString(16)}`
     for (let index = 1; index <= LIMIT; index++)
@@ -323,7 +323,7 @@ forEachEngine('signing up', engine => {
     assert.equal((await client.post('/login', { ...account }, headers)).status, 303, 'logins are counted separately')
   })
 
-  test('does not say without limit which e-mails have an account, and then answers alike for all', async scope => {
+  test('limits probing for registered e-mail addresses, and then responds identically to all', async scope => {
     const { account } = await signedIn(scope, servers[0])
     const statuses = []
     for (let index = 0; index < 6; index++)
@@ -340,18 +340,18 @@ forEachEngine('signing up', engine => {
     assert.equal(Number(row?.n), 0)
   })
 
-  test('many at once from one address are not many more than the limit', async scope => {
+  test('concurrent sign-ups from one IP address exceed the limit only slightly', async scope => {
     const replies = await Promise.all(
       Array.from({ length: 40 }, (_, index) => signUpFrom(scope, '198.51.100.77', index))
     )
-    // On a machine with much else to do the last ones in the queue are told that there is too much to do.
+    // On a busy machine the last requests in the queue get 503.
     assert.equal(countStatuses(replies, 303, 429, 503), replies.length, String(replies.map(({ status }) => status)))
     while (replies.at(-1)?.status !== 429) {
       assert.ok(replies.length < 100, 'sign-ups were never throttled')
       replies.push(await signUpFrom(scope, '198.51.100.77', replies.length))
     }
     const created = countStatuses(replies, 303)
-    // Each server may be at a few at the moment when the last that is free is used.
+    // Each server may have a few sign-ups in progress when the limit is reached.
     assert.ok(
       created >= LIMIT && created <= LIMIT + 2 * (PASSWORD_HASH_CONCURRENCY + 1),
       `${created} accounts were created`
@@ -359,13 +359,13 @@ forEachEngine('signing up', engine => {
   })
 })
 
-describe('a crowd that signs up', () => {
+describe('a flood of sign-ups', () => {
   /** More than the 200 that may wait for the password hasher. */
   const SIGNUP_COUNT = 210
   /** How long a request may wait for the hasher before it gets 503. */
   const QUEUE_TIMEOUT_MS = 6000
 
-  test('does not make logins wait behind its queue', async scope => {
+  test('does not make logins wait behind it for the password hasher', async scope => {
     const database = await createTestDatabase(scope, 'sqlite')
     const server = await startServer(scope, database.env)
     const clients = await Promise.all(Array.from({ length: 6 }, () => signedIn(scope, server)))

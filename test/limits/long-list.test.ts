@@ -25,7 +25,7 @@ interface ListResponse {
   next: string | null
 }
 
-/** Numbers from 1 to n as rows, in each database's own way. */
+/** SQL for the rows 1 to n, by engine. */
 const seriesSql = {
   sqlite: (n: number) =>
     `(with recursive r(i) as (select 1 union all select i + 1 from r where i < ${n}) select i from r) as numbers`,
@@ -33,7 +33,7 @@ const seriesSql = {
   postgres: (n: number) => `generate_series(1, ${n}) as numbers(i)`
 }
 
-/** Puts items on the list of whoever has this e-mail, as an import would. */
+/** Inserts items into the list of the account with this e-mail address, as an import would. */
 async function fillList(database: TestDatabase, email: string, count: number, type = "'item'"): Promise<void> {
   const placeholder = database.engine === 'postgres' ? '$1' : '?'
   await database.query(
@@ -67,7 +67,7 @@ function assertListFull(reply: TestResponse): void {
 forEachEngine('a long list', engine => {
   const site = sharedSite(engine, {}, startServer)
 
-  test('that is full says so at the field, keeps what was typed, and takes it under the same key once there is room', async t => {
+  test('returns 409 with a field error when full, and accepts the same idempotency key once there is space', async t => {
     const { database, server } = site
     const client = await signedIn(t, server)
     await fillList(database, client.account.email, ITEM_LIMIT - 1)
@@ -95,7 +95,7 @@ forEachEngine('a long list', engine => {
     assert.equal(await countItems(database, client.account.email), ITEM_LIMIT)
   })
 
-  test('is sent to programs whole up to 10,000 items, and has a link to the rest', async t => {
+  test('is returned as JSON in pages of 10,000 items, with a link to the next page', async t => {
     const { database, server } = site
     const client = await signedIn(t, server)
     const { email } = client.account
@@ -129,15 +129,15 @@ forEachEngine('a long list', engine => {
 })
 
 /**
- * Enough for what ten programs are being sent at a time, and much less than ten whole answers. Near its end the heap is cleared of
- * all that nobody holds, however slow the machine is; what is held beyond it ends the process.
+ * Large enough for the chunks that ten clients are being sent at one time, and much smaller than ten whole responses.
+ * Near the limit all garbage is collected, however slow the machine is, so only retained memory can end the process.
  */
 const smallHeap = { NODE_OPTIONS: '--max-old-space-size=96' }
 
-forEachEngine('ten programs that read 20,000 long items at once', engine => {
+forEachEngine('ten clients that read 20,000 long items concurrently', engine => {
   const site = sharedSite(engine, smallHeap, startServer)
 
-  test('are all answered whole, by a server that has no room for ten such lists', async t => {
+  test('all get complete responses from a server whose heap cannot hold ten such lists', async t => {
     const client = await signedIn(t, site.server)
     await fillList(site.database, client.account.email, 20_000, `'${'🥖'.repeat(255)}'`)
     const readers = await Promise.all(Array.from({ length: 10 }, () => signedIn(t, site.server)))

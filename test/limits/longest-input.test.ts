@@ -4,7 +4,7 @@ import { GCProfiler, getHeapStatistics } from 'node:v8'
 import { forEachLongestInput } from '../helper/longest-inputs.ts'
 
 const MAX_MB = 50
-/** Background work in the same process can add to a measurement, so the smallest of several counts. */
+/** Background work in the same process can inflate a measurement, so the smallest of several is used. */
 const MAX_MEASUREMENTS = 10
 
 /** Returns the heap that this process, both client and server, allocates for a request, including what is freed again. */

@@ -20,7 +20,7 @@ import {
 } from '../helper.ts'
 
 forEachEngine(
-  'what is no picture',
+  'invalid picture uploads through the form',
   engine => {
     const { site, folder } = sharedSiteWithFiles(engine)
     const svg = Buffer.from(
@@ -48,7 +48,7 @@ forEachEngine(
       ]
     ]
     for (const [title, buildBytes, message, status = 400] of cases) {
-      test(`${title}: is refused at the field, and nothing is kept`, async t => {
+      test(`${title}: is rejected with a field error, and nothing is stored`, async t => {
         const { client, id, page } = await signedInWithItem(t, site.server)
         const reply = await submitPictureForm(client, id, {
           bytes: await buildBytes(),
@@ -58,7 +58,7 @@ forEachEngine(
         assert.equal(reply.status, status)
         assert.match(reply.text, message)
         assert.match(reply.text, /aria-invalid="true"/)
-        // At the field and above it: no browser fills a field for files again.
+        // The hint appears at the field and in the summary above it, because browsers never refill a file input.
         const hintParts = reply.text.split(
           '<span class="choose-again">O navegador não guardou a fotografia: escolha-a outra vez.'
         )
@@ -72,11 +72,11 @@ forEachEngine(
 )
 
 forEachEngine(
-  'odd ways to send a picture',
+  'edge cases of picture uploads',
   engine => {
     const { site, folder } = sharedSiteWithFiles(engine)
 
-    test('a polyglot is kept as the picture alone', async t => {
+    test('a polyglot file is stored as the picture only', async t => {
       const { client, id, page } = await signedInWithItem(t, site.server)
       const tail = Buffer.from('<script>alert(document.cookie)</script>')
       await addPictureViaForm(client, id, {
@@ -90,7 +90,7 @@ forEachEngine(
       assert.ok(!stored.body.includes('<script>'))
     })
 
-    test('a file that the disk gives back otherwise is not shown, nor does it stop the others; sent again it is whole', async t => {
+    test('a corrupted file returns 404 until it is uploaded again, and other pictures are unaffected', async t => {
       const { client, id, page } = await signedInWithItem(t, site.server)
       const jpegs = [await createPhoto(), await createPhoto()] as const
       for (const jpeg of jpegs) await addPictureViaForm(client, id, jpeg)
@@ -103,7 +103,7 @@ forEachEngine(
       assert.equal(hashPicture((await client.get(bad)).body), hash)
     })
 
-    test('whose form expired, or who was signed out meanwhile, comes back to the page, which says to choose it again', async t => {
+    test('after an expired form or a logout, the user returns to the page and is prompted to choose the file again', async t => {
       const { client, page } = await signedInWithItem(t, site.server)
       const { type, body } = buildMultipartForm({ csrf_token: 'old', operation: 'k' }, [{ bytes: await createPhoto() }])
       const send = () => client.send('POST', page, { headers: { 'content-type': type }, body })
@@ -122,7 +122,7 @@ forEachEngine(
       assert.equal(next, `${page}?escolher=1`)
     })
 
-    test('a file’s name leads nowhere', async t => {
+    test("the client's file name is never used as a path", async t => {
       const { client, id, page } = await signedInWithItem(t, site.server)
       for (const name of ['../../../../tmp/owned.jpg', '/etc/cron.d/x', 'C:\\x', 'a\0b', '']) {
         const reply = await submitPictureForm(client, id, { bytes: await createPhoto(), name })
@@ -134,7 +134,7 @@ forEachEngine(
       for (const name of await listPictureFiles(folder)) assert.match(name, /^[0-9a-f]{64}$/)
     })
 
-    test('a form that is cut off, has two files, strange fields or no boundary is refused whole', async t => {
+    test('a multipart form that is truncated or has two files, extra fields or no boundary is rejected', async t => {
       const { client, page } = await signedInWithItem(t, site.server)
       await client.get(page)
       const fields = { csrf_token: client.csrf() ?? '', operation: 'k' }
@@ -169,7 +169,7 @@ forEachEngine(
       assert.deepEqual(findPicturePaths((await client.get(page)).text), [])
     })
 
-    test('no other route takes a form with files', async t => {
+    test('no other route accepts a multipart form', async t => {
       const { client } = await signedInWithItem(t, site.server)
       await client.get('/carrinho/')
       const { type, body } = buildMultipartForm({ csrf_token: client.csrf() ?? '', product_type: 'x' }, [
@@ -181,7 +181,7 @@ forEachEngine(
       }
     })
 
-    test('a fourth picture is refused at the field', async t => {
+    test('a fourth picture for an item is rejected with 409', async t => {
       const { client, id, page } = await signedInWithItem(t, site.server)
       for (let n = 0; n < 3; n++) await addPictureViaForm(client, id, await createPhoto())
       assert.doesNotMatch((await client.get(page)).text, /type="file"/)
@@ -191,7 +191,7 @@ forEachEngine(
       assert.equal(findPicturePaths((await client.get(page)).text).length, 3)
     })
 
-    test('an account has its limit', async t => {
+    test("an account's 501st picture is rejected with 409", async t => {
       const { client, id } = await signedInWithItem(t, site.server)
       await addPictureViaForm(client, id, await createPhoto())
       const [row] = await site.database.query('select max(account_id) as id from pictures')
@@ -209,7 +209,7 @@ forEachEngine(
   ['sqlite']
 )
 
-/** A PNG's header, and nothing behind it. */
+/** Builds a tiny PNG whose header declares a million by a million pixels. */
 async function buildPixelBomb(): Promise<Buffer> {
   const png = await sharp({ create: { width: 8, height: 8, channels: 3, background: '#888' } })
     .png()

@@ -27,12 +27,12 @@ import {
 } from '../helper.ts'
 
 const ACCOUNT_COUNT = 10_000
-/** Of each account. Few: to a planner a small table is as well read whole as asked many times. */
+/** Kept small, which is the harder case: a planner may prefer scanning a small table to many index lookups. */
 const ROWS_PER_ACCOUNT = 4
-/** Whose list and things are asked for. */
+/** The account whose data the queries read. */
 const ACCOUNT_ID = 7
 
-/** The tables that grow with the number of people. */
+/** The tables that grow with the number of accounts. */
 const GROWING_TABLES = [
   'clientes',
   'compras',
@@ -52,21 +52,21 @@ const GROWING_TABLES = [
   'mails'
 ]
 
-/** What looks through all accounts, as that is what it is for; no page and no program waits for any of them. */
+/** Statements whose purpose is to scan all accounts. No request waits for them. */
 const ALLOWED_SCANS = [
   // `carrinho status`
   /^select count\(\*\) from .clientes.( where \(.clientes.\..password. not like .*)?$/,
-  // The pruning, every ten minutes: accounts whose deletion was cut off.
+  // Pruning, every ten minutes: finds accounts whose deletion was interrupted.
   /^select .* from .clientes. where .clientes.\..password. = /
 ]
 
-forEachEngine('every statement', engine => {
+forEachEngine('query plans', engine => {
   const scope = suiteScope()
   let database: TestDatabase
   let dialect: Dialect
   const statements = new Map<string, unknown[]>()
   let uncalled: string[]
-  /** The tables that are read from one end to the other, by rows or by a whole index. */
+  /** Returns the tables that the statement reads in full, by a table scan or a full index scan. */
   const findScannedTables = (sql: string, values: unknown[]): Promise<string[]> => {
     if (engine === 'sqlite') return findSqliteScans(dialect, sql, values)
     return engine === 'mariadb' ? findMariadbScans(database, sql, values) : findPostgresScans(database, sql, values)
@@ -96,7 +96,7 @@ forEachEngine('every statement', engine => {
     uncalled = await callEveryQuery(store)
   })
 
-  test('finds its rows by an index, however many other people there are', async () => {
+  test('every statement uses an index on the tables that grow with the number of accounts', async () => {
     assert.deepEqual(uncalled, [], 'every store function is called')
     const scans: string[] = []
     for (const [sql, params] of statements) {
@@ -107,7 +107,7 @@ forEachEngine('every statement', engine => {
     assert.deepEqual(scans, [])
   })
 
-  test('is judged by a plan that would show a scan', async () => {
+  test('the scan detector reports known full scans, and no indexed lookup', async () => {
     for (const [sql, table] of [
       ["select id_compras from compras where tipo = 'Leite'", 'compras'],
       ['select id from lists where version = 3', 'lists'],
@@ -120,7 +120,7 @@ forEachEngine('every statement', engine => {
   })
 })
 
-/** Has each function of the store ask the database once. @returns the names of those that were forgotten here */
+/** Calls each store function, and returns the names of any that this test has missed. */
 async function callEveryQuery(store: Store): Promise<string[]> {
   const uncalled = new Set<string>()
   const trackCalls = <S extends object>(name: string, queries: S): S =>
@@ -449,7 +449,7 @@ async function findPostgresScans(database: TestDatabase, sql: string, values: un
     .map(node => String(node['Relation Name']))
 }
 
-/** Each object in it, at any depth. */
+/** Returns every object in the plan, at any depth. */
 function flattenPlan(plan: unknown): Record<string, unknown>[] {
   if (Array.isArray(plan)) return plan.flatMap(flattenPlan)
   if (typeof plan !== 'object' || plan === null) return []

@@ -21,9 +21,9 @@ const sendTimeouts = { CLIENT_HEADERS_MS: String(HEADERS_MS), CLIENT_REQUEST_MS:
 
 interface RawClient {
   socket: net.Socket
-  /** All that came so far. */
+  /** Returns everything received so far. */
   received(): string
-  /** Milliseconds from its connection to its end. */
+  /** Resolves with the connection's lifetime in milliseconds. */
   ended: Promise<number>
 }
 
@@ -40,7 +40,7 @@ function connect(t: Scope, port: number): RawClient {
   return { socket, received: () => received, ended }
 }
 
-/** A character each 50 ms, again and again, for as long as it is listened to. */
+/** Sends `text` in a loop, one character every 50 ms, until the connection closes. */
 function trickle({ socket, ended }: RawClient, text: string): void {
   let n = 0
   const timer = setInterval(() => socket.writable && socket.write(text[n++ % text.length] ?? ''), 50)
@@ -67,7 +67,7 @@ forEachEngine(
     const site = sharedSite(engine, { ...sendTimeouts, CLIENT_READ_MS: String(READ_MS) }, startServer)
     const connectClient = (t: Scope) => connect(t, site.server.port)
 
-    test('has a limit for its headers', async t => {
+    test('gets 408 when its headers take too long', async t => {
       const client = connectClient(t)
       client.socket.write('GET / HTTP/1.1\r\nhost: x\r\n')
       trickle(client, 'a: b\r\n')
@@ -77,13 +77,13 @@ forEachEngine(
       assert.match(client.received(), /x-request-id: \S+\r\n/)
     })
 
-    test('has a limit for all of its request', async t => {
+    test('gets 408 when its whole request takes too long', async t => {
       const client = sendSlowBody(t, site.server.port)
       assert.ok((await client.ended) >= REQUEST_MS)
       assert.match(client.received(), /HTTP\/1\.1 408 /)
     })
 
-    test('has these limits in later requests of a connection, too', async t => {
+    test('gets 408 on a later request of a keep-alive connection too', async t => {
       const client = connectClient(t)
       client.socket.write('GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n')
       await eventually(() => assert.match(client.received(), /^HTTP\/1\.1 200 /))
@@ -93,13 +93,13 @@ forEachEngine(
       assert.match(client.received(), /HTTP\/1\.1 408 /)
     })
 
-    test('that says nothing at all is told nothing: a browser would take it for the answer to come', async t => {
+    test('is disconnected without a 408 if it sent nothing, because a browser would take that for its next response', async t => {
       const client = connectClient(t)
       assert.ok((await client.ended) >= HEADERS_MS)
       assert.equal(client.received(), '')
     })
 
-    test('may keep its connection for longer', async t => {
+    test('may keep an idle keep-alive connection beyond the client timeouts', async t => {
       const client = connectClient(t)
       const get = 'GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n'
       client.socket.write(get)
@@ -109,17 +109,17 @@ forEachEngine(
       await eventually(() => assert.equal(client.received().match(/HTTP\/1\.1 200 /g)?.length, 2))
     })
 
-    test('that reads nothing of what it asked for is given up', async t => {
+    test('is disconnected when it does not read its responses', async t => {
       const client = connectClient(t)
       client.socket.pause()
-      // Much more than fits between the two.
+      // Much more than the socket buffers can hold.
       client.socket.write('GET /metrics HTTP/1.1\r\nhost: x\r\n\r\n'.repeat(5000))
       let isClosed = false
       void client.ended.then(() => {
         isClosed = true
       })
       await eventually(() => {
-        // Who does not read learns by writing that nobody is there any more.
+        // A client that does not read notices the closed connection only by writing.
         if (client.socket.writable) client.socket.write('x')
         const { destroyed, bytesWritten } = client.socket
         assert.ok(isClosed, `not cut off: ${JSON.stringify({ destroyed, bytesWritten })}`)
@@ -130,9 +130,9 @@ forEachEngine(
 )
 
 forEachEngine(
-  'a client that was quick',
+  'a slow database',
   engine => {
-    test('is waited with for its database, longer than it may itself take', async t => {
+    test('client timeouts do not abort a request that is waiting for the database', async t => {
       const database = await createTestDatabase(t, engine)
       const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port))
       for (const TRUST_PROXY of ['', '127.0.0.1']) {

@@ -21,7 +21,7 @@ import {
 const getMode = (file: string) => statSync(file).mode & 0o777
 const dataDir = ({ env }: { env: Env }) => String(env.DATA_DIR)
 
-/** A server on this file alone, in a folder of its own, as after a restore. */
+/** Starts a server on a copy of this file alone, in a new folder, as after a restore. */
 async function serveCopy(t: Parameters<typeof createTempFolder>[0], file: string) {
   const folder = await createTempFolder(t)
   copyFileSync(file, join(folder, 'carrinho.db'))
@@ -29,7 +29,7 @@ async function serveCopy(t: Parameters<typeof createTempFolder>[0], file: string
 }
 
 describe('the embedded database', () => {
-  test('is one whole file after an orderly stop, of a server and of a command', async t => {
+  test('is complete in its main file after a server or a command exits cleanly', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, database.env)
     const client = await signedIn(t, server)
@@ -51,7 +51,7 @@ describe('the embedded database', () => {
     await new Client(t, second).login({ email: 'rui@x.pt', password: 'uma palavra comprida' })
   })
 
-  test('is whole in a file after the last of two servers has stopped', async t => {
+  test('is complete in its main file after the last of two servers has stopped', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const [firstServer, secondServer] = [await startServer(t, database.env), await startServer(t, database.env)]
     const client = await signedIn(t, firstServer)
@@ -65,7 +65,7 @@ describe('the embedded database', () => {
     assert.equal((await restoredClient.items()).length, 2)
   })
 
-  test('is readable for its owner alone, in whatever folder, with all that stands beside it', async t => {
+  test("creates all its files with mode 0600, whatever the folder's mode and the umask", async t => {
     const folder = await createTempFolder(t)
     chmodSync(folder, 0o777)
     const umask = process.umask(0)
@@ -78,7 +78,7 @@ describe('the embedded database', () => {
     for (const name of files) assert.equal(getMode(join(folder, name)), 0o600, name)
   })
 
-  test('of an older release is made so, after a crash, too', async t => {
+  test("resets the mode of an older release's files to 0600, even after a crash", async t => {
     const folder = await createTempFolder(t)
     const crashed = await startServer(t, { DATA_DIR: folder })
     const client = await signedIn(t, crashed)
@@ -95,7 +95,7 @@ describe('the embedded database', () => {
 })
 
 describe('carrinho backup', () => {
-  test('writes a whole and private copy while the database is written to', async t => {
+  test('writes a consistent copy with mode 0600 during concurrent writes', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, database.env)
     const client = await signedIn(t, server)
@@ -131,7 +131,7 @@ describe('carrinho backup', () => {
     assert.equal((await client.items()).length, names.size, 'the original database is unaffected')
   })
 
-  test('never touches what is there, and makes nothing where it cannot', async t => {
+  test('never overwrites a file, and leaves nothing behind when it fails', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startServer(t, database.env)
     await signedIn(t, server)
@@ -152,7 +152,7 @@ describe('carrinho backup', () => {
     assert.equal((await request(`${server.url}/health/ready`)).status, 200)
   })
 
-  test('does not take an empty folder for a database', async t => {
+  test('fails if DATA_DIR has no database or no file is given', async t => {
     const folder = await createTempFolder(t)
     const { code, stderr } = await runCli(['backup', join(folder, 'copy.db')], { DATA_DIR: join(folder, 'data') })
     assert.equal(code, 2)
@@ -163,11 +163,11 @@ describe('carrinho backup', () => {
 })
 
 forEachEngine(
-  'a backup of a server, made and put back with its own programs',
+  'backing up a database server with its own tools',
   engine => {
     const skip = skipWithoutBackup(engine) ?? false
 
-    test('has every account, item and session; and writing goes on where it was', { skip }, async t => {
+    test('a restored dump has every account, item and session, and accepts writes', { skip }, async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)
@@ -191,7 +191,7 @@ forEachEngine(
       assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
       const items = await client.items()
       assert.equal(items.length, 5)
-      // What was sent before is known.
+      // The idempotency key from before the backup is still recognised.
       assertAddedOnce(items, 5)
       await client.get('/carrinho/')
       assert.equal((await client.addItem({ tipo: 'after' })).status, 303)
@@ -199,7 +199,7 @@ forEachEngine(
       assert.equal((await newUser.addItem()).status, 303)
     })
 
-    test('is what carrinho backup tells to make, as it cannot', async t => {
+    test('carrinho backup exits with 2 and names the tool to use', async t => {
       const { env } = await createTestDatabase(t, engine, { migrate: false })
       const folder = await createTempFolder(t)
       const { code, stderr } = await runCli(['backup', join(folder, 'file')], env)

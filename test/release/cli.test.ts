@@ -27,7 +27,7 @@ import {
 
 const skipWithoutFull = skipUnlessInCi(existsSync('/dev/full') ? undefined : 'there is no /dev/full') ?? false
 
-/** Runs `carrinho` where what it prints reaches nobody: its reader has left, or the disk that it goes to is full. */
+/** Runs `carrinho` with a stdout that cannot be written: a closed pipe ('left') or a full disk ('full'). */
 async function runWithBrokenStdout(args: string[], env: Env, output: 'left' | 'full') {
   const devFull = output === 'full' ? await open('/dev/full', 'w') : undefined
   const child = killOnExit(
@@ -43,7 +43,7 @@ async function runWithBrokenStdout(args: string[], env: Env, output: 'left' | 'f
 }
 
 forEachEngine('carrinho', engine => {
-  test('user add makes an account that signs in; twice is refused', async t => {
+  test('user add creates an account that can log in, and rejects a duplicate', async t => {
     const { env } = await createTestDatabase(t, engine)
     const account = newAccount()
     const args = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
@@ -56,7 +56,7 @@ forEachEngine('carrinho', engine => {
     await new Client(t, server).login(account)
   })
 
-  test("user passwd sets a password and ends that account's sessions, and no other's", async t => {
+  test("user passwd sets the password and ends only that account's sessions", async t => {
     const { env } = await createTestDatabase(t, engine)
     const server = await startServer(t, env)
     const client = await signedIn(t, server)
@@ -77,7 +77,7 @@ forEachEngine('carrinho', engine => {
     assert.match(unknownUser.stderr, /nobody@example\.org/)
   })
 
-  test('user reset-link prints a link, alone, with which a new password is set', async t => {
+  test('user reset-link prints only a link, which sets a new password', async t => {
     const { env } = await createTestDatabase(t, engine)
     const server = await startServer(t, env)
     const client = await signedIn(t, server)
@@ -99,7 +99,7 @@ forEachEngine('carrinho', engine => {
     assert.deepEqual([unknownUser.code, unknownUser.stdout], [1, ''])
   })
 
-  test('status tells what the database is, and its schema', async t => {
+  test('status prints the engine, node, role and schema', async t => {
     const { env } = await createTestDatabase(t, engine)
     const { code, stdout, stderr } = await runCli(['status'], env)
     assert.equal(code, 0, stderr)
@@ -107,7 +107,7 @@ forEachEngine('carrinho', engine => {
     assert.match(stdout, { sqlite: /sqlite/i, mariadb: /mariadb|mysql/i, postgres: /postgres/i }[engine])
   })
 
-  test('finishes what it began where the reader of its output has left, as `head` does', async t => {
+  test('a command completes when its stdout pipe is closed, as by `head`', async t => {
     const { env } = await createTestDatabase(t, engine, { migrate: false })
     for (const command of ['migrate', 'status', '--help']) {
       assert.deepEqual(await runWithBrokenStdout([command], env, 'left'), { code: 0, stderr: '' }, command)
@@ -115,7 +115,7 @@ forEachEngine('carrinho', engine => {
     assert.equal((await runCli(['status'], env)).code, 0, 'the migration completed')
   })
 
-  test('says in a line that its output is lost on a full disk', { skip: skipWithoutFull }, async t => {
+  test('a command reports in one line that stdout is on a full disk', { skip: skipWithoutFull }, async t => {
     const { env } = await createTestDatabase(t, engine, { migrate: false })
     for (const command of ['migrate', 'status']) {
       const { code, stderr } = await runWithBrokenStdout([command], env, 'full')
@@ -129,7 +129,7 @@ forEachEngine('carrinho', engine => {
 forEachEngine(
   'carrinho serve',
   engine => {
-    test('starts, serves and ends in order where nobody reads what it logs, from its first line on', async t => {
+    test('starts, serves and shuts down cleanly when its log pipe is closed from the start', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, env, { waitFor: 'none' })
       server.process.stdout?.destroy()
@@ -145,7 +145,7 @@ forEachEngine(
 forEachEngine(
   'carrinho status',
   engine => {
-    test('ends with 1 when the database is unusable, and says why without a secret', async t => {
+    test('exits with 1 when the database is unusable, and explains why without the password', async t => {
       const { env } = await createTestDatabase(t, engine, { migrate: false })
       const unmigrated = await runCli(['status'], env)
       assert.equal(unmigrated.code, 1, 'the schema is missing')
@@ -164,7 +164,7 @@ forEachEngine(
 forEachEngine(
   'carrinho healthcheck',
   engine => {
-    test('ends with 0 while the local server is well, with 1 otherwise', async t => {
+    test('exits with 0 while the local server is healthy, and with 1 otherwise', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
       const local = { PORT: String(server.port), HOST: '127.0.0.1' }
@@ -182,7 +182,7 @@ forEachEngine(
   ['sqlite']
 )
 
-test('an account that cannot be is refused in a line or two', async t => {
+test('user add rejects an invalid e-mail address or password without a stack trace', async t => {
   const env = { DATA_DIR: await createTempFolder(t) }
   for (const [email, password] of [
     ['not an address', 'long enough'],
@@ -195,7 +195,7 @@ test('an account that cannot be is refused in a line or two', async t => {
   }
 })
 
-test('carrinho explains itself, and refuses what it does not know', async t => {
+test('--help lists the commands, and invalid usage exits with 2', async t => {
   const env = { DATA_DIR: await createTempFolder(t) }
   const help = await runCli(['--help'], env)
   assert.equal(help.code, 0)

@@ -32,7 +32,9 @@ async function readFiles(folder: string): Promise<Record<string, string>> {
 
 for (const { commit, hasApi, hasSharing } of EARLIER_RELEASES) {
   forEachEngine(`the dump of ${commit}`, engine => {
-    test('is created', { skip: existsSync(getManifestPath(commit, engine)) && 'it exists' }, async t => {
+    test("is created from the release's own pages and API", {
+      skip: existsSync(getManifestPath(commit, engine)) && 'it exists'
+    }, async t => {
       const cliPath = await installEarlierRelease(commit)
       const database = await createTestDatabase(t, engine, { migrate: false })
       const filesDir = await createTempFolder(t)

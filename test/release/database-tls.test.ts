@@ -21,11 +21,11 @@ const run = promisify(execFile)
 
 interface TlsServer {
   url: string
-  /** Signed by itself, so that it is its own authority, too. */
+  /** Path of the self-signed certificate, which is also its own CA. */
   certificate: string
 }
 
-/** A server of the test's own, whose certificate names these hosts; without any it has no TLS. */
+/** Starts a private database server whose certificate names `hosts`. Without `hosts` it has no TLS. */
 async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts?: string): Promise<TlsServer> {
   const folder = await createTempFolder(t)
   const [certificate, key] = [join(folder, 'server.pem'), join(folder, 'server.key')]
@@ -34,7 +34,7 @@ async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts
       ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=a database'],
       ...['-addext', `subjectAltName=${hosts}`, '-keyout', key, '-out', certificate]
     ])
-    // The server runs as a user of its own, and PostgreSQL takes no key that is somebody else's.
+    // The server runs as its own system user, and PostgreSQL rejects a key that another user owns.
     const user = { mariadb: 'mysql', postgres: 'postgres' }[engine]
     if (process.getuid?.() === 0) await chown(key, Number((await run('id', ['-u', user])).stdout), 0)
   }
@@ -69,7 +69,7 @@ forEachEngine(
       plainServer = await startTlsServer(t, engine)
     })
 
-    /** Whether a connection is encrypted; why there is none, where there is none. */
+    /** Returns whether the connection is encrypted, or the error message if connecting fails. */
     async function connect(server: TlsServer, host: string, query: string): Promise<boolean | string> {
       const url = new URL(server.url)
       url.hostname = host
@@ -88,7 +88,7 @@ forEachEngine(
     }
 
     for (const mode of ['ssl-mode=VERIFY_IDENTITY', 'sslmode=verify-full', 'ssl=true', '']) {
-      test(`goes to the host alone that the certificate names: ${mode || 'an authority and no mode'}`, async () => {
+      test(`verifies the certificate and the host name: ${mode || 'an authority and no mode'}`, async () => {
         const trusting = ({ certificate }: TlsServer) => `${mode}&ssl-ca=${certificate}`
         assert.equal(await connect(localhostServer, 'localhost', trusting(localhostServer)), true)
         assert.equal(await connect(ipServer, '127.0.0.1', trusting(ipServer)), true)
@@ -111,7 +111,7 @@ forEachEngine(
       'sslmode=require',
       'sslmode=prefer'
     ]) {
-      test(`goes to any host with a certificate of the authority, and to no other: ${mode}`, async () => {
+      test(`verifies the certificate against the CA, but not the host name: ${mode}`, async () => {
         assert.equal(
           await connect(localhostServer, '127.0.0.1', `${mode}&sslrootcert=${localhostServer.certificate}`),
           true
@@ -121,7 +121,7 @@ forEachEngine(
       })
     }
 
-    test('is had where it is asked for, with any certificate where no authority is named', async () => {
+    test('without a CA, require and prefer accept any certificate, disable uses no TLS, and verify modes fail', async () => {
       for (const mode of ['REQUIRED', 'require', 'PREFERRED', 'prefer', 'allow']) {
         assert.equal(await connect(localhostServer, '127.0.0.1', `ssl-mode=${mode}`), true, mode)
       }
@@ -133,7 +133,7 @@ forEachEngine(
       }
     })
 
-    test('is done without only where that is allowed, on a server that has none', async () => {
+    test('falls back to plain text only with ssl-mode prefer or allow', async () => {
       for (const mode of ['PREFERRED', 'prefer', 'allow']) {
         assert.equal(await connect(plainServer, 'localhost', `ssl-mode=${mode}`), false, mode)
       }

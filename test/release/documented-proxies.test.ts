@@ -31,7 +31,7 @@ import {
   wait
 } from '../helper.ts'
 
-/** What only a proxy may say. */
+/** Headers that only a proxy may set. */
 const FORGED_HEADERS = {
   'x-forwarded-for': '203.0.113.7',
   'x-forwarded-host': 'evil.example',
@@ -45,7 +45,7 @@ const MAX_PICTURE_BYTES = 32 * 1024 * 1024
 
 const cookieHeader = ({ cookies }: Client) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
-/** A page by HTTP/2, as browsers ask for it. */
+/** Requests a page over HTTP/2, as a browser would. */
 async function getByHttp2(url: string, path: string, headers: Record<string, string>) {
   const session = http2.connect(url, { rejectUnauthorized: false })
   try {
@@ -62,7 +62,7 @@ async function getByHttp2(url: string, path: string, headers: Record<string, str
 }
 
 forEachEngine(
-  'behind the proxies of docs/operating.md, as they are set up there,',
+  'behind the proxies configured as in docs/operating.md',
   engine => {
     const scope = suiteScope()
     let database: TestDatabase
@@ -76,7 +76,7 @@ forEachEngine(
         ...database.envWithPort(databaseProxy.port),
         FILES_DIR: await createTempFolder(scope),
         FILES_MS: '60000',
-        // A slow answer is one that comes.
+        // Long timeouts, so that a slow response still arrives.
         DB_CONNECT_MS: '60000',
         DB_STATEMENT_MS: '60000',
         DB_REQUEST_MS: '60000'
@@ -91,7 +91,7 @@ forEachEngine(
           proxies.set(name, proxy)
         })
 
-        test('people log in, and the site knows their address and that it is behind TLS, whatever they say', async t => {
+        test('login works, and the site sees TLS and the real IP address despite forged headers', async t => {
           const client = await signedIn(t, proxy)
           await client.logout()
           const visitor = new Visitor(t, proxy)
@@ -107,13 +107,13 @@ forEachEngine(
           assert.equal((await visitor.addItem({ tipo: 'Peras' })).status, 303)
         })
 
-        test('plain HTTP leads to the same page over TLS', async () => {
+        test('plain HTTP redirects to the same URL over HTTPS', async () => {
           const { status, headers } = await request(`${proxy.plainUrl}/carrinho/?a=1&b=%C3%A9`)
           assert.equal(status, 308)
           assert.match(headers.location ?? '', /^https:\/\/localhost(:\d+)?\/carrinho\/\?a=1&b=%C3%A9$/)
         })
 
-        test('the largest picture arrives, a larger one is refused by the site itself', async t => {
+        test('the largest allowed picture is accepted, and a larger one is rejected by the site, not the proxy', async t => {
           const { apiClient, path } = await createApiClientWithItem(proxy, t)
           const small = await createPhoto()
           const largest = Buffer.concat([small, Buffer.alloc(MAX_PICTURE_BYTES - small.length)])
@@ -124,7 +124,7 @@ forEachEngine(
           assert.match(visibleText(rejected.text), /32 MB/, 'the error page comes from the site')
         })
 
-        test('programs do with every method what they have seen, packed on its way or not', async t => {
+        test('conditional PATCH, PUT and DELETE work, with ETags from plain and gzip responses', async t => {
           const { apiClient, path } = await createApiClientWithItem(proxy, t)
           for (const encoding of ['identity', 'gzip']) {
             const { headers } = await request(`${proxy.url}/api/v1${path}`, {
@@ -141,7 +141,7 @@ forEachEngine(
       })
     }
 
-    test('a slow answer comes through each of them, by HTTP/2 and HTTP/1.1', async t => {
+    test('a slow response passes through every proxy, over HTTP/2 and HTTP/1.1', async t => {
       const [first] = proxies.values()
       if (!first) return t.skip(skipUnlessInCi('no documented proxy is installed'))
       const cookie = cookieHeader(await signedIn(t, first))
@@ -150,7 +150,7 @@ forEachEngine(
         getByHttp2(url, '/carrinho/', { cookie }),
         request(`${url}/carrinho/`, { headers: { cookie, accept: 'text/html' } })
       ])
-      // Some proxies bear a few interim answers, which would be sent twice a second.
+      // Some proxies tolerate only a few interim responses, which would be sent twice a second.
       await wait(4_000)
       await databaseProxy.restore()
       for (const { status, text } of await Promise.all(pages)) {
@@ -159,9 +159,9 @@ forEachEngine(
       }
     })
 
-    /** A program of somebody who has one item. */
+    /** Creates an API client for a new user with one item. */
     const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof signedIn>[0]) => {
-      // Accounts are made past the proxy, as that is not what is tried.
+      // Sign up without the proxy, since sign-up is not under test here.
       const { account } = await signedIn(t, server)
       const apiClient = new ApiClient(proxy, await createApiToken({ database }, account.email, 'write'))
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))

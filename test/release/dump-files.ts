@@ -22,14 +22,14 @@ export interface DumpedUser {
   account: Account
   cookies: Record<string, string>
   token?: string | undefined
-  /** What the release returned to this user just before the dump. */
+  /** The responses that the release returned to this user just before the dump. */
   responses: Awaited<ReturnType<typeof readAccountSnapshot>>
 }
 
 export interface DumpManifest {
   /** The owner of the sample data comes first. */
   users: [DumpedUser, ...DumpedUser[]]
-  /** The fields of a form that the owner has sent, and may send again. */
+  /** The fields of a form that the owner has submitted, and may submit again. */
   sentForm: Record<string, string>
   /** An API request of the owner that may be retried, with its response. */
   sentRequest?: { path: string; body: object; key: string; response: unknown }
@@ -57,7 +57,7 @@ const getDumpPath = (commit: string, engine: Engine) =>
 export const getManifestPath = (commit: string, engine: Engine): string => join(getFolder(commit), `${engine}.json`)
 const getEmbeddedPath = ({ env }: TestDatabase) => join(String(env.DATA_DIR), 'carrinho.db')
 
-/** Dumps a database. An embedded one may have a write-ahead log, so it is copied with `vacuum into`. */
+/** Dumps a database. SQLite may have a write-ahead log, so it is copied with `vacuum into`. */
 export async function writeDump(
   t: Scope,
   commit: string,

@@ -6,7 +6,7 @@ import { describe, test } from 'node:test'
 import { CLI_PATH, createTempFolder, REPO_ROOT, type Scope, skipUnlessInCi } from '../helper.ts'
 import { assertInstallsFrom, assertServes, findOwnWarnings, runNpm } from './npm.ts'
 
-/** What somebody who cloned the repository has. */
+/** Copies the repository without the files that a fresh clone lacks. */
 async function copyAsFreshClone(t: Scope): Promise<string> {
   const folder = await createTempFolder(t)
   const excluded = new Set(['.git', 'node_modules', 'dist', 'data'].map(name => join(REPO_ROOT, name)))
@@ -15,7 +15,7 @@ async function copyAsFreshClone(t: Scope): Promise<string> {
 }
 
 // A plain `npm install` is the first stage of every CI run, and test/cluster/npm-start.test.ts starts its result.
-describe('a clone', { concurrency: 2 }, () => {
+describe('a fresh clone', { concurrency: 2 }, () => {
   for (const { how, args, env } of [
     { how: 'NODE_ENV=production npm install', args: ['install'], env: { NODE_ENV: 'production' } },
     { how: 'npm ci --omit=dev', args: ['ci', '--omit=dev'], env: { NODE_ENV: undefined } },
@@ -37,7 +37,7 @@ describe('a clone', { concurrency: 2 }, () => {
 const skipWithoutProgram = (program: string) =>
   skipUnlessInCi(spawnSync(program, ['--help']).error && `not installed: ${program}`) ?? false
 
-test('npm warnings count if this package causes them, and not if they are about others', async t => {
+test('findOwnWarnings reports npm warnings that this package causes, and ignores others', async t => {
   const folder = await createTempFolder(t)
   await writeFile(join(folder, 'package.json'), JSON.stringify({ name: 'too-new', engines: { node: '>=999' } }))
   const { stderr } = await runNpm(folder, ['install'], {})
@@ -62,7 +62,7 @@ test('the package installs from the URL of a git repository, and serves', {
   await assertInstallsFrom(t, `git+file://${folder}`)
 })
 
-test('carrinho starts with BusyBox alone, and where Linux cuts its first line off after 127 bytes', {
+test('the shebang line works with BusyBox only, and when Linux truncates it after 127 bytes', {
   skip: skipWithoutProgram('busybox')
 }, async t => {
   const folder = await createTempFolder(t)
@@ -77,7 +77,7 @@ test('carrinho starts with BusyBox alone, and where Linux cuts its first line of
   assert.match(stdout, /serve/)
 })
 
-test('packages that run a script at their installation are named, and no others', async () => {
+test('allowScripts lists exactly the packages that have install scripts', async () => {
   const { allowScripts } = JSON.parse(await readFile(join(REPO_ROOT, 'package.json'), 'utf8'))
   const { packages } = JSON.parse(await readFile(join(REPO_ROOT, 'package-lock.json'), 'utf8'))
   const scripted = Object.entries(packages as Record<string, { hasInstallScript?: boolean }>)

@@ -16,16 +16,19 @@ import {
   TIMEOUTS
 } from '../helper.ts'
 
-/** A registry or a proxy that npm was told of in the environment; none of its modes, which are what is tried here. */
+/**
+ * The registry, cache, certificate and proxy settings from the environment. npm's install modes are left out, because
+ * the tests vary them.
+ */
 const npmSettings = Object.fromEntries(
   Object.entries(process.env).filter(([name]) =>
     /^npm_config_(registry|cache|cafile|.*proxy)$|^(NODE_EXTRA_CA_CERTS|.*_proxy)$/i.test(name)
   )
 )
 
-/** Fails with what npm said. */
+/** Runs npm, and rejects with its output if it fails. */
 export const runNpm = (cwd: string, args: string[], env: Env) =>
-  // What the packages of this very checkout brought is in npm's cache.
+  // Installing this checkout has already put its packages in npm's cache.
   promisify(execFile)('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], {
     cwd,
     env: { ...buildChildEnv(env), ...npmSettings },

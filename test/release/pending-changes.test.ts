@@ -15,7 +15,7 @@ import { createTestDatabase, installEarlierRelease, runCli, skipWithoutCommit, s
 const RELEASE = '5be4ddd'
 const skip = BROWSER_SUITE_OPTIONS.skip || (skipWithoutCommit(RELEASE) ?? false)
 
-test(`changes that the scripts of ${RELEASE} stored are sent after the upgrade`, { skip }, async t => {
+test(`outbox entries stored by release ${RELEASE} are sent after the upgrade`, { skip }, async t => {
   const database = await createTestDatabase(t, 'sqlite', { migrate: false })
   const server = await startServer(t, database.env, { cli: await installEarlierRelease(RELEASE) })
   const browser = await launchChromium()

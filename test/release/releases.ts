@@ -1,6 +1,9 @@
 export interface Release {
   commit: string
-  /** It has the API and `carrinho backup`, and can serve on today's schema. The first release has and can do none of these. */
+  /**
+   * True if the release has the API and `carrinho backup`, and can serve on the current schema. False only for the
+   * first release.
+   */
   hasApi: boolean
   hasSharing: boolean
 }

@@ -32,7 +32,7 @@ import { addUnusualNames, callApi, createSampleLists, pickKnownProperties, readA
 
 const THINK_MS = 50
 
-/** Adds one item after the other, by pages and as a program, each again until a server answers. */
+/** Keeps adding items through the list page and the API, retrying each until a server responds without a 5xx. */
 function startWriting(t: Scope, site: { url: string }, client: Client, token: string | undefined) {
   const written: string[] = []
   const failures: string[] = []
@@ -87,9 +87,9 @@ function startWriting(t: Scope, site: { url: string }, client: Client, token: st
 }
 
 for (const { commit, hasApi } of EARLIER_RELEASES) {
-  forEachEngine(`an upgrade from ${commit}, server by server`, engine => {
+  forEachEngine(`a rolling upgrade from ${commit}`, engine => {
     const skip = skipWithoutCommit(commit) ?? skipWithoutBackup(engine) ?? skipWithoutHaproxy() ?? false
-    test('keeps data, backups, open pages and programs, and loses nothing written meanwhile', { skip }, async t => {
+    test('preserves data, backups, open pages and API retries, and loses no concurrent write', { skip }, async t => {
       const oldCli = await installEarlierRelease(commit)
       const database = await createTestDatabase(t, engine, { migrate: false })
       const files = await createTempFolder(t)
@@ -158,7 +158,7 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
       }
       assert.equal((await ana.client.items()).filter(({ tipo }) => tipo === 'Ovos').length, 1)
 
-      // The way back, after a list was shared, which releases before 1.0 do not support.
+      // Roll back after sharing a list, which releases before 1.0 do not support.
       await joinList(ana.client, rui.client)
       const downgrade = await runCli(['migrate'], env, '', oldCli)
       assert.equal(downgrade.code, hasApi ? 0 : 1, downgrade.stderr)

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { type Client, createPhoto, request } from '../helper.ts'
 
-/** `now` without the properties that `before` lacks, as later releases add some. */
+/** Returns `current` without the properties that `before` lacks, because later releases add properties. */
 export function pickKnownProperties(before: unknown, current: unknown): unknown {
   if (Array.isArray(before) && Array.isArray(current))
     return current.map((element, index) => pickKnownProperties(before[index], element))
@@ -14,7 +14,10 @@ export function pickKnownProperties(before: unknown, current: unknown): unknown 
   )
 }
 
-/** All that its pages and the API show of an account. */
+/**
+ * Reads everything that the pages and the API show of an account. The result's keys are stored in the dumps: do not
+ * rename them.
+ */
 export async function readAccountSnapshot(client: Client, token: string | undefined) {
   const list = await client.items()
   if (token === undefined) return { list }
@@ -52,7 +55,7 @@ export const callApi = (
     ...(body ? { body: Buffer.isBuffer(body) ? body : JSON.stringify(body) } : {})
   })
 
-/** Lists, items and a picture, as a program makes them. */
+/** Creates a list with items, a picture and a shop order through the API. */
 export async function createSampleLists(site: { url: string }, token: string): Promise<void> {
   const call = async (method: string, path: string, body?: object | Buffer) => {
     const response = await callApi(site, token, method, path, body)

@@ -20,23 +20,25 @@ import {
 } from '../helper.ts'
 
 const unit = await readDocumentedFile('/etc/systemd/system/carrinho.service')
-/** All that a setting says, word by word. */
+/** Returns all space-separated values of a unit setting. */
 const getSettingValues = (setting: string) =>
   [...unit.matchAll(new RegExp(`^${setting}=(.*)$`, 'gm'))].flatMap(([, words = '']) => words.split(' '))
 
 const hasAnalyze = spawnSync('systemd-analyze', ['--version']).status === 0
 
-test('the documented service has nothing that systemd does not know', {
+test('the documented systemd unit passes systemd-analyze verify', {
   skip: skipUnlessInCi(hasAnalyze ? undefined : 'no systemd-analyze here') ?? false
 }, async t => {
   const file = join(await createTempFolder(t), 'carrinho.service')
-  // It looks whether the program is there.
+  // systemd-analyze checks that the executable exists.
   await writeFile(file, unit.replace(/^ExecStart=\S+/m, `ExecStart=${process.execPath}`))
   const { stdout, stderr } = spawnSync('systemd-analyze', ['verify', file], { encoding: 'utf8' })
   assert.equal(stdout + stderr, '')
 })
 
-/** As systemd does it: all is read-only but what the unit names, and the program is nobody in particular. */
+/**
+ * Imitates systemd's sandbox: everything is read-only except the paths in the unit, and the process runs as `nobody`.
+ */
 const SANDBOX_SCRIPT = `
 set -e
 for folder in /srv /var/lib; do mount -t tmpfs -o mode=0755 tmpfs $folder; done
@@ -46,16 +48,16 @@ for folder in /srv /var/lib /; do mount -o remount,bind,ro $folder; done
 exec setpriv --reuid 65534 --regid 65534 --clear-groups --no-new-privs "$@"`
 
 forEachEngine(
-  'the documented service',
+  'the documented systemd unit',
   engine => {
-    test('may write where its settings have it keep things', {
+    test("starts in a sandbox where only the unit's paths are writable", {
       skip: skipUnlessInCi(skipWithoutMount()) ?? false
     }, async t => {
       const database = await createTestDatabase(t, engine)
       const port = await freePort()
       const documentedEnv = parseEnv(await readDocumentedFile('/etc/carrinho.env'))
       const unitEnv = parseEnv(getSettingValues('Environment').join('\n'))
-      // Embedded it keeps its database, too.
+      // Drop DATA_DIR, so that the embedded database goes where the unit puts it.
       const { DATA_DIR: _, ...databaseEnv } = database.env
       const writable = [
         ...getSettingValues('StateDirectory').map(name => `/var/lib/${name}`),

@@ -27,12 +27,12 @@ function resumeSession(t: Scope, server: { url: string }, { cookies }: DumpedUse
 for (const { commit } of EARLIER_RELEASES) {
   forEachEngine(`an upgrade from the stored dump of ${commit}`, engine => {
     const skip = skipWithoutBackup(engine) ?? false
-    test('keeps data, logins, links and idempotency keys, and accepts new writes', { skip }, async t => {
+    test('preserves data, logins, links and idempotency keys, and accepts new writes', { skip }, async t => {
       const { database, filesDir, manifest } = await restoreDump(t, commit, engine)
       const { users, sentForm, sentRequest, links } = manifest
       const clock = setClock(t, DUMP_TIME_MS + HOUR_MS)
       const env = { ...database.env, ...clock, SESSION_SECRET: TEST_SESSION_SECRET, FILES_DIR: filesDir }
-      // The embedded database is migrated when the server starts.
+      // SQLite is migrated when the server starts.
       if (engine !== 'sqlite') {
         const { code, stdout, stderr } = await runCli(['migrate'], env)
         assert.equal(code, 0, stderr)
@@ -49,7 +49,7 @@ for (const { commit } of EARLIER_RELEASES) {
         assert.equal(replay.headers['idempotency-replayed'], 'true')
         assert.deepEqual(pickKnownProperties(response, replay.json()), response)
       }
-      // After the retries, so that this also shows that they changed nothing.
+      // Compare after the retries, which also proves that they changed nothing.
       for (const user of users) {
         const responses = await readAccountSnapshot(resumeSession(t, server, user), user.token)
         assert.deepEqual(pickKnownProperties(user.responses, responses), user.responses)

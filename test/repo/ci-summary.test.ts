@@ -23,8 +23,8 @@ async function createTestCommand(t: Scope, source: string): Promise<string> {
   return `'${process.execPath}' scripts/test.mjs --fast '${file}'`
 }
 
-describe('the summary of a CI run', () => {
-  test('names each failed test, hook and crashed file with its reason, also after later stages', async t => {
+describe('CI summary', () => {
+  test('lists each failed test, hook and crashed file with its reason, even after later stages', async t => {
     const failing = await createTestCommand(
       t,
       `describe('the list (mariadb)', () => {
@@ -64,7 +64,7 @@ describe('the summary of a CI run', () => {
     assert.match(tail, /^lab: dockerd did not start\nlab: exit code 3$/m)
   })
 
-  test('has exit code 0 and the seed if every stage passes', () => {
+  test('exits with 0 and prints the seed if every stage passes', () => {
     const { status, tail } = runStages('stage one true')
     assert.equal(status, 0)
     assert.match(tail, /CARRINHO_TEST_SEED=7\)\none +passed +\S+\ntotal +passed +\S+$/)

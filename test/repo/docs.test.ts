@@ -16,7 +16,7 @@ const pages = [
     .map(name => `docs/${name}`)
 ]
 
-/** As GitHub makes a heading's anchor. */
+/** Returns the anchors that GitHub generates for a file's headings. */
 const getHeadingAnchors = (path: string) =>
   [...read(path).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
     title
@@ -25,9 +25,9 @@ const getHeadingAnchors = (path: string) =>
       .replaceAll(' ', '-')
   )
 
-describe('what is written down', () => {
+describe('documentation', () => {
   for (const page of pages) {
-    test(`${page} links to files and headings that are there`, () => {
+    test(`${page} links only to existing files and headings`, () => {
       for (const [, target = ''] of read(page).matchAll(/\]\(([^)\s]+)\)|(?:src|srcset)="([^"]+)"/g)) {
         if (/^https?:/.test(target) || target === '') continue
         const [path = '', heading] = target.split('#')
@@ -37,7 +37,7 @@ describe('what is written down', () => {
       }
     })
 
-    test(`${page} names files that are there`, () => {
+    test(`${page} mentions only existing paths`, () => {
       for (const [, path = ''] of read(page).matchAll(
         /`((?:src|web|test|docs|lab|bench|scripts|views|migrations)\/[\w./-]+)`/g
       )) {
@@ -46,7 +46,7 @@ describe('what is written down', () => {
     })
   }
 
-  test('README maps every folder of the code, and nothing else', () => {
+  test("the README's code map lists every source folder, and only existing paths", () => {
     const map = /## The code\n+```\n([\s\S]*?)```/.exec(read('README.md'))?.[1] ?? ''
     const mappedPaths = map
       .split('\n')
@@ -68,7 +68,7 @@ describe('what is written down', () => {
     )
   })
 
-  test('docs/configuration.md has every variable that is read, and no other', () => {
+  test('docs/configuration.md lists exactly the environment variables that are read', () => {
     const source = readdirSync(join(REPO_ROOT, 'src/config'))
       .map(name => read(`src/config/${name}`))
       .join('\n')
@@ -77,7 +77,7 @@ describe('what is written down', () => {
     assert.deepEqual([...documented].sort(), [...inCode].sort())
   })
 
-  test('docs/configuration.md has every command, and no other', () => {
+  test('docs/configuration.md lists exactly the CLI commands', () => {
     const inCode = [...read('src/cli.ts').matchAll(/^(program|\w+)\n {2}\.command\('([\w-]+)/gm)].map(
       ([, parent, name]) => (parent === 'program' ? name : `${parent} ${name}`)
     )
@@ -87,7 +87,7 @@ describe('what is written down', () => {
     assert.deepEqual(documented.sort(), inCode.sort())
   })
 
-  test('docs/operating.md has every metric of ours, and no other', () => {
+  test("docs/operating.md lists exactly carrinho's own metrics", () => {
     const text = read('docs/operating.md')
     const section = text.slice(text.indexOf('## Metrics'), text.indexOf('## The log'))
     const documented = collectMatches(section, /(?<=^\| .*)`([a-z_]+[a-z])`(?=.* \| )/gm)

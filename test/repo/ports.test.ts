@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 
 const portsScript = fileURLToPath(new URL('../../scripts/ports.mjs', import.meta.url))
-/** More than a block has, some at once; told while all of them still run. */
+/** Allocates more ports than one block holds, some concurrently, and prints them while the process is still running. */
 const ALLOCATE_PORTS_SCRIPT = `
   const { freePort } = await import(${JSON.stringify(portsScript)})
   const taken = []
@@ -13,7 +13,7 @@ const ALLOCATE_PORTS_SCRIPT = `
   await new Promise(resolve => setTimeout(resolve, 1_000_000))
 `
 
-test('no two processes of tests, nor two tests of one, are given the same port', async t => {
+test('freePort never returns the same port twice, within or across test processes', async t => {
   const lists = await Promise.all(
     [1, 2, 3, 4].map(
       () =>

@@ -7,7 +7,7 @@ import { REPO_ROOT } from '../helper.ts'
 const file = join(REPO_ROOT, 'docs/security.md')
 const text = readFileSync(file, 'utf8')
 
-/** Requirements of levels 1 and 2 in ASVS 5.0.0, by section; sections that only have some of level 3 lack the others. */
+/** The number of level 1 and 2 requirements in each section of ASVS 5.0.0. Level 3 requirements are not counted. */
 const SECTIONS: Record<string, number> = {
   '1.1': 2,
   '1.2': 9,
@@ -86,7 +86,7 @@ const SECTIONS: Record<string, number> = {
   '17.3': 2
 }
 
-/** A row may answer several in turn: `6.5.1–5`. */
+/** A row may cover a range of requirements, such as `6.5.1–5`. */
 const rows = [...text.matchAll(/^\| (\d+\.\d+)\.(\d+)(?:–(\d+))? \| (.+?) \| (.+?) \| (.*?) ?\|$/gm)].flatMap(
   ([, section = '', first = '', last = first, requirement = '', met = '', explanation = '']) =>
     Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => {
@@ -95,7 +95,7 @@ const rows = [...text.matchAll(/^\| (\d+\.\d+)\.(\d+)(?:–(\d+))? \| (.+?) \| (
 )
 
 describe('docs/security.md', () => {
-  test('answers each requirement once', () => {
+  test('covers each ASVS requirement exactly once', () => {
     const expected = Object.entries(SECTIONS).flatMap(([section, count]) =>
       Array.from({ length: count }, (_, n) => `${section}.${n + 1}`)
     )
@@ -105,7 +105,7 @@ describe('docs/security.md', () => {
     )
   })
 
-  test('counts its answers right, and says of each no what will change it, or why it is so', () => {
+  test('states the correct totals, and explains each unmet requirement', () => {
     const count = (met: string) => rows.filter(row => row.met === met).length
     const [yes, operator, no, notApplicable] = ['yes', 'operator', 'no', 'n/a'].map(count) as [
       number,
@@ -119,7 +119,7 @@ describe('docs/security.md', () => {
       if (met === 'no') assert.match(explanation, /^(later|on purpose): /, id)
   })
 
-  test('names only files and headings that are there', () => {
+  test('refers only to existing files and headings', () => {
     const headings = [...text.matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
       title
         .toLowerCase()

@@ -8,7 +8,7 @@ import { esCatalogue } from '../../src/i18n/es.ts'
 import { ptCatalogue } from '../../src/i18n/pt.ts'
 import { REPO_ROOT } from '../helper.ts'
 
-test('a text’s key is one feature’s alone: another’s text would stand in its place', () => {
+test('each message key is defined in exactly one texts file', () => {
   const files = readdirSync(join(REPO_ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter(path =>
     path.endsWith('.pt.ts')
   )
@@ -26,7 +26,7 @@ test('a text’s key is one feature’s alone: another’s text would stand in i
 const getVariants = (message: MessageTemplate): string[] =>
   typeof message === 'string' ? [message] : [message.one, message.other]
 
-test('a text has the same parameters in each language', () => {
+test('each message has the same placeholders in every language', () => {
   const params = (message: MessageTemplate) =>
     [
       ...new Set(
@@ -43,8 +43,8 @@ test('a text has the same parameters in each language', () => {
   }
 })
 
-test('one thing has one word, and Spanish says tú', () => {
-  // Each with the word that the site has instead.
+test('messages use consistent terms, and Spanish uses the informal tú', () => {
+  // Each banned pattern is listed under the term to use instead.
   const bannedTerms: [texts: Record<string, MessageTemplate>, words: Record<string, RegExp>][] = [
     [
       ptCatalogue,

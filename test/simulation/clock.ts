@@ -8,15 +8,19 @@ interface Timer {
   callback: () => unknown
 }
 
-/** Virtual time. Timers run one at a time, in a fixed order, and each runs to completion before the next. */
+/**
+ * A clock with virtual time. Timers run one at a time, in a fixed order, and each runs to completion before the next.
+ */
 export class VirtualClock {
   now = START_TIME_MS
-  /** When the devices last woke from `suspend`. */
+  /** The time at which the devices last woke from `suspend`. */
   wokeAt = START_TIME_MS
   private timers: Timer[] = []
   private lastId = 0
 
-  /** The clock waits for a promise that `callback` returns, so the promise must not depend on another timer. */
+  /**
+   * Schedules a callback. The clock awaits a promise that it returns, so that promise must not depend on another timer.
+   */
   schedule(delayMs: number, callback: () => unknown): number {
     const timer = { id: ++this.lastId, at: this.now + Math.max(0, Math.ceil(delayMs)), callback }
     this.timers.splice(this.timers.findLastIndex(({ at }) => at <= timer.at) + 1, 0, timer)

@@ -10,10 +10,10 @@ const getCredentials = (user: User) => ({
 })
 const getAccountId = (user: User): number => USERS.indexOf(user) + 1
 
-/** Ana's first list and one more of hers. Everybody may write on both. */
+/** The ids of Ana's first list and of her second list. All users start with write access to both. */
 export const LIST_IDS = [1, 2] as const
 
-/** What the users do on their computers, which have no scripts and never fail. */
+/** Performs the users' actions on their desktop computers, which run no scripts and have no faults. */
 export class DesktopUsers {
   private readonly jars = new Map<User, CookieJar>(USERS.map(user => [user, new CookieJar()]))
   private readonly site: SimulatedSite
@@ -64,7 +64,10 @@ export class DesktopUsers {
     return this.site.query(sql, listId, getAccountId(user))[0]?.role as string | undefined
   }
 
-  /** The list 0 is the user's first one, which had no id when the page was made. */
+  /**
+   * Returns a list's id, name and writability for a user. Id 0 means the user's first list, which had no id when the
+   * page was rendered.
+   */
   describeList(listId: number, user: User): { id: number; name: string; isWritable: boolean } {
     const [list] = this.site.query(
       'select * from lists where id = ? or (? = 0 and first_of = ?)',
@@ -77,7 +80,7 @@ export class DesktopUsers {
     return { id, name: String(list.name), isWritable: this.findRole(id, user) !== 'reader' }
   }
 
-  /** Where the site's links lead this user for a list. */
+  /** Returns the path at which the site links to a list for this user. */
   getListPath(listId: number, user: User): string {
     const isFirst = this.site.query('select 1 from lists where id = ? and first_of = ?', listId, getAccountId(user))
     return isFirst.length > 0 ? '/carrinho/' : `/listas/${listId}/`

@@ -16,7 +16,7 @@ export function createRequest(url: string, options: Partial<HttpRequest> = {}): 
 
 /** The part of `Response` that the client uses. Node's own cannot report a redirect that it did not follow itself. */
 export class HttpResponse {
-  /** Not called `body`, which is a stream in a real response. */
+  /** The body as text. It is not called `body`, which is a stream in a real response. */
   readonly content: string
   readonly status: number
   readonly headers: Headers

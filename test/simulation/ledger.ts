@@ -20,7 +20,7 @@ export interface Violation {
   message: string
 }
 
-/** An item's identity. Its id is not one, as a restored database may issue it again. */
+/** An item's identity. The id cannot serve as one, because a restored database may issue it again. */
 interface Item {
   name: string
   createdBy?: RecordedAction
@@ -28,7 +28,7 @@ interface Item {
 
 export type RowState = Omit<DisplayedRow, 'element'>
 
-/** What a user did. */
+/** An action as the user performed it on a page, before its outcome is known. */
 export interface UserIntent {
   kind: RowActionKind | 'add' | 'clear' | 'undo' | 'accept offer'
   description: string
@@ -40,42 +40,42 @@ export interface UserIntent {
   names: string[]
   /** The rows that the action was aimed at, as they were shown. */
   rows: RowState[]
-  /** Of an addition. */
+  /** The lines of an addition. */
   lines?: { name: string; quantity: number }[]
   text?: string
-  /** The addition that made the unsent row, or the action that is undone. */
+  /** The addition that created the unsent row, or the action that is undone. */
   parent?: RecordedAction
-  /** What the row must show afterwards. */
+  /** The state that the row must show afterwards. */
   expected?: Partial<RowState>
 }
 
-/** What became of an intent. */
+/** A user's action, together with its outcome on the server and in the browser. */
 export interface RecordedAction extends UserIntent {
   sequence: number
   at: number
   items: (Item | undefined)[]
-  /** The change that it made, unless a restore lost that. */
+  /** The change that the action committed, unless a restore lost it. */
   change?: StoredChange
-  /** The server has all of its effect. */
+  /** True if the action's whole effect is in the database. */
   isFulfilled?: boolean
-  /** The server has processed it at least once without that result. */
+  /** True if the server processed the action at least once without its whole effect. */
   wasRejected?: boolean
   wasRejectionDelivered?: boolean
-  /** When a response that reported it as fulfilled last reached the device. */
+  /** The last time that a response confirming the action reached the device. */
   confirmedAt?: number
   wasLostInRestore?: boolean
-  /** The user discarded it, or took note that it was not done. */
+  /** True if the user discarded the action, or acknowledged that it was not done. */
   isDismissed?: boolean
-  /** It could not be stored, and its page ended after warning of that. */
+  /** True if the action could not be stored, and its page ended after warning about that. */
   diedWithPage?: boolean
-  /** The user chose to send it although earlier actions might be waiting unseen. */
+  /** True if the user chose to send the action although earlier ones might be pending in unreadable storage. */
   mayOvertake?: boolean
 }
 
 export const isSameSender = (a: RecordedAction, b: RecordedAction): boolean =>
   a.device === b.device && a.user === b.user
 
-/** Additions and unsent rows find their item by its name. */
+/** Compares by item identity, or by name for additions and unsent rows, which have no item yet. */
 function isSameItem(a: RecordedAction, b: RecordedAction): boolean {
   const hasIds = ({ items }: RecordedAction) => items.length > 0 && items.every(Boolean)
   if (hasIds(a) && hasIds(b)) return a.items.some(item => b.items.includes(item))
@@ -110,7 +110,7 @@ export class Ledger {
     return action
   }
 
-  /** Accepts a key as it is sent, or the random bytes that it was made from. */
+  /** Finds an action by its idempotency key, or by the random bytes that the key was built from. */
   find(key: string): RecordedAction | undefined {
     return this.actions.find(action => action.key.slice(0, 12) === key.replace('-', '').slice(0, 12))
   }
@@ -119,7 +119,9 @@ export class Ledger {
     return this.items.get(Number(id))
   }
 
-  /** Discarding an action that the page shows as waiting also discards those that depend on it. */
+  /**
+   * Marks actions as dismissed. Discarding one that the page shows as pending also discards those that depend on it.
+   */
   dismiss(keys: readonly string[], isShownAsWaiting = false): void {
     for (const action of keys.flatMap(key => this.find(key) ?? [])) {
       action.isDismissed = true
@@ -128,7 +130,10 @@ export class Ledger {
     }
   }
 
-  /** Notes what a request committed. `action` is undefined for requests of others. */
+  /**
+   * Records the changes that a request committed. `action` is undefined if the request did not come from a simulated
+   * device.
+   */
   observe(changes: readonly StoredChange[], action: RecordedAction | undefined): void {
     // Undoing a move changes two lists.
     const change = changes.find(({ listId }) => listId === action?.listId) ?? changes[0]
@@ -164,16 +169,18 @@ export class Ledger {
     for (const { name } of this.items.values()) this.touches.push({ name, at: this.clock.now, by: undefined })
   }
 
-  /** At the end of a run nothing waits, so each action is either done or shown as not done. */
+  /**
+   * Checks that each action is either done or shown as not done. Call it at the end of a run, when nothing is pending.
+   */
   checkFinalStates(notDoneKeys: readonly string[]): void {
     const notDone = new Set(notDoneKeys.map(key => this.find(key)))
     for (const action of this.actions) {
       const { description, kind, isFulfilled, change } = action
-      // The manual's exception. A tab that could not store the confirmation may have sent the action again in vain.
+      // A documented exception. A tab that could not store the confirmation may have resent the action without effect.
       const isLostInRestore = action.wasLostInRestore && action.confirmedAt !== undefined
       const isExcused = isLostInRestore || action.isDismissed || action.diedWithPage
       if (notDone.has(action)) {
-        // An addition that found its item on the list is fulfilled, and may still ask whether more is wanted.
+        // An addition whose item was already on the list is fulfilled, but may still prompt for a higher quantity.
         if (change && isFulfilled && kind !== 'add')
           this.report('one state', `${description}: done, but shown as not done`)
       } else if (!isFulfilled && !isExcused && !this.isCancelled(action)) {
@@ -182,7 +189,7 @@ export class Ledger {
     }
   }
 
-  /** Whether the action withdraws one that had no effect to take back, or is itself withdrawn. */
+  /** Returns true if the action was withdrawn, or withdraws one that had no effect. */
   private isCancelled(action: RecordedAction): boolean {
     const withdraws = ({ kind, parent }: RecordedAction) =>
       parent !== undefined && (kind === 'undo' || kind === 'delete')
@@ -197,7 +204,7 @@ export class Ledger {
   private hasEffect({ kind, lines = [], listId, change, rows }: RecordedAction): boolean {
     const changed = change?.detail.items ?? []
     if (kind === 'clear' || (kind === 'delete' && !change)) {
-      // Somebody else may have taken the items off the list first.
+      // Another user may have removed the items first.
       const remaining = this.site.items().filter(item => item.listId === listId)
       const isTargeted = (item: StoredItem) =>
         rows.some(({ id, name }) => (id.includes('_') ? name === item.name : id === String(item.id)))
@@ -250,13 +257,16 @@ export class Ledger {
     if (overtaker) this.report('order', `${action.description}: applied after the later ${overtaker.description}`)
   }
 
-  /** Another tab cannot know of an action that the browser had not stored. */
+  /**
+   * Returns true if the action was stored before the later one. Another tab cannot know of an action that was not
+   * stored.
+   */
   private wasStoredInTime(action: RecordedAction, later: RecordedAction): boolean {
     return (findStoredAt(action) ?? Number.POSITIVE_INFINITY) <= later.at
   }
 }
 
-/** When the browser first stored the action; undefined if it never did. */
+/** Returns the time at which the browser first stored the action, or undefined if it never did. */
 export function findStoredAt({ device, key }: RecordedAction): number | undefined {
   for (const [stored, at] of device.storage.storedAt) if (stored?.startsWith(key.slice(0, 8))) return at
   return undefined

@@ -7,7 +7,7 @@ import * as screen from './screen.ts'
 import type { SimulatedSite } from './site.ts'
 import { SHOP_BY_ITEM_NAME } from './steps.ts'
 
-/** Longer than the client's timeouts, after which it must show that a change waits. */
+/** Longer than the client's timeouts, after which it must show that a change is pending. */
 const SHOWN_WITHIN_MS = 15_000
 const UNLOCKED_WITHIN_MS = 5_000
 /** The time that a page gets to read its storage after it starts. */
@@ -20,7 +20,7 @@ interface PageRecord {
   lockedSince?: number
 }
 
-/** Checks the invariants that concern what pages show. */
+/** Checks the invariants about what the pages display. */
 export class Observer {
   private readonly records = new WeakMap<Page, PageRecord>()
   private readonly storageFaultAt = new Map<Device, number>()
@@ -52,12 +52,15 @@ export class Observer {
     if (page && device.network.mode === 'offline') this.checkOfflineView(device, page)
   }
 
-  /** Applies the manual's exception: signing out, or another account's sign-in, removes the offline copy. */
+  /** Records a documented exception: logging out, or another account's login, deletes the offline copy. */
   recordAccountChange(device: Device): void {
     this.accountChangedAt.set(device, this.clock.now)
   }
 
-  /** Applies the manual's exception: an action that could not be stored may die with its page, if that had warned of it. */
+  /**
+   * Records a documented exception: an action that could not be stored may be lost with its page, if the page warned
+   * about it.
+   */
   recordPageEnd(page: Page): void {
     const hasWarned = screen.showsText(page, screen.translate('list.js.notLasting'))
     for (const action of this.ledger.actions) {
@@ -67,7 +70,10 @@ export class Observer {
     }
   }
 
-  /** For a visible page that has been online for a while, with nothing left to send. */
+  /**
+   * Checks that a page matches the server. Use it on a visible page that has been online for a while and has nothing
+   * left to send.
+   */
   checkConvergence(page: Page): void {
     const listId = screen.findListId(page)
     if (listId === undefined || page.document.querySelector('#questions a[href^="/login"]')) return
@@ -112,7 +118,7 @@ export class Observer {
     }
   }
 
-  /** The latest action on each item must be visible, unless somebody else has changed the item since. */
+  /** Checks that the latest action on each item is visible offline, unless another user has changed the item since. */
   private checkOfflineView(device: Device, page: Page): void {
     const { now } = this.clock
     const listId = screen.findListId(page)
@@ -158,7 +164,7 @@ export class Observer {
     }
     const stored = this.site.items().filter(item => item.listId === action.listId && item.name === name)
     if (rows.length === 0) {
-      // The row may be in another shop's view, deleted by somebody else, or newer than this copy of the list.
+      // The row may be in another shop's view, deleted by another user, or newer than this copy of the list.
       const isOwnRow = kind === 'add' || (kind === 'undo' && parent?.kind === 'delete')
       return !isOwnRow || page.url.searchParams.has('loja')
     }

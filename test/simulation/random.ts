@@ -9,12 +9,12 @@ export class Random {
     this.seed = String(seed)
   }
 
-  /** From 0 up to, but not including, 1. */
+  /** Returns a number from 0 up to, but not including, 1. */
   next(): number {
     return this.bytes(4).readUInt32BE() / 2 ** 32
   }
 
-  /** At most 32 bytes. */
+  /** Returns `length` random bytes, at most 32. */
   bytes(length: number): Buffer {
     return hash('sha256', `${this.seed} ${this.count++}`, 'buffer').subarray(0, length)
   }

@@ -15,13 +15,13 @@ export interface DisplayedRow {
   isTicked: boolean
 }
 
-/** The id of the list that the page shows; undefined on other pages, and until its script has run. */
+/** Returns the id of the list that the page shows; undefined on other pages, and until the page's script has run. */
 export function findListId(page: Page): number | undefined {
   const list = page.startedAt === undefined ? null : page.document.querySelector('item-list')
   return list ? Number(list.getAttribute('list')) : undefined
 }
 
-/** The rows that are not struck out. */
+/** Returns the rows that are not struck out. */
 export const readRows = ({ document }: Page): DisplayedRow[] =>
   Array.from(document.querySelectorAll('item-list li[data-item]:not(.going)'), element => ({
     element,
@@ -34,7 +34,7 @@ export const readRows = ({ document }: Page): DisplayedRow[] =>
 
 export const isWritable = ({ document }: Page): boolean => document.querySelector('add-item') !== null
 
-/** The keys of the actions that an element of `#questions` is about. */
+/** Returns the idempotency keys of the actions that a notice in `#questions` refers to. */
 export const readActionKeys = (element: Element): string[] =>
   element.closest('[data-keys]')?.getAttribute('data-keys')?.split(' ') ?? []
 
@@ -43,20 +43,20 @@ export const findButtons = ({ document }: Page, label?: string): HTMLButtonEleme
     button => label === undefined || button.textContent === label
   )
 
-/** The keys of the actions that are shown as not done. */
+/** Returns the idempotency keys of the actions that the page shows as not done. */
 export const readNotDoneKeys = ({ document }: Page): string[] =>
   Array.from(document.querySelectorAll('#questions .wrong[data-keys]'), readActionKeys).flat()
 
 export const showsText = ({ document }: Page, text: string): boolean =>
   document.querySelector('#questions')?.textContent?.includes(text) === true
 
-/** The second number in "Sent: 3. Saved: 3." */
+/** Returns the second number in "Sent: 3. Saved: 3.", or undefined if the page shows no such message. */
 export function readSavedCount({ document }: Page): number | undefined {
   const [, count] = /Saved: (\d+)/.exec(document.querySelector('outbox-state')?.textContent ?? '') ?? []
   return count === undefined ? undefined : Number(count)
 }
 
-/** The text in the add field, if it is shown with an error. */
+/** Returns the text in the quick-entry field if it is shown with an error, otherwise undefined. */
 export function readRejectedText({ document }: Page): string | undefined {
   const hasError = document.querySelector('add-item .wrong:not(:empty)') !== null
   return hasError ? document.querySelector('textarea')?.value : undefined

@@ -137,7 +137,7 @@ export class Shopper {
     return description
   }
 
-  /** Records an action if the page drew an idempotency key for it. */
+  /** Performs an action, and records it if the page generated an idempotency key for it. */
   private async perform(details: Details, operate: () => void, listId?: number): Promise<string | undefined> {
     const { device, page, user, ledger, label } = this.context
     const { generatedKeys } = page.realm

@@ -14,7 +14,7 @@ const RECOVERY_MS = 80_000
 
 export interface SimulationResult {
   violations: Violation[]
-  /** One line for each step that had an effect. */
+  /** A line for each step that had an effect. */
   trace: string[]
   actionCount: number
 }
@@ -34,7 +34,7 @@ export async function startSimulation() {
   process.on('unhandledRejection', onRejection)
 
   return {
-    /** The same plan always gives the same result. With `isVerbose` the trace includes requests. */
+    /** Runs a plan. The result is deterministic. With `isVerbose`, the trace includes requests. */
     async run(plan: SimulationPlan, isVerbose = false): Promise<SimulationResult> {
       site.restore(initial)
       const world = new World(site, desktopUsers, initial, plan)
@@ -77,7 +77,7 @@ async function openList(
   world.open(device, path)
 }
 
-/** Ends all faults, lets each user send what waits, and checks the final state. */
+/** Ends all faults, lets each user send their pending changes, and checks the final state. */
 async function recover(world: World): Promise<void> {
   const { devices, ledger, observer } = world
   const notDone: string[] = []

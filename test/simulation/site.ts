@@ -33,7 +33,7 @@ export interface StoredChange {
 
 export type SimulatedSite = Awaited<ReturnType<typeof startSite>>
 
-/** Starts the built server in this process, on an embedded database that the simulation can read and restore. */
+/** Starts the built server in this process, on a SQLite database that the simulation can read and restore. */
 export async function startSite() {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'carrinho-simulation-'))
   const config = readConfig({ ...DEFAULT_SERVER_ENV, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
@@ -46,7 +46,7 @@ export async function startSite() {
   const picture = await createPhoto({ width: 16, height: 16 })
 
   const query = (sql: string, ...params: (string | number | null)[]): Row[] => database.prepare(sql).all(...params)
-  // The server's heartbeats are no part of a run. The counters come last, as inserts advance them.
+  // The server's heartbeats are not part of a run. `sqlite_sequence` comes last, because inserts advance its counters.
   const tables = query(
     `select name from sqlite_master where type = 'table' and name not in ('servers', 'file_folders')
      order by name = 'sqlite_sequence'`
@@ -120,7 +120,7 @@ export async function startSite() {
       database.exec('commit')
     },
 
-    /** The manual's step after a restore. */
+    /** Runs the step that the manual prescribes after a restore. */
     migrateAfterRestore: () => advanceCountersAfterRestore(store.dialect, () => {}),
 
     async close(): Promise<void> {

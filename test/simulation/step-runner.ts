@@ -1,4 +1,4 @@
-// Carries out the steps of a plan.
+// Executes the steps of a plan.
 
 import type { Device } from './browser/device.ts'
 import { LIST_IDS } from './desktop-users.ts'
@@ -12,7 +12,7 @@ const HOUR_MS = 3_600_000
 /** The users who own the two devices. */
 export const DEVICE_OWNERS = ['Ana', 'Rui'] as const
 
-/** Returns what happened, or undefined if the step was not possible. */
+/** Executes one step. Returns a description of what happened, or undefined if the step was not possible. */
 export async function runStep(world: World, step: SimulationStep): Promise<string | undefined> {
   const device = world.devices[step.device] as Device
   const onDevice = (await runListStep(world, device, step)) ?? (await runDeviceStep(world, device, step))
@@ -115,7 +115,7 @@ async function runDeviceStep(world: World, device: Device, step: SimulationStep)
   }
 }
 
-/** Presses the button twice, as the first press may only warn of waiting changes. */
+/** Presses the logout button twice, because the first press may only warn about pending changes. */
 async function signOut(world: World, device: Device): Promise<string> {
   world.open(device, '/logout')
   for (let presses = 0; presses < 2; presses++) {

@@ -4,7 +4,9 @@ import { Random } from './random.ts'
 export const USERS = ['Ana', 'Rui', 'Eva'] as const
 export type User = (typeof USERS)[number]
 
-/** Few names, so that actions collide. None contains another. */
+/**
+ * The shop of each item that a run can use. There are few names, so that actions collide, and none contains another.
+ */
 export const SHOP_BY_ITEM_NAME = { milk: 'Lidl', eggs: 'Lidl', bread: 'Aldi', jam: '', tea: '', salt: '' }
 export const ITEM_NAMES = Object.keys(SHOP_BY_ITEM_NAME) as [string, ...string[]]
 
@@ -36,7 +38,7 @@ const FAULT_STEPS = {
   'owner deletes list': 1,
   'operator restores': 2
 }
-/** The steps that a fault needs beside it. */
+/** For each fault that needs one, the companion step that is enabled with it. */
 const COMPANIONS = {
   'storage failing': 'storage back',
   'storage full': 'storage back',
@@ -52,20 +54,23 @@ type StepKind =
   | keyof typeof FAULT_STEPS
   | (typeof COMPANIONS)[keyof typeof COMPANIONS]
 
-/** A step draws its details from its own seed, so that removing one changes the others as little as possible. */
+/**
+ * One step of a plan. It draws its details from its own seed, so that removing a step changes the others as little as
+ * possible.
+ */
 export interface SimulationStep {
   index: number
   kind: StepKind
   device: number
   name: string
   network: NetworkMode
-  /** The virtual time until the next step. Short pauses put that one between a request and its response. */
+  /** The virtual time until the next step. A short pause puts the next step between a request and its response. */
   pauseMs: number
 }
 
 export interface SimulationPlan {
   seed: number
-  /** For each device. */
+  /** For each device, whether it uses HTTPS. */
   hasHttps: boolean[]
   steps: SimulationStep[]
 }
@@ -96,7 +101,7 @@ export function createPlan(seed: number): SimulationPlan {
   return { seed, hasHttps: [random.chance(0.85), random.chance(0.85)], steps }
 }
 
-/** The line that a user types for an item. */
+/** Formats the quick-entry line that a user types for an item. */
 export function formatLine(name: string, quantity: number): string {
   const shop = SHOP_BY_ITEM_NAME[name as keyof typeof SHOP_BY_ITEM_NAME]
   return `${quantity > 1 ? `${quantity} ` : ''}${name}${shop && ` @${shop}`}`

@@ -20,9 +20,9 @@ export class World {
   readonly ledger: Ledger
   readonly observer: Observer
   readonly devices: Device[]
-  /** Who signed in last on each device. */
+  /** The user who last signed in on each device. */
   readonly users = new Map<Device, User>()
-  /** The current step's generator. */
+  /** The random number generator of the current step. */
   random: Random
   backup: DatabaseBackup
   /** Receives a line for each request. */

@@ -6,7 +6,7 @@ import { deleteExpiredRows } from '../../src/store/delete-expired.ts'
 import { twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
-forEachEngine('work on much data', engine => {
+forEachEngine('bounded work on large data', engine => {
   const { site, deviceA, createList } = twoServerFixture(engine)
 
   test('pruning deletes large changes in batches of 2 MB, the oldest first', async () => {
@@ -22,7 +22,7 @@ forEachEngine('work on much data', engine => {
     assert.deepEqual(await deleteExpiredRows(deviceA.db, 'changes', 10, 200), { count: 1, hasMore: false })
   })
 
-  test('a search reads shared lists in parts, and finds the oldest item', async () => {
+  test('search reads shared lists in batches, and finds the oldest item', async () => {
     const { id, ownerId } = await createList(await site.addAccount(), 'Festa')
     const accountId = await site.addAccount()
     await deviceA.store.members.add(deviceA.db, { listId: Number(id), accountId, role: 'reader', joinedAt: 1 })

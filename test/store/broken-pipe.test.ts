@@ -6,11 +6,11 @@ import { createTestDatabase, forEachEngine, getDatabasePort, startTcpProxy } fro
 forEachEngine(
   'a transaction',
   engine => {
-    test('is run again when its connection is closed while a statement is being sent', async t => {
+    test('is retried when its connection closes while a statement is being sent', async t => {
       const database = await createTestDatabase(t, engine)
       const proxy = await startTcpProxy(t, getDatabasePort(database))
       const { store } = await createStoreFixture(t, database.envWithPort(proxy.port))
-      // Too long for one write: the first is answered with a reset, and the second fails with EPIPE.
+      // Too long for one write: the first gets a TCP reset, and the second fails with EPIPE.
       const sql = `select 1 /* ${'.'.repeat(8_000_000)} */`
       const db = store.createSession(20_000)
       let restored: Promise<void> | undefined

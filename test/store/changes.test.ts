@@ -13,7 +13,7 @@ import {
 
 const ROUNDS = scaledCaseCount(30)
 
-forEachEngine('numbered changes', engine => {
+forEachEngine('the change log', engine => {
   const site = sharedTwoStores(engine)
   const milk = buildItemContent({ note: 'meio gordo' })
   const changeRequest = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
@@ -35,7 +35,7 @@ forEachEngine('numbered changes', engine => {
     return rows.map(row => ({ ...row, version: Number(row.version), latest: Number(row.latest) }))
   }
 
-  test('are counted from one on a list that is made by the first of them', async () => {
+  test('the first change creates the list, and versions start at 1', async () => {
     const account = await site.addAccount()
     assert.deepEqual(await add(account, 'k1'), { status: 'done', found: true })
     assert.deepEqual(await add(account, 'k2'), { status: 'done', found: true })
@@ -52,7 +52,7 @@ forEachEngine('numbered changes', engine => {
     )
   })
 
-  test('of one key and one content are done once, and told so', async () => {
+  test('a replay with the same key and content is applied once and reported as "already"', async () => {
     const account = await site.addAccount()
     await add(account, 'k')
     assert.deepEqual(await add(account, 'k', milk, 1), { status: 'already', found: true })
@@ -60,7 +60,7 @@ forEachEngine('numbered changes', engine => {
     assert.equal((await readChangeLog(account)).length, 1)
   })
 
-  test('of one key and another content are refused', async () => {
+  test('the same key with different content is rejected as "reused"', async () => {
     const account = await site.addAccount()
     await add(account, 'k')
     const other = await applyAddChange(site.stores[1], site.dbSessions[1], changeRequest(account, 'k', 'e'), milk)
@@ -69,12 +69,12 @@ forEachEngine('numbered changes', engine => {
     assert.equal((await readChangeLog(account))[0]?.latest, 1)
   })
 
-  test('of two accounts may have the same key', async () => {
+  test('two accounts may use the same idempotency key', async () => {
     const accounts = [await site.addAccount(), await site.addAccount()]
     for (const account of accounts) assert.equal((await add(account, 'k')).status, 'done')
   })
 
-  test('that remove keep what they took away, and say whether it was there', async () => {
+  test('a removal records the removed item and reports whether it existed', async () => {
     const account = await site.addAccount()
     const trickyItem = buildItemContent({
       type: '🥑 "aspas"',
@@ -108,7 +108,7 @@ forEachEngine('numbered changes', engine => {
     assert.equal(rows[2]?.detail, null)
   })
 
-  test("never reach another account's items", async () => {
+  test("a removal cannot reach another account's item", async () => {
     const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
     await add(owner, 'k')
     const [item] = await listItems(owner)
@@ -116,7 +116,7 @@ forEachEngine('numbered changes', engine => {
     assert.equal((await listItems(owner)).length, 1)
   })
 
-  test('that fail leave no number, no key and no item', async () => {
+  test('a failed change uses up neither a version nor its key', async () => {
     const account = await site.addAccount()
     await add(account, 'before')
     await assert.rejects(add(account, 'k', { ...milk, type: null as never }))
@@ -127,7 +127,7 @@ forEachEngine('numbered changes', engine => {
     )
   })
 
-  test('take rows that the guide’s application put there', async () => {
+  test('rows inserted by the legacy application can be read and removed', async () => {
     const account = await site.addAccount()
     await site.database.query(
       `insert into compras (id_cliente, tipo, quantidade, local) values (${account}, 'Pão', 1, 'Padaria')`
@@ -138,14 +138,14 @@ forEachEngine('numbered changes', engine => {
     assert.deepEqual(await listItems(account), [])
   })
 
-  describe('by two writers on two servers', () => {
-    test('are numbered without gaps, and become visible in their order', async () => {
+  describe('with concurrent writers on two servers', () => {
+    test('versions have no gaps and become visible in order', async () => {
       const account = await site.addAccount()
       const versions: number[] = []
       let isWriting = true
       const follower = (async () => {
         for (let isLastRead = false; !isLastRead; ) {
-          // Decided before the query: only one that starts after the last commit is sure to see it.
+          // Decide before the query: only a query that starts after the last commit is sure to see it.
           isLastRead = !isWriting
           const rows = await site.database.query(
             `select c.version from changes c join lists l on l.id = c.list_id
@@ -172,7 +172,7 @@ forEachEngine('numbered changes', engine => {
       assert.equal((await listItems(account)).length, 120)
     })
 
-    test(`with one key are one change, ${ROUNDS} times out of ${ROUNDS}`, async () => {
+    test(`requests with one idempotency key make one change, in ${ROUNDS} rounds`, async () => {
       for (let round = 0; round < ROUNDS; round++) {
         const account = await site.addAccount()
         const outcomes = await Promise.all(([0, 1, 0, 1, 0, 1] as const).map(server => add(account, 'k', milk, server)))
@@ -182,7 +182,7 @@ forEachEngine('numbered changes', engine => {
       }
     })
 
-    test(`that remove one item: one of them finds it, ${ROUNDS} times out of ${ROUNDS}`, async () => {
+    test(`exactly one of two removals finds the item, in ${ROUNDS} rounds`, async () => {
       const account = await site.addAccount()
       for (let round = 0; round < ROUNDS; round++) {
         await add(account, `k${round}`)

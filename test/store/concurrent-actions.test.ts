@@ -4,14 +4,15 @@ import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
 import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine, scaledCaseCount } from '../helper.ts'
 
-/** Two devices do something to one item of a list: 2 Leite, the second of which was added a moment ago. */
+/** Actions that two devices take on one item: 2 Leite, whose quantity has just been incremented from 1. */
 const actions = ['tick', 'untick', 'edit', 'plus', 'delete', 'undo', 'move', 'clear'] as const
 type Action = (typeof actions)[number]
 
 /**
- * What a family expects to find, and what the second one is told, when `first` was there before it: who comes second knows
- * nothing of it. ✓: in the basket. →: on the other list. A and B: the first one's name for it, and the second one's. Undo
- * takes back the second Leite. Where something is unticked or cleared the item is in the basket to begin with.
+ * `expected[first][second]` is the final state and the second device's result (default 'done'), when the second device
+ * acts without knowing of the first. ✓ marks a ticked item and → an item on the other list. A and B are the names that
+ * the first and second device enter. Undo reverts the increment. If either action is untick or clear, the item starts
+ * ticked.
  */
 const expected: Record<Action, Record<Action, [state: string, result?: string]>> = {
   tick: {
@@ -98,7 +99,7 @@ const expected: Record<Action, Record<Action, [state: string, result?: string]>>
 
 const ROUNDS = scaledCaseCount(3)
 
-forEachEngine('two devices and one item', engine => {
+forEachEngine('two devices acting on one item', engine => {
   const { deviceA, deviceB, site, add, getItem, describeItems, createList } = twoServerFixture(engine)
   let where: ListAccess
   let other: ListAccess
@@ -111,7 +112,7 @@ forEachEngine('two devices and one item', engine => {
   interface ItemSnapshot {
     id: number
     version: number
-    /** The change that added one more. */
+    /** The version of the change that incremented the quantity. */
     incrementVersion: number
   }
 
@@ -122,7 +123,7 @@ forEachEngine('two devices and one item', engine => {
     return { id, incrementVersion, version: (await getItem(where, id)).version }
   }
 
-  /** What the device is told, where that is more than that it was done. */
+  /** Runs the action and returns its result: 'done', 'missing', 'kept' or the rejection status. */
   const act = async (
     action: Action,
     device: typeof deviceA,
@@ -157,7 +158,7 @@ forEachEngine('two devices and one item', engine => {
   const needsTickedItem = (...pair: Action[]) => pair.some(action => action === 'untick' || action === 'clear')
 
   for (const first of actions) {
-    test(`${first}, then whatever else`, async () => {
+    test(`${first} followed by each other action gives the expected state`, async () => {
       for (const second of actions) {
         const snapshot = await addTestItem(needsTickedItem(first, second))
         assert.equal(await act(first, deviceA, 'A', snapshot), 'done', `${first} before ${second}`)
@@ -168,7 +169,7 @@ forEachEngine('two devices and one item', engine => {
       }
     })
 
-    test(`${first}, and whatever else at the same moment, come to one of the two orders`, async () => {
+    test(`${first} concurrent with each other action matches one of the two serial orders`, async () => {
       for (const second of actions.slice(actions.indexOf(first))) {
         for (let round = 0; round < ROUNDS; round++) {
           const snapshot = await addTestItem(needsTickedItem(first, second))
@@ -188,7 +189,7 @@ forEachEngine('two devices and one item', engine => {
     })
   }
 
-  test('what one brings back as another touches it is touched, or was not there yet', async () => {
+  test('an action concurrent with undoing the removal either applies or reports the item as missing', async () => {
     const statesAfterRestore: Record<string, string> = {
       tick: '✓Leite 2',
       edit: 'Leite B 2',

@@ -22,7 +22,7 @@ import {
 
 const DAY_MS = 86_400_000
 
-/** One contract, three databases: whatever the store promises holds on each of them. */
+/** The store's contract, which must hold on all three engines. */
 forEveryEngine('the store', engine => {
   const site = sharedTwoStores(engine)
   let store: Store
@@ -47,7 +47,7 @@ forEveryEngine('the store', engine => {
   }
 
   describe('the schema', () => {
-    test('is at the version this release knows after a migration, and stays there after another', async () => {
+    test("is at this release's version after migrating, and a second migration applies nothing", async () => {
       const { found, known } = await store.readSchemaVersion(db)
       assert.equal(found, known)
       assert.deepEqual((await migrate(store.dialect)).applied, [])
@@ -62,7 +62,7 @@ forEveryEngine('the store', engine => {
   })
 
   describe('accounts', () => {
-    test('are found by their login key, exactly', async () => {
+    test('are found by an exact match of the login key', async () => {
       await store.accounts.add(db, { name: 'Rui', email: 'Rui@x.pt', emailKey: 'rui@x.pt', password: 'h' })
       const found = await store.accounts.findByEmailKey(db, 'rui@x.pt')
       assert.equal(found?.email, 'Rui@x.pt')
@@ -77,7 +77,7 @@ forEveryEngine('the store', engine => {
       await assert.rejects(store.accounts.add(db, account), error => db.isDuplicate(error))
     })
 
-    test('take a new hash only in place of the one that was verified', async () => {
+    test('upgrade a password hash only if it is still the verified one', async () => {
       const id = await site.addAccount()
       assert.equal(await store.accounts.upgradePassword(db, id, 'another', 'new'), false)
       assert.equal(await store.accounts.findPassword(db, id), '!')
@@ -85,7 +85,7 @@ forEveryEngine('the store', engine => {
       assert.equal(await store.accounts.findPassword(db, id), 'new')
     })
 
-    test('are counted, with those that have no hash', async () => {
+    test('are counted, along with those that have a plaintext password', async () => {
       const before = await store.accounts.count(db)
       await store.accounts.add(db, { name: 'P', email: 'p@x.pt', emailKey: 'p@x.pt', password: 'plain' })
       await store.accounts.add(db, {
@@ -100,8 +100,8 @@ forEveryEngine('the store', engine => {
     })
   })
 
-  describe('logins by OpenID Connect', () => {
-    test('are one account’s each, and end together', async () => {
+  describe('OpenID Connect logins', () => {
+    test('belong to one account each, and are removed per account', async () => {
       const [ana, rui] = [await site.addAccount(), await site.addAccount()]
       const row = { accountId: ana, issuer: 'https://id.example', subject: 'ana', joinedAt: Date.now() }
       await store.openIdLogins.add(db, { ...row, id: 'a' })
@@ -121,7 +121,7 @@ forEveryEngine('the store', engine => {
   })
 
   describe('items', () => {
-    test('come back as they went in, whatever is in them', async () => {
+    test('round-trip special characters unchanged', async () => {
       const accountId = await site.addAccount()
       for (const type of [`"; drop table compras; --`, '<script>', '🥑🇵🇹👩‍🍳', 'מלפפון', "L'eau", '\\', '100%_', 'ñ́']) {
         const trickyItem = buildItemContent({
@@ -137,14 +137,14 @@ forEveryEngine('the store', engine => {
       }
     })
 
-    test('of 140 characters outside the basic plane fit', async () => {
+    test('can hold 140 characters outside the Basic Multilingual Plane', async () => {
       const accountId = await site.addAccount()
       const type = '🥑'.repeat(140)
       await add({ accountId, ...buildItemContent({ type, shop: type, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) }) })
       assert.equal((await listItems(accountId))[0]?.type, type)
     })
 
-    test('are listed in pages, each once, the newest first', async () => {
+    test('are paginated newest first, without duplicates', async () => {
       const accountId = await site.addAccount()
       for (let i = 0; i < 25; i++) await add({ ...milk(accountId), thousandths: 1000 * i + 1 })
       const everything = await listItems(accountId)
@@ -181,7 +181,7 @@ forEveryEngine('the store', engine => {
       address: '::1'
     })
 
-    test('are found until they expire, with their customer', async () => {
+    test('are found with their account until they expire', async () => {
       const accountId = await site.addAccount()
       const now = Date.now()
       await store.sessions.add(db, session(accountId, 'until', now + 1000))
@@ -204,7 +204,7 @@ forEveryEngine('the store', engine => {
       assert.equal(await store.sessions.findLive(db, 'touched', now), undefined)
     })
 
-    test('of a customer are ended, all but one, or all', async () => {
+    test('can be ended for one account, with or without an exception', async () => {
       const [account, other] = [await site.addAccount(), await site.addAccount()]
       for (const id of ['a', 'b', 'c']) await store.sessions.add(db, session(account, `mine-${id}`))
       await store.sessions.add(db, session(other, 'other-a'))
@@ -220,7 +220,7 @@ forEveryEngine('the store', engine => {
   })
 
   describe('login failures', () => {
-    test('are read back for their subject since a moment, the latest first', async () => {
+    test('are listed by subject and time range, newest first', async () => {
       for (const [id, failedAt] of [
         ['1', 100],
         ['2', 300],
@@ -251,11 +251,11 @@ forEveryEngine('the store', engine => {
       ...overrides
     })
 
-    test('have one row each, which they keep fresh and take along', async () => {
+    test('have one row each, which a heartbeat updates and remove deletes', async () => {
       const since = 5_000_000
       await store.servers.heartbeat(db, row('b', since, { name: 'web02' }))
       await store.servers.heartbeat(db, row('a', since))
-      // Two may have one name; only the case of the id differs, too.
+      // Two servers may share a name, and ids are case-sensitive.
       await store.servers.heartbeat(db, row('A', since))
       await store.servers.heartbeat(db, row('gone', since - 1))
       await store.servers.heartbeat(db, row('b', since + 1, { name: 'web02', address: '[::1]:5000' }))
@@ -274,7 +274,7 @@ forEveryEngine('the store', engine => {
   })
 
   describe('pruning', () => {
-    test('removes what is past its time, in batches, and nothing else', async () => {
+    test('deletes expired rows in batches, and nothing else', async () => {
       const now = Date.now() + 100 * DAY_MS
       const limits = getPruneCutoffs(now)
       const accountId = await site.addAccount()
@@ -323,7 +323,7 @@ forEveryEngine('the store', engine => {
   })
 
   describe('transactions', () => {
-    test('take effect together or not at all', async () => {
+    test('are atomic', async () => {
       const id = await site.addAccount()
       const failure = new Error('on purpose')
       await assert.rejects(
@@ -341,7 +341,7 @@ forEveryEngine('the store', engine => {
       assert.equal(await store.accounts.findPassword(db, id), 'and changed again')
     })
 
-    test('do not show what is not committed to other readers', async () => {
+    test('hide uncommitted writes from other readers', async () => {
       const id = await site.addAccount()
       await db.transaction(async tx => {
         await store.accounts.setPassword(tx, id, 'half done')
@@ -349,7 +349,7 @@ forEveryEngine('the store', engine => {
       })
     })
 
-    test('that fail many times over leave a connection for the next one', async () => {
+    test('release their connection when they fail', async () => {
       const failure = new Error('on purpose')
       const fail = () =>
         db.transaction(async tx => {
@@ -361,7 +361,7 @@ forEveryEngine('the store', engine => {
 
     // The embedded database has one writer at a time.
     if (engine === 'sqlite') return
-    test('on two lists do not wait for each other, in a table of some hundred rows', async () => {
+    test('on different lists do not block each other, in a table of a few hundred rows', async () => {
       const change = (session: DbSession, actorId: number, apply: (tx: Db, list: LockedList) => Promise<unknown>) =>
         store.changes.applyToList(
           session,
@@ -402,7 +402,7 @@ forEveryEngine('the store', engine => {
     })
   })
 
-  describe('a session on the database', () => {
+  describe('a database session', () => {
     test('counts round trips and names the node', async () => {
       const session = store.createSession()
       await store.items.findNewestOnFirstList(session, 1, 1)
@@ -415,9 +415,9 @@ forEveryEngine('the store', engine => {
       assert.equal(info.role, 'primary')
     })
 
-    // The embedded database answers at once or is busy: there is nothing to wait for.
+    // The embedded database responds at once or is busy, so no deadline applies.
     if (engine === 'sqlite') return
-    test('work past its deadline is refused as unavailable, and runs nothing', async () => {
+    test('rejects work after its deadline as unavailable, without running it', async () => {
       const accountId = await site.addAccount()
       const expired = store.createSession(0)
       await assert.rejects(applyAddChange(store, expired, changeRequest(accountId), buildItemContent()), {

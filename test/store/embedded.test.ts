@@ -26,7 +26,7 @@ const openEmbedded = async (t: Scope, folder: string) => {
   return dialect
 }
 
-/** Adds rows one by one, and copies the log into the file after each. */
+/** Inserts rows one by one, with a WAL checkpoint after each. */
 const WRITER_SCRIPT = `
   import { connect } from './src/store/drivers/sqlite-connection.ts'
   const [file, name, count] = process.argv.slice(1)
@@ -38,7 +38,7 @@ const WRITER_SCRIPT = `
 `
 
 describe('the embedded database', () => {
-  test('loses nothing that two processes write while both copy the log into the file', needsOwnProcess, async t => {
+  test('loses no write when two processes checkpoint the WAL concurrently', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const folder = String(database.env.DATA_DIR)
     const dialect = await openEmbedded(t, folder)
@@ -71,19 +71,19 @@ describe('the embedded database', () => {
     )
   })
 
-  test('is of a version in which two connections that copy the log at one moment do not reset it', async t => {
+  test('is SQLite 3.51.3 or later, where concurrent checkpoints cannot reset the WAL', async t => {
     const { version } = await (await openEmbedded(t, await createTempFolder(t))).fetchNodeInfo(1000)
     assert.ok(semver.gte(version, '3.51.3'), version)
   })
 
-  test('has what it acknowledged on the disk, also where the system’s flush stops at the drive’s memory (macOS)', async t => {
+  test('uses synchronous=FULL and fullfsync, so that commits are durable on macOS too', async t => {
     const dialect = await openEmbedded(t, await createTempFolder(t))
     const settings = 'select s.synchronous, f.fullfsync from pragma_synchronous s, pragma_fullfsync f'
     assert.deepEqual(await dialect.migrator.withConnection(run => run(settings)), [[2, 1]])
   })
 
   const skip = skipUnlessInCi(skipWithoutFuse()) ?? false
-  test('is refused on a network drive, in words', { skip }, async t => {
+  test('is rejected on a network drive, with an explanation', { skip }, async t => {
     const folder = await mountFakeNetworkDrive(t)
     await assert.rejects(openEmbedded(t, folder), {
       name: 'ConfigError',
@@ -91,7 +91,7 @@ describe('the embedded database', () => {
     })
   })
 
-  test('opens in a chroot, where no /proc says what a folder is on', { skip }, async t => {
+  test('opens in a chroot, where /proc is not available to identify the file system', { skip }, async t => {
     const DATA_DIR = await createTempFolder(t)
     const withoutProc = ['--mount', 'sh', '-c', 'mount --bind "$DATA_DIR" /proc && exec "$@"', 'sh']
     const { stdout } = await promisify(execFile)('unshare', [...withoutProc, process.execPath, CLI_PATH, 'status'], {

@@ -6,8 +6,10 @@ import { gunzipSync } from 'node:zlib'
 import { backUpSqliteDatabase } from '../../src/store/drivers/sqlite-file.ts'
 import { createTempFolder, createTestDatabase, migrate, REPO_ROOT } from '../helper.ts'
 
-/** `test/store/release-0.1.0` has the files of its server that was stopped in order: one account, three items. */
-test('the embedded database of release 0.1.0, which left what it wrote in the -wal as it stopped, is copied whole and opens whole', async t => {
+/**
+ * `test/store/release-0.1.0` holds that release's database files after a clean shutdown: one account and three items.
+ */
+test('a 0.1.0 embedded database with data left in its WAL is backed up and migrated completely', async t => {
   const database = await createTestDatabase(t, 'sqlite')
   const file = join(String(database.env.DATA_DIR), 'carrinho.db')
   mkdirSync(dirname(file))

@@ -6,14 +6,14 @@ import { foldText } from '../../src/shared/text.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine, sharedTwoStores } from '../helper.ts'
 
-/** As a release folded them that took these signs for others. */
+/** Keys as stored by an older release, which did not fold these characters. */
 const keys = [...'ßæœøłđðþı‘ʼ′`„−'].map(char => `a${char}b 1`)
 const shopKeys = [...keys, ...[...'’“”‐–—'].map(char => `a${char}b 1`)]
 
-forEachEngine('keys of names that an older release folded', engine => {
+forEachEngine('name keys folded by an older release', engine => {
   const site = sharedTwoStores(engine)
 
-  test('are found under what those names are folded to now, and where both are there the one that has it stays', async () => {
+  test('are refolded by migration 0012, which keeps the row that already has the new key', async () => {
     const { database } = site
     const [store] = site.stores
     const sqlString = (value: string) => `'${value.replace(/'/g, "''")}'`

@@ -19,7 +19,7 @@ forEachEngine('a guest', engine => {
     return { guest, revoke: () => sharing.revoke(deviceA.db, where, invitation.id) }
   }
 
-  test('writes for as long as the link is open, and nothing once it was revoked, though let in before', async () => {
+  test('can write until the link is revoked, even with access granted before that', async () => {
     const { access } = await createAccountWithItems('Leite')
     const { guest, revoke } = await admitGuest(access, 'writer')
     assert.equal((await deviceB.itemService.addItems(deviceB.db, guest, [buildItem('Pão')])).status, 'done')
@@ -28,7 +28,7 @@ forEachEngine('a guest', engine => {
     assert.deepEqual(await describeItems(access), ['Pão 2', 'Leite 2'])
   })
 
-  test('writes nothing by a link that only shows the list, nor on another list', async () => {
+  test('cannot write with a read-only link, or to another list', async () => {
     const [{ access, ids }, { access: other }] = [
       await createAccountWithItems('Leite'),
       await createAccountWithItems('Sal')
@@ -40,7 +40,7 @@ forEachEngine('a guest', engine => {
     assert.equal((await deviceB.itemService.addItems(deviceB.db, onOtherList, [buildItem('Pão')])).status, 'noList')
   })
 
-  test('teaches no account what it buys', async () => {
+  test('does not trigger the change listeners that learn suggestions', async () => {
     const { access } = await createAccountWithItems('Leite')
     const { guest } = await admitGuest(access, 'writer')
     const notifications: ListChangeEvent[] = []

@@ -12,7 +12,7 @@ const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
 })
 const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })
 
-forEachEngine('lists that somebody brings along', engine => {
+forEachEngine('importing lists', engine => {
   const { site, deviceA, deviceB, view } = twoServerFixture(engine)
   const importer = (device = deviceA) => createImportService(device.store, device.lists)
   const importLists = (accountId: number, fileLists: ListData[], key?: string, device = deviceA) =>
@@ -20,7 +20,7 @@ forEachEngine('lists that somebody brings along', engine => {
   const listNames = async (accountId: number) =>
     (await deviceB.lists.findAll(deviceB.db, accountId)).filter(({ isFirst }) => !isFirst).map(({ name }) => name)
 
-  test('are there as they were, in their order', async () => {
+  test('creates the lists and their items in order', async () => {
     const owner = await site.addAccount()
     const fileItems = [item('Pêra'), item('Ovos', { done: true, note: '' }), item('Sal', { shop: '', unit: '' })]
     const imported = await importLists(owner, [
@@ -51,7 +51,7 @@ forEachEngine('lists that somebody brings along', engine => {
     assert.deepEqual(await listNames(owner), ['Casa', 'Festa', 'Férias'])
   })
 
-  test('come once, however often and wherever the same is asked for', async () => {
+  test('is idempotent across concurrent requests and servers', async () => {
     const owner = await site.addAccount()
     const fileLists = [list('Casa', [item('Pão')]), list('Festa')]
     const results = await Promise.all(
@@ -63,7 +63,7 @@ forEachEngine('lists that somebody brings along', engine => {
     assert.deepEqual(await importLists(owner, [list('Outra')], 'k'), { status: 'reused' })
   })
 
-  test('come all or not at all', async () => {
+  test('is atomic when the list limit would be exceeded', async () => {
     const owner = await site.addAccount()
     const buildLists = (count: number) => Array.from({ length: count }, (_, n) => list(`L${n}`))
     assert.equal((await importLists(owner, buildLists(MAX_LISTS - 1))).status, 'done')
@@ -71,7 +71,7 @@ forEachEngine('lists that somebody brings along', engine => {
     assert.equal((await listNames(owner)).length, MAX_LISTS - 1)
   })
 
-  test('go again in one go, and nobody else can have them go', async () => {
+  test('can be undone in one step, and only by the owner', async () => {
     const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
     const imported = await importLists(owner, [list('Casa', [item('Pão')]), list('Festa')])
     assert.ok('listId' in imported)
@@ -83,7 +83,7 @@ forEachEngine('lists that somebody brings along', engine => {
     assert.deepEqual(removed.map(({ name }) => name).sort(), ['Casa', 'Festa'])
   })
 
-  test('may be as long as a list can be', async () => {
+  test('accepts a list of the maximum length', async () => {
     const owner = await site.addAccount()
     const fileLists = [
       list(
@@ -100,7 +100,7 @@ forEachEngine('lists that somebody brings along', engine => {
     )
   })
 
-  test('taking them back twice gives the same answer, and a stranger none', async () => {
+  test('undoing twice returns the same result, and nothing for another account', async () => {
     const importing = createImportService(deviceA.store, deviceA.lists)
     const accountId = await site.addAccount()
     const imported = await importing.importLists(deviceA.db, accountId, [

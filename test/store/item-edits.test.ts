@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
-forEachEngine('editing', engine => {
+forEachEngine('editing items', engine => {
   const { deviceA, deviceB, createAccountWithItems, getItem, view } = twoServerFixture(engine)
 
-  test('different fields by two devices both hold', async () => {
+  test('concurrent edits of different fields are all applied', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const outcomes = await Promise.all([
@@ -30,7 +30,7 @@ forEachEngine('editing', engine => {
     assert.ok(doneAt)
   })
 
-  test('the same field changed meanwhile: nobody’s word is lost, the other fields hold', async () => {
+  test('a concurrent edit of the same field is a conflict, and the other fields are applied', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     await deviceB.itemService.edit(deviceB.db, access, id, { type: { seen: 'Leite', value: 'Leite gordo' } })
@@ -60,7 +60,7 @@ forEachEngine('editing', engine => {
     assert.equal((await getItem(access, id)).type, 'Leite magro')
   })
 
-  test('the same field to the same value is no conflict', async () => {
+  test('setting a field to the value it already has is not a conflict', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const edits = { type: { seen: 'Leite', value: 'Leite gordo' } }
@@ -68,7 +68,7 @@ forEachEngine('editing', engine => {
     assert.equal((await deviceB.itemService.edit(deviceB.db, access, id, edits)).status, 'done')
   })
 
-  test('by the version seen is refused where it is another; of what is not there, too', async () => {
+  test('a conditional edit or removal is rejected for a stale version or a missing item', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const { version } = await getItem(access, id)
@@ -91,10 +91,10 @@ forEachEngine('editing', engine => {
   })
 })
 
-forEachEngine('adding', engine => {
+forEachEngine('adding items', engine => {
   const { deviceA, deviceB, createAccountWithItems, view, describeItems, getItem } = twoServerFixture(engine)
 
-  test('what is there already adds up where the unit is the same; ticked it comes back', async () => {
+  test('merges into an existing item with the same unit, and unticks a ticked one', async () => {
     const { access, ids } = await createAccountWithItems('Leite', 'Pão')
     const [milk = 0, bread = 0] = ids
     await deviceA.itemService.tick(deviceA.db, access, { done: [bread] })
@@ -127,7 +127,7 @@ forEachEngine('adding', engine => {
     assert.ok(items.every(({ doneAt }) => doneAt === null))
     assert.deepEqual(await deviceB.itemService.addItems(deviceB.db, access, added, { merge: true, key: 'k' }), {
       ...outcome,
-      // At which shop it was found is said once, to who added it.
+      // Only the original response includes the shop of the merged item.
       items: outcome.items.map(({ shop: _, ...rest }) => rest),
       status: 'already'
     })
@@ -135,7 +135,7 @@ forEachEngine('adding', engine => {
     assert.deepEqual(await describeItems(access), before)
   })
 
-  test('is all or nothing', async () => {
+  test('is atomic, and a rejection leaves the idempotency key unused', async () => {
     const { access } = await createAccountWithItems('Leite')
     const tooMuch = [buildItem('a'), buildItem('Leite', { thousandths: 9_998_001 })]
     assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, access, tooMuch, { merge: true, key: 'k' }), {
@@ -155,7 +155,7 @@ forEachEngine('adding', engine => {
     )
   })
 
-  test('by a name that a program chose, which is there once on a list', async () => {
+  test('a client-chosen uid is unique per list, and survives removal and undo', async () => {
     const { access } = await createAccountWithItems()
     const added = await deviceA.itemService.addItems(deviceA.db, access, [{ ...buildItem('a'), uid: 'u-1' }], {
       key: 'k'
@@ -176,18 +176,18 @@ forEachEngine('adding', engine => {
   })
 })
 
-forEachEngine('a form that was sent to a server of release 0.2.0, and again to this one', engine => {
+forEachEngine('a form sent to release 0.2.0 and retried on this one', engine => {
   const { deviceA, createAccountWithItems, findDigest } = twoServerFixture(engine)
 
-  test('has the same digest at both, and so is one request', async () => {
+  test('has the same idempotency digest in both releases', async () => {
     const { access } = await createAccountWithItems()
     const oranges = { type: 'Laranjas', thousandths: 5000, unit: '', shop: 'Mercado', note: '' }
     await deviceA.itemService.addItems(deviceA.db, access, [oranges], { key: 'a' })
     await deviceA.itemService.addItems(deviceA.db, access, [{ ...oranges, note: 'maduras' }], { key: 'b' })
-    // As 0.2.0 has stored them.
+    // The digests as 0.2.0 stored them.
     assert.equal(await findDigest(access.ownerId, 'a'), 'xwSWV-EQWMM7m9_t4KrKCuHF8iLPjNOtdJIC7QdQk6M')
     assert.equal(await findDigest(access.ownerId, 'b'), 'qom7Ej6nvX74cn8iIRrPYl39LIbO1psyTp1g0AppiM4')
-    // The page's form adds up, of which the older server knows nothing: repeated there or here it is the same.
+    // The page's form merges, which 0.2.0 does not know about, so the merge flag must not affect the digest.
     await deviceA.itemService.addItems(deviceA.db, access, [buildItem('Sal')], { key: 'plain' })
     await deviceA.itemService.addItems(deviceA.db, access, [buildItem('Sal')], { key: 'merging', merge: true })
     assert.equal(await findDigest(access.ownerId, 'merging'), await findDigest(access.ownerId, 'plain'))

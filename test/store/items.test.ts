@@ -4,10 +4,10 @@ import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
 import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { buildItemContent, forEachEngine } from '../helper.ts'
 
-forEachEngine('what is done to items', engine => {
+forEachEngine('item operations', engine => {
   const { site, deviceA, deviceB, add, view, getItem, createAccountWithItems } = twoServerFixture(engine)
 
-  test('an item is ticked off and made to buy again, which says what it shall be', async () => {
+  test('ticking and unticking set a state instead of toggling it', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const done = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
@@ -22,10 +22,10 @@ forEachEngine('what is done to items', engine => {
   })
 
   if (engine === 'mariadb') {
-    test('a number that is taken, as Galera may give one out, is followed by the next: of lists and of items', async () => {
+    test('an auto-increment id collision, as Galera can cause, is retried for lists and items', async () => {
       const earlier = await createAccountWithItems('a')
       const { query } = site.database
-      // What is counted outlives the statement that fails.
+      // MyISAM keeps the count even when the statement fails.
       await query('create table tries (n int not null) engine = MyISAM')
       try {
         for (const [table, id] of [
@@ -53,7 +53,7 @@ forEachEngine('what is done to items', engine => {
     })
   }
 
-  test('many are ticked at once; those that are not there are told', async () => {
+  test('several items are ticked in one change, and missing ids are reported', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c', 'd')
     const [a = 0, b = 0, c = 0, d = 0] = ids
     await deviceA.itemService.tick(deviceA.db, access, { done: [c] })
@@ -72,7 +72,7 @@ forEachEngine('what is done to items', engine => {
     assert.equal((await getItem(access, d)).version, 1)
   })
 
-  test('a tick that is sent again is done once, by whichever server', async () => {
+  test('a tick replayed on another server is applied once', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const first = await deviceA.itemService.tick(deviceA.db, access, { done: [id] }, 'key')
@@ -83,7 +83,7 @@ forEachEngine('what is done to items', engine => {
     assert.deepEqual(await deviceB.itemService.tick(deviceB.db, access, { open: [id] }, 'key'), { status: 'reused' })
   })
 
-  test('plus and minus are deltas: both of two count', async () => {
+  test('concurrent increments and decrements are all applied', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     for (let round = 0; round < 10; round++) {
@@ -101,7 +101,7 @@ forEachEngine('what is done to items', engine => {
     assert.equal(Number(rows[0]?.quantidade), 17, 'the legacy column is the quantity rounded up')
   })
 
-  test('a quantity stays above nothing and within 9999', async () => {
+  test('a quantity stays above 0 and at most 9999', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     for (const delta of [-2000, 9_997_001, -1e12]) {
@@ -120,7 +120,7 @@ forEachEngine('what is done to items', engine => {
     )
   })
 
-  test('a row of the guide’s application is counted on from its whole number', async () => {
+  test('adjusting a legacy row starts from its integer quantity', async () => {
     const { access } = await createAccountWithItems()
     await site.database.query(
       `insert into compras (id_cliente, tipo, quantidade, local) values (${access.ownerId}, 'Pão', 3, 'Padaria')`
@@ -134,7 +134,7 @@ forEachEngine('what is done to items', engine => {
     assert.equal((await getItem(access, bread.id)).quantity, 4)
   })
 
-  test('what is removed meanwhile is missing, and nothing comes back', async () => {
+  test('ticking or adjusting a removed item reports it as missing and does not restore it', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     await deviceB.itemService.removeItems(deviceB.db, access, [id])
@@ -145,7 +145,7 @@ forEachEngine('what is done to items', engine => {
     assert.deepEqual((await view(access)).items, [])
   })
 
-  test('clearing takes exactly what was seen: what was unticked or changed meanwhile stays', async () => {
+  test('clearing keeps items that were unticked or changed since the client saw them', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c', 'd', 'e')
     const [a = 0, b = 0, c = 0, d = 0, e = 0] = ids
     await deviceA.itemService.tick(deviceA.db, access, { done: [a, b, c, d] })
@@ -165,7 +165,7 @@ forEachEngine('what is done to items', engine => {
     })
   })
 
-  test('clearing what is as nobody saw it, or is gone, uses no number of the list, and is the same each time', async () => {
+  test('clearing only changed or missing items records no change, and is repeatable', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b')
     const [a = 0, b = 0] = ids
     await deviceA.itemService.tick(deviceA.db, access, { done: [a, b] })
@@ -186,7 +186,7 @@ forEachEngine('what is done to items', engine => {
       missing: []
     })
     assert.equal((await view(access)).list.version, version)
-    // The key is free, and what was cleared with one is told, although nothing of it is there.
+    // The key is still unused. Once it has cleared items, a replay reports them although they are gone.
     const current = (await view(access)).items
     const cleared = await deviceA.itemService.clear(deviceA.db, access, current, 'k')
     assert.equal(cleared.status, 'done')
@@ -197,7 +197,7 @@ forEachEngine('what is done to items', engine => {
     assert.equal((await view(access)).list.version, version + 1)
   })
 
-  test('nobody reaches the items of another', async () => {
+  test('another account cannot read or change the items', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const otherAccount: ListAccess = createOwnerAccess(await site.addAccount())
@@ -219,7 +219,7 @@ forEachEngine('what is done to items', engine => {
     assert.deepEqual(await getItem(access, id), before)
   })
 
-  test('the first list is the same by its own number', async () => {
+  test('the first list is also addressable by its id', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const { list } = await view(access)
@@ -230,7 +230,7 @@ forEachEngine('what is done to items', engine => {
     assert.deepEqual(await view({ ...access, id: 0 }), await view(access))
   })
 
-  // The embedded database has no trips.
+  // The embedded database has no network round trips.
   if (engine === 'sqlite') return
   test('a list is read in one round trip', async () => {
     const { access } = await createAccountWithItems('Leite')

@@ -7,12 +7,12 @@ import { ManualClock } from '../helper/manual-clock.ts'
 import { createTestDatabase, forEachEngine, type Scope, type TestDatabase } from '../helper.ts'
 
 forEachEngine(
-  'the lock of a migration',
+  'the migration lease lock',
   engine => {
-    /** Statements that the database has not answered yet. */
+    /** Statements that the database has not responded to yet. */
     const pendingQueries = new Set<Promise<unknown>>()
 
-    /** As `leaseLock` of one host, by its own connection to the real database. */
+    /** Simulates one host, which calls `withLeaseLock` over its own connection to the real database. */
     const connectHost = async (t: Scope, { url }: TestDatabase, clock: ManualClock) => {
       const connection = await mysql.createConnection({ uri: String(url), rowsAsArray: true })
       t.after(() => connection.end())
@@ -35,7 +35,7 @@ forEachEngine(
       }
     }
 
-    /** Moves the clock on, which stands still while the database has something to answer. */
+    /** Advances the clock by up to `ms`, pausing it while a query is pending. */
     const advanceUntil = async (clock: ManualClock, ms: number, isFinished: () => boolean) => {
       for (let passed = 0; passed < ms && !isFinished(); passed += 150) {
         await clock.advance(150)
@@ -46,7 +46,7 @@ forEachEngine(
       }
     }
 
-    test('waits for as long as its holder renews it, however long, and says so once', async t => {
+    test('waits as long as the holder renews the lease, and reports the wait once', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
       const clock = new ManualClock()
       const [first, second] = [await connectHost(t, database, clock), await connectHost(t, database, clock)]
@@ -72,11 +72,11 @@ forEachEngine(
       assert.deepEqual(await first.run('select * from schema_lock'), [])
     })
 
-    test('is taken from a holder that died 15 s after its last sign of life, whatever its clock said', async t => {
+    test("is taken over 15 s after a dead holder's last renewal, whatever its clock said", async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
       const clock = new ManualClock()
       const survivor = await connectHost(t, database, clock)
-      await survivor.lock(async () => {}) // makes the table
+      await survivor.lock(async () => {}) // creates the table
       await survivor.run('insert into schema_lock values (1, ?, ?)', ['a-dead-holder', Date.now() + 86_400_000])
       let isDone = false
       const startedAt = clock.now()
@@ -92,9 +92,9 @@ forEachEngine(
   ['mariadb']
 )
 
-test('the lock of a migration is given up after ten minutes', async () => {
+test('waiting for the migration lease lock times out after ten minutes', async () => {
   const clock = new ManualClock()
-  // Another host renews its lease each time that this one looks.
+  // Another host renews its lease every time this one polls.
   let renewals = 0
   const run = async (sql: string) => {
     if (sql.startsWith('insert')) throw Object.assign(new Error('duplicate'), { errno: 1062 })

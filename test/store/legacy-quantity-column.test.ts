@@ -5,8 +5,11 @@ import { ACCOUNT_TABLES } from '../../src/store/tables.ts'
 import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
-/** As who follows the guide does in phpMyAdmin: the guide's column alone, on rows that have thousandths beside it. */
-forEachEngine('a whole number that was changed by hand', engine => {
+/**
+ * Simulates editing only the legacy `quantidade` column, as one would in phpMyAdmin, on rows that also have
+ * `thousandths`.
+ */
+forEachEngine('a manual edit of the legacy quantity column', engine => {
   const { site, deviceA, deviceB, add, createAccountWithItems, getItem, describeItems } = twoServerFixture(engine)
 
   const createItem = async (thousandths: number) => {
@@ -21,7 +24,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     return { where: access, id, setLegacyQuantity, readColumns }
   }
 
-  test('is the quantity, wherever the item is read', async () => {
+  test('overrides thousandths in item, list and search reads', async () => {
     const { where, id, setLegacyQuantity } = await createItem(1500)
     for (const quantity of [5, 1, 9999, 3]) {
       await setLegacyQuantity(quantity)
@@ -36,7 +39,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     )
   })
 
-  test('is the quantity in the copy that people take of their data; what has no thousandths has none there', async () => {
+  test("appears in the account's data export, where rows without thousandths export null", async () => {
     const { where, setLegacyQuantity } = await createItem(1500)
     await setLegacyQuantity(5)
     await site.database.query(
@@ -60,7 +63,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     )
   })
 
-  test('leaves the thousandths alone where it is the number that was written with them', async () => {
+  test('keeps thousandths when the column still equals their rounded-up value', async () => {
     for (const [thousandths, roundedUp] of [
       [1, 1],
       [999, 1],
@@ -80,7 +83,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     }
   })
 
-  test('is counted on from by + and −', async () => {
+  test('is the base for later increments and decrements', async () => {
     for (const [initial, manualQuantity, delta, expected] of [
       [1500, 5, 1000, 6000],
       [1500, 5, -500, 4500],
@@ -95,7 +98,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     }
   })
 
-  test('counts with all presses of two devices, and is what a quantity’s bounds are held against', async () => {
+  test('is the base for concurrent adjustments and for the bounds check', async () => {
     const { where, id, setLegacyQuantity } = await createItem(1500)
     await setLegacyQuantity(5)
     await Promise.all(
@@ -106,7 +109,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     assert.deepEqual(await deviceA.itemService.adjust(deviceA.db, where, id, -2000), { status: 'outOfBounds' })
   })
 
-  test('is what another addition adds to, an edit is held against, and a removal brings back', async () => {
+  test('is used by merging, by conflict detection and by undoing a removal', async () => {
     const { where, id, setLegacyQuantity } = await createItem(1500)
     await setLegacyQuantity(5)
     await deviceA.itemService.addItems(deviceA.db, where, [buildItem('Leite')], { merge: true })
@@ -121,7 +124,7 @@ forEachEngine('a whole number that was changed by hand', engine => {
     assert.deepEqual(await describeItems(where), ['Leite 4'])
   })
 
-  test('is something else that happened, for who would take back a quantity from before', async () => {
+  test('blocks the undo of an earlier quantity change, but not of a later one', async () => {
     const { where, id, setLegacyQuantity } = await createItem(1500)
     const before = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
     await setLegacyQuantity(7)

@@ -4,13 +4,13 @@ import { createOwnerAccess } from '../../src/lists/access.ts'
 import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
-forEachEngine('what is taken back', engine => {
+forEachEngine('undo', engine => {
   const { site, deviceA, deviceB, view, add, createAccountWithItems, createList, find, getItem, describeItems } =
     twoServerFixture(engine)
   const undo = (where: Parameters<typeof view>[0], version: number, key?: string) =>
     deviceB.history.undo(deviceB.db, where, version, key)
 
-  test('a removal: the item is back as it was, under its number', async () => {
+  test('restores a removed item unchanged, with its id', async () => {
     const { access, ids } = await createAccountWithItems('Leite', 'Pão')
     const [id = 0] = ids
     await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
@@ -25,7 +25,7 @@ forEachEngine('what is taken back', engine => {
     assert.deepEqual(await describeItems(access), ['Pão 2', '✓Leite 2'])
   })
 
-  test('ticks in a row at once, but not what else was done, nor what somebody changed since', async () => {
+  test('undoes a range of ticks at once, unless it includes another change or was overtaken', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c')
     const [a = 0, b = 0, c = 0] = ids
     const tick = async (done: number[]) =>
@@ -48,7 +48,7 @@ forEachEngine('what is taken back', engine => {
     assert.deepEqual((await describeItems(access)).sort(), ['a 2', '✓b 2', '✓c 2'], 'no tick was undone')
   })
 
-  test('a tick, an addition, a quantity, a clear, an edit, and the undo itself', async () => {
+  test('undoes a tick, an addition, an adjustment, a clear, an edit and an undo', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b')
     const [a = 0, b = 0] = ids
     const steps = [
@@ -80,7 +80,7 @@ forEachEngine('what is taken back', engine => {
     assert.equal((await undo(access, versions.at(-1) ?? 0)).status, 'done', 'a redone change can be undone again')
   })
 
-  test('but not what something later built on, nor what is too old, nor what is not there', async () => {
+  test('rejects a change that was overtaken, is too old or does not exist', async () => {
     const { access, ids } = await createAccountWithItems('a')
     const [a = 0] = ids
     const increment = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
@@ -100,7 +100,7 @@ forEachEngine('what is taken back', engine => {
     assert.deepEqual(await undo({ ...otherAccount, id: 'first' }, overtakenChange), { status: 'notThere' })
   })
 
-  test('by two at the same moment once, ten times out of ten', async () => {
+  test('two concurrent undos of one change apply once, in 10 rounds', async () => {
     const { access, ids } = await createAccountWithItems('a')
     const [a = 0] = ids
     for (let round = 0; round < 10; round++) {
@@ -111,7 +111,7 @@ forEachEngine('what is taken back', engine => {
     }
   })
 
-  test('all since a change, as one change that can be taken back itself', async () => {
+  test('undoSince reverts all later changes as one change, which can be undone too', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c')
     const [a = 0, b = 0, c = 0] = ids
     const startVersion = (await view(access)).list.version
@@ -130,7 +130,7 @@ forEachEngine('what is taken back', engine => {
     })
   })
 
-  test('all since is not taken back where that would leave what was moved on both lists, or on none', async () => {
+  test('undoSince is rejected across a move, which would duplicate or lose the item', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b')
     const [a = 0, b = 0] = ids
     const other = await createList(access.ownerId, 'Festa')
@@ -151,7 +151,7 @@ forEachEngine('what is taken back', engine => {
         'nothing changed'
       )
     }
-    // What came after the move can be taken back all at once, then the move, and then all of it is as it was.
+    // Undo the changes after the move, then the move itself. After that undoSince can restore the original state.
     assert.equal((await deviceA.history.undoSince(deviceA.db, other, targetVersion + 1)).status, 'done')
     assert.equal((await undo(access, getChangeVersion(moved))).status, 'done')
     assert.equal((await deviceA.history.undoSince(deviceA.db, access, sourceVersion)).status, 'done')
@@ -177,10 +177,10 @@ forEachEngine('what is taken back', engine => {
   })
 })
 
-forEachEngine('the history of a list', engine => {
+forEachEngine('list history', engine => {
   const { site, deviceA, deviceB, view, add, createAccountWithItems, getItem, describeItems } = twoServerFixture(engine)
 
-  test('tells who did what, the latest first, a page at a time', async () => {
+  test('lists changes with their author, newest first, in pages', async () => {
     const { access, ids } = await createAccountWithItems('a')
     const [a = 0] = ids
     for (let n = 0; n < 6; n++) await deviceA.itemService.adjust(deviceA.db, access, a, 1000)
@@ -200,7 +200,7 @@ forEachEngine('the history of a list', engine => {
     assert.deepEqual((await deviceB.history.getPage(deviceB.db, otherAccount)).entries, [])
   })
 
-  test('shows it as it was after any change', async () => {
+  test('reconstructs the list at any version', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b')
     const [a = 0] = ids
     const states = [await describeItems(access)]
@@ -225,7 +225,7 @@ forEachEngine('the history of a list', engine => {
       assert.equal(await deviceB.history.findSnapshot(deviceB.db, access, version), undefined)
   })
 
-  test('that releases before wrote is read alike', async () => {
+  test('reads and undoes changes in the legacy detail format', async () => {
     const { access, ids } = await createAccountWithItems('a')
     const [a = 0] = ids
     const { list } = await view(access)
@@ -252,7 +252,7 @@ forEachEngine('the history of a list', engine => {
     assert.equal((await getItem(access, id)).thousandths, 3000)
   })
 
-  test('gives programs what changed since, with what is gone', async () => {
+  test('returns the changed and removed items since a version, or the full list if history is missing', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c')
     const [a = 0, b = 0, c = 0] = ids
     const since = async (version: number) => {

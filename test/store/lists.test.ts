@@ -14,7 +14,7 @@ forEachEngine('lists', engine => {
     return lists.map(({ name, isFirst, open, done }) => [name, isFirst, open, done])
   }
 
-  test('are made, named, put away, taken back, removed and restored, each once for its key', async () => {
+  test('can be created, renamed, archived, unarchived, deleted and restored, idempotently', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c')
     await deviceA.itemService.tick(deviceA.db, access, { done: [ids[0] ?? 0] })
     const { ownerId: accountId } = access
@@ -66,7 +66,7 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await deviceB.lists.findRecentlyRemoved(deviceB.db, accountId), [])
   })
 
-  test('the first one is there before it was written to, and is neither put away nor removed', async () => {
+  test('the first list exists before any write, and cannot be archived or deleted', async () => {
     const accountId = await site.addAccount()
     assert.deepEqual(await summariseLists(accountId), [['', true, 0, 0]])
     const first = createOwnerAccess(accountId)
@@ -80,7 +80,7 @@ forEachEngine('lists', engine => {
     ])
   })
 
-  test('are nobody else’s, in any way', async () => {
+  test('cannot be read or changed by another account', async () => {
     const { access } = await createAccountWithItems('a')
     const ownersList = await createList(access.ownerId, 'Festa')
     const intruderAccess = createOwnerAccess(await site.addAccount(), ownersList.id)
@@ -113,7 +113,7 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await deviceA.lists.restore(deviceA.db, intruderAccess), noList)
   })
 
-  test('are not filled from what is empty: no number is used, unless a program keeps the key for it', async () => {
+  test('filling from an empty list records no change, except in strict mode, which stores the key', async () => {
     const { access } = await createAccountWithItems('leite')
     const { ids } = await createAccountWithItems('nada')
     const target = await createList(access.ownerId, 'Outra')
@@ -121,7 +121,7 @@ forEachEngine('lists', engine => {
     const before = await currentVersion()
     assert.deepEqual(await deviceA.itemService.fill(deviceA.db, access, target.id, 'k'), { status: 'nothing' })
     assert.deepEqual(await deviceB.itemService.fill(deviceB.db, access, target.id, 'k'), { status: 'nothing' })
-    // Nor are items copied that are gone, or another's.
+    // Copying missing items, or another account's, records no change either.
     assert.deepEqual(await deviceB.itemService.copy(deviceB.db, target, [...ids, 999_999], access.id, 'c'), {
       status: 'nothing'
     })
@@ -134,7 +134,7 @@ forEachEngine('lists', engine => {
     assert.equal((await deviceB.itemService.fill(deviceB.db, access, target.id, 'k')).status, 'done')
   })
 
-  test('are filled from a template, twice what is there already', async () => {
+  test('filling from a template merges with existing items and can be undone', async () => {
     const { access } = await createAccountWithItems('Leite')
     const template = await createList(access.ownerId, 'O costume')
     await deviceA.lists.setTemplate(deviceA.db, template, true)
@@ -154,7 +154,7 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await deviceA.itemService.fill(deviceA.db, template, template.id), { status: 'sameList' })
   })
 
-  test('give and take items from two sides at once, and none is lost or doubled', async () => {
+  test('concurrent moves in both directions neither lose nor duplicate an item', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c', 'd')
     const other = await createList(access.ownerId, 'Outra')
     for (let round = 0; round < scaledCaseCount(8); round++) {
@@ -172,7 +172,7 @@ forEachEngine('lists', engine => {
     }
   })
 
-  test(`are ${MAX_LISTS} at most`, async () => {
+  test(`are limited to ${MAX_LISTS} per account, except when restoring one`, async () => {
     const accountId = await site.addAccount()
     for (let n = 0; n < MAX_LISTS; n += 50) {
       const rows = Array.from({ length: 50 }, (_, i) => `(${accountId}, 'l${n + i}', 1, 1)`).join()
@@ -190,9 +190,9 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await deviceA.lists.create(deviceA.db, accountId, { name: 'y' }), { status: 'tooManyLists' })
   })
 
-  // SQLite runs its transactions one after the other.
+  // SQLite runs one transaction at a time.
   if (engine !== 'sqlite') {
-    test('a list that is deleted in the middle of a request to restore it loses no item', async () => {
+    test('a list deleted during a request to restore it loses no item', async () => {
       const where = await createList(await site.addAccount(), 'Festa')
       await add(where, buildItem('Bolo'))
       await deviceA.lists.rename(deviceA.db, where, 'Natal')

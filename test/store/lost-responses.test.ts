@@ -9,9 +9,9 @@ import { createStoreFixture } from '../helper/store-fixture.ts'
 import { createTestDatabase, forEachEngine, startTcpProxy } from '../helper.ts'
 
 forEachEngine(
-  'a change whose answer is lost',
+  'a change whose database response is lost',
   engine => {
-    test('is made once, and told as done', async t => {
+    test('is applied once and reported as done', async t => {
       const database = await createTestDatabase(t, engine)
       const port = Number(new URL(database.url as string).port)
       let key = ''
@@ -67,7 +67,8 @@ forEachEngine(
         move: ({ id }, k) => itemService.move(db(), where, [id], otherList.listId, k),
         'add with merge': (_, k) => itemService.addItems(db(), where, [buildItem('Leite')], { merge: true, key: k })
       }
-      // Once without losses, so that every statement is prepared: a key and what follows are then a piece each.
+      // Warm up without losses, so that every statement is prepared. The key and the statement after it then arrive as
+      // one chunk each.
       for (const [name, applyChange] of Object.entries({ ...simpleChanges, ...complexChanges })) {
         assert.equal((await applyChange(await addTickedItem(), `warm ${name}`)).status, 'done')
       }

@@ -6,7 +6,7 @@ import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { scaledCaseCount } from '../helper/quick-run.ts'
 import { forEachEngine } from '../helper.ts'
 
-/** What the model knows of an item. */
+/** An item as the model tracks it. */
 interface ModelItem {
   type: string
   thousandths: number
@@ -18,11 +18,11 @@ type State = ReadonlyMap<number, ModelItem>
 interface ModelChange {
   undoneBy?: number
   undoes?: number
-  /** Of a move: the other list and the number there. */
+  /** For a move: the other list, and the version of the matching change there. */
   pair?: { list: 0 | 1; version: number }
 }
 
-/** A list as it was after each of its changes, and what is remembered of these. */
+/** The model of a list: its state after each change, and the undo links between the changes. */
 class ModelList {
   states: State[] = [new Map(), new Map()]
   changes: ModelChange[] = [{}, {}]
@@ -48,7 +48,7 @@ const isSame = (a: ModelItem | undefined, b: ModelItem | undefined) => JSON.stri
 
 type Model = [ModelList, ModelList]
 
-/** What one device saw of one list when it looked last. */
+/** A device's last read of a list. */
 interface DeviceView {
   version: number
   items: Map<number, ModelItem & { version: number }>
@@ -56,7 +56,7 @@ interface DeviceView {
 
 interface RealSystem {
   lists: [ListAccess, ListAccess]
-  /** By device and list. */
+  /** Indexed by device, then by list. */
   views: DeviceView[][]
 }
 
@@ -64,16 +64,16 @@ interface Step {
   action: 'refresh' | 'add' | 'tick' | 'untick' | 'plus' | 'edit' | 'remove' | 'clear' | 'undo' | 'move'
   device: 0 | 1
   list: 0 | 1
-  /** Which of those that it saw, how much, how long ago: each step takes what it needs. */
+  /** Selects the item or, for an undo, the version. Each action uses `pick` and `amount` as it needs. */
   pick: number
   amount: number
-  /** It looks at the list first; else it acts on what it saw before. */
+  /** Whether the device reads the list first. Otherwise it acts on its earlier view. */
   refreshesFirst: boolean
-  /** The request is sent a second time, through the other server. */
+  /** Whether the request is replayed through the other server. */
   isRepeated: boolean
 }
 
-/** Adds what a change touched back to what it was; undefined where something else happened to the same since. */
+/** Reverts the change from `before` to `after`. Returns undefined if the same fields or items have changed since. */
 function revertChange(state: State, before: State, after: State): Map<number, ModelItem> | undefined {
   const next = new Map(state)
   for (const id of new Set([...before.keys(), ...after.keys()])) {
@@ -95,7 +95,7 @@ function revertChange(state: State, before: State, after: State): Map<number, Mo
 
 const RUNS = { sqlite: scaledCaseCount(800), mariadb: scaledCaseCount(100), postgres: scaledCaseCount(100) }
 
-forEachEngine('random doings of two devices on two servers', engine => {
+forEachEngine('random operations by two devices on two servers', engine => {
   const { deviceA, deviceB, site, add, createList } = twoServerFixture(engine)
   const devices = [deviceA, deviceB] as const
 
@@ -114,7 +114,7 @@ forEachEngine('random doings of two devices on two servers', engine => {
 
   let keyCount = 0
 
-  /** Does it, and says what the model makes of it: what the device is told. */
+  /** Runs the step on the real store, checks its result against the model, and updates the model. */
   const runStep = async (model: Model, real: RealSystem, step: Step): Promise<void> => {
     const { action, device, list, amount, pick } = step
     const where = real.lists[list]
@@ -157,7 +157,7 @@ forEachEngine('random doings of two devices on two servers', engine => {
         return
       }
       case 'plus': {
-        // By nothing nobody steps.
+        // A delta of zero never occurs.
         const delta = amount - 1500 || 1
         const thousandths = (currentItem?.thousandths ?? 1) + delta
         const isOutOfBounds = thousandths < 1 || thousandths > 9_999_000
@@ -169,7 +169,7 @@ forEachEngine('random doings of two devices on two servers', engine => {
         return
       }
       case 'edit': {
-        // One field as it was seen, the other whatever it was.
+        // The name is edited conditionally, and the note unconditionally.
         const [type, note] = [`t${amount}`, `n${amount}`]
         const isConflict =
           currentItem !== undefined &&
@@ -208,7 +208,7 @@ forEachEngine('random doings of two devices on two servers', engine => {
         await sendAndCheck(isNoOp ? 'nothing' : 'done', ({ itemService, db }) =>
           itemService.clear(db, where, toClear, key)
         )
-        // No number of the list is used for that.
+        // A no-op uses no list version.
         if (isNoOp) return
         modelList.record(next)
         return
@@ -230,12 +230,12 @@ forEachEngine('random doings of two devices on two servers', engine => {
     }
   }
 
-  /** What an undo comes to in the model. */
+  /** Applies an undo to the model, and returns the expected status. */
   const undo = (model: Model, list: 0 | 1, version: number): string => {
     const modelList = model[list]
     const change = modelList.changes[version]
     const [before, after] = [modelList.states[version - 1], modelList.states[version]]
-    // The first change made the list.
+    // Version 1 created the list.
     if (version < 2 || !change || !before || !after) return 'notThere'
     const isNoOp = [...new Set([...before.keys(), ...after.keys()])].every(id => isSame(before.get(id), after.get(id)))
     if (isNoOp) return 'notThere'
@@ -326,7 +326,7 @@ forEachEngine('random doings of two devices on two servers', engine => {
   let accountId = 0
   let runs = 0
 
-  test(`come to what a model comes to, and the history tells each state, ${RUNS[engine]} times`, async () => {
+  test(`match the model, and the history reproduces past states, in ${RUNS[engine]} runs`, async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.commands([step.map(generated => new StepCommand(generated))], { maxCommands: 14, size: '+1' }),

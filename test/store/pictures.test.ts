@@ -26,7 +26,7 @@ forEachEngine('pictures and their files', engine => {
   const folder = createFilesDir()
   const openSharedFolder = () =>
     openFileStore({ path: folder, isOwn: true, limitMs: 60_000 }, { onStatusChange() {}, onCorruptFile() {} })
-  /** Two web servers on one folder. */
+  /** Two web servers that share one folder. */
   const files = [openSharedFolder(), openSharedFolder()] as const
   after(() => {
     for (const fileStore of files) fileStore.close()
@@ -52,7 +52,7 @@ forEachEngine('pictures and their files', engine => {
   }
   const isIntact = async (hash: string) => hashPicture(await readFile(filePath(hash))) === hash
 
-  test('a file that a row names is never swept, however old; one that none names is, after a day', async () => {
+  test('the sweep never deletes a referenced file, and deletes an unreferenced one after a day', async () => {
     const { access, ids } = await createAccountWithItems('iogurte')
     const { hash } = await addPhoto(access, ids[0] as number)
     const orphan = (await files[0].write([Buffer.from('of a write that failed')]))[0] ?? ''
@@ -63,7 +63,8 @@ forEachEngine('pictures and their files', engine => {
     const remaining = await listPictureFiles(folder)
     assert.ok(remaining.includes(hash) && !remaining.includes(orphan))
     assert.ok(await isIntact(hash))
-    // What a writer left that died is no file; what a sweep left that died is put back where it is named, and taken away else.
+    // Leftovers of crashes: a writer's draft is deleted, and a file that a sweep set aside is restored if it is
+    // referenced.
     await rename(filePath(hash), `${filePath(hash)}.aside`)
     await writeFile(`${filePath(hash)}.0123456789ab.draft`, 'half')
     assert.ok(await files[1].read(hash), 'a file that was set aside is still readable')
@@ -73,7 +74,7 @@ forEachEngine('pictures and their files', engine => {
     assert.ok(!(await listPictureFiles(folder)).some(name => name.endsWith('.draft')))
   })
 
-  test('a picture that was taken off is kept as long as that can be undone, and then forgotten', async () => {
+  test('a removed picture is kept while the removal can be undone, and then deleted', async () => {
     const { access, ids } = await createAccountWithItems('leite')
     const id = ids[0] as number
     const { hash } = await addPhoto(access, id)
@@ -81,7 +82,7 @@ forEachEngine('pictures and their files', engine => {
     const removed = await pictureServiceOn(0).remove(deviceA.db, access, id, hash)
     await sweepOn(0)
     assert.notEqual((await rows())[0]?.unnamed_since, null)
-    // Of long ago by its row, and of today by its history.
+    // The row looks long unreferenced, but a recent change still refers to the picture.
     await site.database.query(`update pictures set unnamed_since = 1 where hash = '${hash}'`)
     await sweepOn(1)
     assert.equal((await rows()).length, 1)
@@ -101,14 +102,14 @@ forEachEngine('pictures and their files', engine => {
     assert.ok(!(await listPictureFiles(folder)).includes(hash))
   })
 
-  test('the same picture is added while it is swept: whoever was told that it is there finds it', async () => {
+  test('a picture that is uploaded again during a sweep is not lost', async () => {
     const { access, ids } = await createAccountWithItems(
       ...Array.from({ length: scaledCaseCount(12) }, (_, n) => `artigo ${n}`)
     )
     const jpeg = await createPhoto({ width: 60, height: 40 })
     for (const id of ids) {
       const { hash } = await addPhoto(access, id, jpeg)
-      // Nobody's, and old: what a sweep looks for. And just then somebody adds it.
+      // Make the file old and unreferenced, so that the sweep targets it, and then upload it concurrently.
       await pictureServiceOn(0).remove(deviceA.db, access, id, hash)
       await site.database.query(`delete from pictures where hash = '${hash}'`)
       await ageFiles()
@@ -133,7 +134,7 @@ forEachEngine('pictures and their files', engine => {
     assert.ok(await isIntact(hash))
   })
 
-  test('two devices add one each to an item that has room for one: the item has three', async () => {
+  test("two concurrent uploads for an item's last free slot leave it with three pictures", async () => {
     const { access, ids } = await createAccountWithItems('pão')
     const id = ids[0] as number
     await addPhoto(access, id)
@@ -146,7 +147,7 @@ forEachEngine('pictures and their files', engine => {
     assert.equal(parsePictureHashes((await getItem(access, id)).pictures).length, 3)
   })
 
-  test('pictures move with their item, are copied with it, and last when it is merged', async () => {
+  test('pictures follow their item through a move, a copy and a merge', async () => {
     const { access, ids } = await createAccountWithItems('queijo')
     const id = ids[0] as number
     const { hash } = await addPhoto(access, id)
@@ -157,7 +158,7 @@ forEachEngine('pictures and their files', engine => {
     const copied = (await deviceB.itemService.findListView(deviceB.db, other))?.items[0]
     assert.deepEqual(parsePictureHashes(copied?.pictures), [hash])
     assert.ok(await pictureServiceOn(1).findFileName(deviceB.db, other, hash, false))
-    // More of it on the other list: what is there stays, and what comes fills it up; undone, it is as it was.
+    // Merging keeps the target's pictures and appends the new ones. Undo restores the earlier set.
     const { hash: second } = await addPhoto(access, id)
     const { hash: otherHash } = await addPhoto(other, copied?.id as number)
     const merged = await deviceA.itemService.copy(deviceA.db, access, [id], other.id, undefined, { merge: true })
@@ -174,7 +175,7 @@ forEachEngine('pictures and their files', engine => {
     assert.deepEqual(parsePictureHashes((await getItem(other, id)).pictures), [hash, second])
   })
 
-  test('an item that is brought back after its list was handed over has its picture', async () => {
+  test('an item restored after its list changed owner keeps its picture', async () => {
     const { access, ids } = await createAccountWithItems('queijo')
     const { hash } = await addPhoto(access, ids[0] as number)
     const removed = await deviceA.itemService.removeItems(deviceA.db, access, ids)

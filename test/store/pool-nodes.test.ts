@@ -4,7 +4,7 @@ import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { ConnectionLost } from '../../src/store/pool/errors.ts'
 import { clock, createFakePool, deadlineInOneSecond, fillPool, NEVER_MS } from '../helper/fake-pool.ts'
 
-test('a node that falls silent is given up: whoever waits on it is told, and the other nodes are left alone', async () => {
+test("an unresponsive node's connections are closed and their statements fail, while other nodes are unaffected", async () => {
   const reportedNodes: string[] = []
   const { pool, connections } = createFakePool({
     maxSize: 6,
@@ -16,7 +16,7 @@ test('a node that falls silent is given up: whoever waits on it is told, and the
   await fillPool(pool, 6)
   await clock.advance(20)
   assert.equal(pool.gauges.watching, 2)
-  // Four of the six are left, two to each node, in whatever order.
+  // Four of the six connections are free, two per node, in any order.
   const held = await Promise.all([1, 2, 3, 4].map(() => pool.acquire(deadlineInOneSecond())))
   const [hung, other] = ['node0', 'node1'].map(name => held.find(({ node }) => node === name))
   assert.ok(hung && other)
@@ -32,7 +32,7 @@ test('a node that falls silent is given up: whoever waits on it is told, and the
   assert.equal(other.isClosed(), false)
 })
 
-test('a node that takes its time is left alone, as long as it gives a sign of life', async () => {
+test('a slow node stays in use as long as it responds to pings', async () => {
   const { pool, connections } = createFakePool({
     heartbeatIntervalMs: 10,
     unresponsiveAfterMs: 50,
@@ -48,7 +48,7 @@ test('a node that takes its time is left alone, as long as it gives a sign of li
   assert.equal(busy.isClosed(), false)
 })
 
-test('a node that answers on other connections is not silent; another of them is kept to ask it', async () => {
+test('a node that responds on other connections is not reported, and its dead ping connection is replaced', async () => {
   const reportedNodes: string[] = []
   const { pool, connections } = createFakePool({
     maxSize: 3,
@@ -75,7 +75,7 @@ test('a node that answers on other connections is not silent; another of them is
   assert.deepEqual(reportedNodes, [])
 })
 
-test('a node that returned has its share of the connections again within a minute', async () => {
+test('a recovered node regains a share of the connections within a minute', async () => {
   let isNodeDown = true
   const { pool, connections } = createFakePool({
     maxSize: 10,

@@ -4,7 +4,7 @@ import type { DbConnection } from '../../src/store/connection.ts'
 import { NoConnection } from '../../src/store/pool/errors.ts'
 import { advanceUntilSettled, clock, createFakePool, deadlineInOneSecond, FakeConnection } from '../helper/fake-pool.ts'
 
-test('a connection that is late is asked for again, as it may be on its way to a dead node', async () => {
+test('a slow connection attempt is duplicated, because it may be going to a dead node', async () => {
   const arrivals: ((connection: DbConnection) => void)[] = []
   const { pool } = createFakePool({
     maxSize: 1,
@@ -23,7 +23,7 @@ test('a connection that is late is asked for again, as it may be on its way to a
   assert.equal(pool.gauges.open, 1)
 })
 
-test('while connections are late only one more at a time is tried, however many wait', async () => {
+test('while connection attempts hang, only one extra is started per interval, however many callers wait', async () => {
   let attempts = 0
   const { pool } = createFakePool({
     maxSize: 5,
@@ -40,7 +40,7 @@ test('while connections are late only one more at a time is tried, however many 
   assert.ok(attempts > 5 && attempts <= 5 + 300 / 40, `${attempts} attempts`)
 })
 
-test('while connections are refused they are tried one at a time and less and less often, however many wait', async () => {
+test('while connections are refused, attempts are made one at a time with backoff, however many callers wait', async () => {
   const attempts: number[] = []
   let isUp = false
   const { pool } = createFakePool({
@@ -52,7 +52,7 @@ test('while connections are refused they are tried one at a time and less and le
       return new FakeConnection('node')
     }
   })
-  // As requests do: whoever is told that it failed comes again.
+  // Retry after each failure, as requests do.
   const acquireWithRetry = async (): Promise<unknown> => {
     try {
       return await pool.acquire(clock.now() + 15_000)
@@ -62,7 +62,7 @@ test('while connections are refused they are tried one at a time and less and le
   }
   const waiting = Array.from({ length: 10 }, acquireWithRetry)
   await clock.advance(600)
-  // Five at once, before the first refusal. After five refusals the next are 250 ms apart, give or take a quarter.
+  // Five attempts start before the first failure. After five failures, attempts are 250 ms apart, with 25% jitter.
   assert.ok(attempts.length >= 6 && attempts.length <= 8, `${attempts.length} attempts`)
   await clock.advance(5000)
   const pauses = attempts.slice(5).map((at, n) => at - (attempts[n + 4] as number))
@@ -76,7 +76,7 @@ test('while connections are refused they are tried one at a time and less and le
   assert.ok(connection instanceof FakeConnection, 'waiting callers are served after recovery')
 })
 
-test('who waits for a new connection takes one that comes free before', async () => {
+test('a caller waiting for a new connection takes one that is released sooner', async () => {
   const first = new FakeConnection('node1')
   let attempts = 0
   const { pool } = createFakePool({

@@ -11,7 +11,7 @@ import {
   loseConnection
 } from '../helper/fake-pool.ts'
 
-test('a pool keeps connections open beyond those that are asked for', async () => {
+test('the pool keeps a minimum number of connections open', async () => {
   const { pool, connections } = createFakePool({ maxSize: 5, minSize: 2 })
   pool.release(await pool.acquire(deadlineInOneSecond()))
   await clock.advance(1)
@@ -25,7 +25,7 @@ test('a pool keeps connections open beyond those that are asked for', async () =
   assert.equal(connections.length, 2)
 })
 
-test('a pool puts another connection in the place of one that broke while idle', async () => {
+test('the pool replaces a connection that broke while idle', async () => {
   const { pool, connections } = createFakePool({ maxSize: 5, minSize: 2 })
   pool.release(await pool.acquire(deadlineInOneSecond()))
   await clock.advance(1)
@@ -36,7 +36,7 @@ test('a pool puts another connection in the place of one that broke while idle',
   assert.equal(connections.length, 3)
 })
 
-test('a pool asks for no connection that nobody waits for while none can be had', async () => {
+test('the pool opens no spare connections while connecting fails', async () => {
   let attempts = 0
   const { pool } = createFakePool({
     maxSize: 5,
@@ -52,7 +52,7 @@ test('a pool asks for no connection that nobody waits for while none can be had'
   assert.equal(attempts, before)
 })
 
-test('a pool hands its connections out in turn, so that each node answers its share', async () => {
+test('the pool hands out connections round robin, so that each node gets its share', async () => {
   const { pool } = createFakePool()
   const [a, b] = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
   pool.release(a)
@@ -62,7 +62,7 @@ test('a pool hands its connections out in turn, so that each node answers its sh
   assert.equal(await pool.acquire(deadlineInOneSecond()), b)
 })
 
-test('a pool never opens more connections than its size, and whoever waits gets the first that is free', async () => {
+test('the pool never exceeds its size, and a waiting caller gets the first free connection', async () => {
   const { pool, connections } = createFakePool()
   const [a] = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
   const waiting = pool.acquire(deadlineInOneSecond())
@@ -72,7 +72,7 @@ test('a pool never opens more connections than its size, and whoever waits gets 
   assert.equal(connections.length, 2)
 })
 
-test('waiting for a connection ends at the deadline', async () => {
+test('waiting for a connection times out at the deadline', async () => {
   const { pool } = createFakePool({ maxSize: 1 })
   await pool.acquire(deadlineInOneSecond())
   const startedAt = clock.now()
@@ -82,7 +82,7 @@ test('waiting for a connection ends at the deadline', async () => {
   assert.equal(pool.gauges.waiting, 0)
 })
 
-test('a full queue refuses at once', async () => {
+test('a full wait queue rejects immediately', async () => {
   const { pool } = createFakePool({ maxSize: 1, queueLimit: 1 })
   await pool.acquire(deadlineInOneSecond())
   const first = pool.acquire(deadlineInOneSecond())
@@ -90,7 +90,7 @@ test('a full queue refuses at once', async () => {
   await assert.rejects(advanceUntilSettled(first), NoConnection)
 })
 
-test('a connection in doubt is destroyed, and its place goes to whoever waits', async () => {
+test('a discarded connection is destroyed, and a waiting caller gets a new one', async () => {
   const { pool, connections } = createFakePool({ maxSize: 1 })
   const a = await pool.acquire(deadlineInOneSecond())
   const waiting = pool.acquire(deadlineInOneSecond())
@@ -99,7 +99,7 @@ test('a connection in doubt is destroyed, and its place goes to whoever waits', 
   assert.equal(connections[0]?.isDead, true)
 })
 
-test('after one connection was lost, its idle siblings are asked before they are used', async () => {
+test('after a connection is lost, idle connections are checked before use', async () => {
   const { pool, connections } = createFakePool()
   const [a, b] = [await pool.acquire(deadlineInOneSecond()), await pool.acquire(deadlineInOneSecond())]
   pool.release(b)
@@ -109,7 +109,7 @@ test('after one connection was lost, its idle siblings are asked before they are
   assert.equal(connections[1]?.checks, 1)
 })
 
-test('a connection that does not answer when it is asked is replaced', async () => {
+test('a connection that fails its check is replaced', async () => {
   const { pool, connections } = createFakePool({ checkAfterIdleMs: 0 })
   const a = await pool.acquire(deadlineInOneSecond())
   pool.release(a)
@@ -119,7 +119,7 @@ test('a connection that does not answer when it is asked is replaced', async () 
   assert.equal(connections[0].isDead, true)
 })
 
-test('a caller with no time left gives an unchecked connection back as it was', async () => {
+test('a caller with no time for the check leaves the connection untouched', async () => {
   const { pool, connections } = createFakePool({ maxSize: 1, checkAfterIdleMs: 0 })
   pool.release(await pool.acquire(deadlineInOneSecond()))
   const checks = connections[0]?.checks
@@ -129,7 +129,7 @@ test('a caller with no time left gives an unchecked connection back as it was', 
   assert.equal((await pool.acquire(deadlineInOneSecond())).node, 'node1')
 })
 
-test('a caller in a hurry does not have a node called silent', async () => {
+test("a check cut short by the caller's deadline does not mark the node as unresponsive", async () => {
   const { pool, connections } = createFakePool({
     maxSize: 3,
     minSize: 2,
@@ -154,7 +154,7 @@ test('a connection that breaks while idle is never handed out', async () => {
   assert.equal((await pool.acquire(deadlineInOneSecond())).node, 'node2')
 })
 
-test('a failure to connect is told as such and does not use up a place', async () => {
+test('a connect failure is reported as such and does not use up a pool slot', async () => {
   let shouldFail = true
   const { pool } = createFakePool({
     maxSize: 1,
@@ -169,14 +169,14 @@ test('a failure to connect is told as such and does not use up a place', async (
   assert.equal((await advanceUntilSettled(pool.acquire(deadlineInOneSecond()))).node, 'node1')
 })
 
-test('an old connection is closed when it comes back, so that a node that returned gets its share', async () => {
+test('an expired connection is closed on release, so that a recovered node gets its share', async () => {
   const { pool, connections } = createFakePool({ maxAgeMs: -1 })
   pool.release(await pool.acquire(deadlineInOneSecond()))
   assert.equal(connections[0]?.isDead, true)
   assert.equal(pool.gauges.open, 0)
 })
 
-test('closing waits for the busy connections, ends them at the latest after its time, and refuses newcomers', async () => {
+test('close waits for busy connections until its timeout, and rejects new callers', async () => {
   const { pool, connections } = createFakePool()
   const a = await pool.acquire(deadlineInOneSecond())
   const closing = pool.close(1000)
@@ -191,8 +191,8 @@ test('closing waits for the busy connections, ends them at the latest after its 
   assert.equal(stuck.connections[0]?.isDead, true)
 })
 
-test('of idle connections that are all dead, one costs a wait; the others are not asked, and a new one is opened', async () => {
-  // Behind a balancer that vanished every node's connections are dead.
+test('when all idle connections are dead, only one is checked before a new one is opened', async () => {
+  // After a balancer has disappeared, the connections to every node are dead.
   const { pool, connections } = createFakePool({
     maxSize: 10,
     checkTimeoutMs: 150,

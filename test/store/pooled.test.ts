@@ -11,7 +11,7 @@ import { sessions } from '../../src/store/tables.ts'
 
 const causalTimeout = new Error('1205')
 
-/** Work on one connection to nowhere, whose answers a test decides, and the events it caused. */
+/** Creates a session on one fake connection whose results come from `run`, and records the events that it emits. */
 function createSession(
   t: { after(fn: () => unknown): void },
   run: DbConnection['run'],
@@ -61,7 +61,7 @@ const read = { sql: 'select 1', params: [] }
 const write = async (db: DbSession) => db.delete(sessions).where(undefined)
 const emptyResult = { rows: [], affectedRows: 0 }
 
-/** Fails with each of these in turn, then answers. */
+/** Returns a `run` that throws each of these errors in turn, and then succeeds. */
 function failWith(...errors: Error[]): DbConnection['run'] {
   return async () => {
     const error = errors.shift()
@@ -70,7 +70,7 @@ function failWith(...errors: Error[]): DbConnection['run'] {
   }
 }
 
-test('reads that wait for causality are counted with their time; writes, and reads that do not wait, are not', async t => {
+test('causal reads are counted and timed, but writes and non-causal reads are not', async t => {
   const slow: DbConnection['run'] = () => new Promise(resolve => setTimeout(() => resolve(emptyResult), 20))
   const { db, pooled } = createSession(t, slow)
   await db.selectRaw(read)
@@ -82,7 +82,7 @@ test('reads that wait for causality are counted with their time; writes, and rea
   assert.equal(nonCausal.pooled.causalReads.total, 0)
 })
 
-test('the first read of a piece of work waits for causality, the next ones on that node need not', async t => {
+test("only a session's first read on a node is a causal read", async t => {
   const caughtUp: unknown[] = []
   const { db, pooled } = createSession(t, async (_sql, _params, _ms, options) => {
     caughtUp.push(options?.isCaughtUp)
@@ -92,7 +92,7 @@ test('the first read of a piece of work waits for causality, the next ones on th
   await db.selectRaw(read)
   assert.deepEqual(caughtUp, [false, true])
   assert.equal(pooled.causalReads.total, 1)
-  // As when the next connection leads to another node.
+  // Simulate an earlier read on another node.
   db.caughtUpNode = 'node2'
   await db.selectRaw(read)
   assert.deepEqual(caughtUp.at(-1), false)
@@ -100,7 +100,7 @@ test('the first read of a piece of work waits for causality, the next ones on th
   assert.equal(pooled.causalReads.total, 2)
 })
 
-test('after a write, or when news count, a piece of work waits for causality again: a write may have gone to another node', async t => {
+test('a read is causal again after a write, which may have gone to another node, or when a fresh read is required', async t => {
   const lost = new ConnectionLost(new Error('gone'))
   let failure: Error | undefined
   const { db, pooled } = createSession(t, async sql => {
@@ -124,7 +124,7 @@ test('after a write, or when news count, a piece of work waits for causality aga
   assert.equal(await countCausalWaits(() => assert.rejects(pooled.transaction(db, run => run('update', [], false)))), 1)
 })
 
-test('a read whose node did not catch up in time is told, with the request, and tried again', async t => {
+test('a causal read timeout is reported with the request id, and retried', async t => {
   const { db, eventLog } = createSession(t, failWith(causalTimeout))
   await db.selectRaw(read)
   assert.deepEqual(eventLog, [
@@ -133,7 +133,7 @@ test('a read whose node did not catch up in time is told, with the request, and 
   ])
 })
 
-test('an unknown commit is resolved by a write that was run again, not by a read', async t => {
+test('a retried write resolves an unknown commit, but a retried read does not', async t => {
   const lost = () => new ConnectionLost(new Error('gone'))
   const reading = createSession(t, failWith(lost()))
   await reading.db.selectRaw(read)
@@ -147,7 +147,7 @@ test('an unknown commit is resolved by a write that was run again, not by a read
   ])
 })
 
-test('a statement for which no time is left is not sent, and its connection goes back unharmed', async t => {
+test('a statement past its deadline is not sent, and its connection returns to the pool', async t => {
   let sent = 0
   const { db, pooled } = createSession(t, async () => {
     sent++
@@ -163,7 +163,7 @@ test('a statement for which no time is left is not sent, and its connection goes
   assert.equal(pooled.pool.gauges.idle, 1)
 })
 
-test('a transaction that lost to another is rolled back and its connection kept, one that lost its connection ends it', async t => {
+test('a failed transaction is rolled back and keeps its connection, unless the connection was lost', async t => {
   const statements: string[] = []
   let failure: Error = causalTimeout
   let destroyCount = 0

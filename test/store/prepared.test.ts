@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { createStoreFixture } from '../helper/store-fixture.ts'
 import { applyAddChange, buildItemContent, createTestDatabase, forEachEngine, type Scope } from '../helper.ts'
 
-/** What a statement was prepared for may be gone, or may have changed, by the next time that it is run. */
+/** A prepared statement may have been dropped or invalidated before its next execution. */
 forEachEngine(
   'a prepared statement',
   engine => {
@@ -21,7 +21,7 @@ forEachEngine(
       return { database, store, db, read, retried }
     }
 
-    test('is run again when a column that it reads was altered meanwhile', async t => {
+    test('still works after a column that it reads was altered', async t => {
       const { database, read } = await setUp(t)
       const before = await read()
       await database.query(
@@ -33,7 +33,7 @@ forEachEngine(
     })
 
     if (engine !== 'postgres') return
-    test('is run again when the session forgot it', async t => {
+    test('is retried after the session discarded it', async t => {
       const { store, db, read, retried } = await setUp(t)
       const before = await read()
       await store.dialect.run(db, 'discard all', [], false)

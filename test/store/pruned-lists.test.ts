@@ -14,7 +14,7 @@ forEachEngine('pruning', engine => {
   const countRows = async (table: string, { id }: ListAccess) =>
     (await site.database.query(`select role from ${table} where list_id = ${id}`)).length
 
-  /** A new list with a member, and with a guest's link for 30 days. */
+  /** Creates a list with one member and a guest link that is valid for 30 days. */
   async function createSharedList() {
     const list = await createList(await site.addAccount(), 'Festa')
     const accountId = await site.addAccount()
@@ -28,7 +28,7 @@ forEachEngine('pruning', engine => {
     return { list, memberId: accountId }
   }
 
-  test('takes members and links along with a removed list, so that the next list does not inherit them', async () => {
+  test("deletes a deleted list's members and links, so that a new list cannot inherit them", async () => {
     const { list, memberId } = await createSharedList()
     await deviceA.lists.remove(deviceA.db, list)
     await pruneAfter(364)
@@ -40,7 +40,7 @@ forEachEngine('pruning', engine => {
     assert.deepEqual([await countRows('list_members', list), await countRows('invitations', list)], [0, 0])
   })
 
-  test('forgets a link a year after its end, and leaves the members of its list', async () => {
+  test("deletes a link a year after it expired, and keeps the list's members", async () => {
     const { list } = await createSharedList()
     await pruneAfter(30 + 364)
     assert.equal(await countRows('invitations', list), 1)

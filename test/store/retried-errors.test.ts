@@ -3,7 +3,10 @@ import { test } from 'node:test'
 import { createStoreFixture } from '../helper/store-fixture.ts'
 import { applyAddChange, buildItemContent, createTestDatabase, forEachEngine } from '../helper.ts'
 
-/** Every other item is refused with this code, by the database itself. What a sequence gave is not rolled back. */
+/**
+ * Statements for a trigger that fails every other insert with this error code. It counts with a sequence, which is not
+ * rolled back.
+ */
 const failOnceTriggers = {
   mariadb: (code: string) => [
     'create or replace sequence tries',
@@ -29,7 +32,7 @@ forEachEngine(
   engine => {
     assert.ok(engine !== 'sqlite')
 
-    test('is asked for again, and made once, when its connection or what was prepared on it had ended', async t => {
+    test('is retried and applied once after a lost connection or an invalidated prepared statement', async t => {
       const database = await createTestDatabase(t, engine)
       const { store, accountId, retried } = await createStoreFixture(t, database.env)
       const db = () => store.createSession(20_000)

@@ -6,8 +6,8 @@ import { loadMigrations, parseMigration } from '../../src/store/migrations/files
 
 const step = (version: number, text = '') => parseMigration(`000${version}-step.sql`, text)
 
-describe('a release', () => {
-  test('is compared by the rules of semantic versions, pre-releases too', () => {
+describe('release comparison', () => {
+  test('follows semantic versioning, including pre-releases', () => {
     const rising = [
       '0.1.0',
       '0.2.0-alpha',
@@ -29,14 +29,14 @@ describe('a release', () => {
     assert.ok(isReleaseAtLeast('0.2.0', '0.2.0+build.7'))
   })
 
-  test('that is none is older than any', () => {
+  test('treats an invalid version as older than any release', () => {
     for (const invalid of ['', 'next', '0.2', '1', 'latest'])
       assert.equal(isReleaseAtLeast(invalid, '0.0.1'), false, invalid)
   })
 })
 
-describe("a migration's first comment", () => {
-  test('says what it is and whom it serves', () => {
+describe("a migration's header comment", () => {
+  test('declares the kind and the oldest compatible release', () => {
     const { kind, serves, statements } = step(7, '-- contract\n-- serves: 0.2.0-rc.1\n-- Why.\ndrop table a;\n')
     assert.deepEqual(
       { kind, serves, statements },
@@ -44,14 +44,14 @@ describe("a migration's first comment", () => {
     )
   })
 
-  test('says nothing of either: needed, and for no older release', () => {
+  test('defaults to an expand migration that is compatible with no older release', () => {
     for (const text of ['', '-- A list.\ncreate table a (b int);\n', 'select 1;\n-- contract\n-- serves: 0.2.0\n']) {
       const { kind, serves } = step(7, text)
       assert.deepEqual({ kind, serves }, { kind: 'expand', serves: null })
     }
   })
 
-  test('that says it wrongly is refused, and so is a contract step for everybody', () => {
+  test('is rejected if malformed, or if a contract migration names no release', () => {
     for (const text of [
       '-- serves: 0.2',
       '-- serves 0.2.0',
@@ -63,7 +63,7 @@ describe("a migration's first comment", () => {
     }
   })
 
-  test('says the same for every database', () => {
+  test('is the same for every engine', () => {
     const headersFor = (folder: string) =>
       loadMigrations(folder).map(({ name, kind, serves }) => ({ name, kind, serves }))
     assert.ok(headersFor('mysql').length > 3)
@@ -72,12 +72,12 @@ describe("a migration's first comment", () => {
   })
 })
 
-describe('a schema', () => {
+describe('schema compatibility', () => {
   const known = [step(1), step(2, '-- serves: 0.1.0\n'), step(3, '-- contract\n-- serves: 0.2.0\n')]
   const applied = (...steps: [number, string | null][]) =>
     steps.map(([version, serves]) => ({ version, name: `step ${version}`, serves }))
 
-  test('is served when all is there that the release needs, whatever it would still take away', () => {
+  test('requires all expand migrations, but no contract migration', () => {
     assert.equal(
       evaluateSchemaStatus(known, applied([1, null], [2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem,
       undefined
@@ -89,21 +89,21 @@ describe('a schema', () => {
       /needs 0002-step: run carrinho migrate/
     )
     assert.match(String(evaluateSchemaStatus(known, [], '0.2.0').problem), /version 0.*0001-step, 0002-step/)
-    // Not the newest number counts, but what is there: two branches may have come together.
+    // Every migration counts, not only the highest version, because two branches may have been merged.
     assert.match(
       String(evaluateSchemaStatus(known, applied([2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem),
       /needs 0001-step/
     )
   })
 
-  test('of a newer release is served as far as each of its steps says', () => {
+  test('accepts a newer schema only if each newer migration is compatible with this release', () => {
     const ownSteps = applied([1, null], [2, '0.1.0'], [3, '0.2.0'])
     const problem = (...newer: [number, string | null][]) =>
       evaluateSchemaStatus(known, [...ownSteps, ...applied(...newer)], '0.2.0').problem
     for (const serves of ['0.1.0', '0.2.0-rc.1', '0.2.0']) assert.equal(problem([4, serves]), undefined, serves)
     for (const serves of ['0.2.1-alpha', '0.3.0', null, 'nonsense']) {
       assert.match(String(problem([4, serves])), /step 4 serves .*: use a newer carrinho than 0\.2\.0/, String(serves))
-      // One that serves it does not make up for one that does not.
+      // A compatible migration does not make up for an incompatible one.
       assert.notEqual(problem([4, serves], [5, '0.1.0']), undefined)
       assert.notEqual(problem([4, '0.1.0'], [5, serves]), undefined)
     }

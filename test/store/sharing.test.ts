@@ -34,7 +34,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual(await describeItems(list), [])
   })
 
-  test('is renamed, archived and made a template by its owner alone, also by way of undo', async () => {
+  test('can be renamed, archived or made a template only by its owner, including through undo', async () => {
     const list = await newList()
     const writer = await addWriter(list)
     for (const change of [
@@ -49,7 +49,7 @@ forEachEngine('a shared list', engine => {
     }
   })
 
-  test('that was restored is deleted again by its owner’s undo alone, and can be restored once more', async () => {
+  test('lets only the owner undo a restore, and can then be restored again', async () => {
     const list = await newList()
     const writer = await addWriter(list)
     await add(list, buildItem('Bolo'))
@@ -61,7 +61,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual(await describeItems(list), ['Bolo 2'])
   })
 
-  test('keeps its name and members when its items go back to a version, and the history says so', async () => {
+  test('keeps its name and members when its items are reverted, and marks only item changes as undone', async () => {
     const list = await newList()
     await addWriter(list)
     const renamed = getChangeVersion(await deviceA.lists.rename(deviceA.db, list, 'Natal'))
@@ -73,7 +73,7 @@ forEachEngine('a shared list', engine => {
     assert.equal((await deviceA.history.undo(deviceA.db, list, renamed)).status, 'done')
   })
 
-  test('cannot be written again through a known link by somebody who was made a reader', async () => {
+  test('revokes writer links when a member is demoted, so that they cannot rejoin as a writer', async () => {
     const list = await newList()
     const [token, member] = [await invite(list, true), await site.addAccount()]
     for (const role of ['reader', 'writer'] as const)
@@ -94,7 +94,7 @@ forEachEngine('a shared list', engine => {
     )
   })
 
-  test('gives no link for the key of an invitation with other terms', async () => {
+  test("rejects an invitation's idempotency key when it is reused with different terms", async () => {
     const list = await newList()
     const first = await sharing().invite(deviceA.db, list, terms, 'key')
     for (const other of [{ role: 'reader' }, { days: 1 }, { isReusable: true }] as const) {
@@ -104,7 +104,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual({ ...replay, token: '' }, { ...first, token: '' })
   })
 
-  test('is joined once by somebody who accepts on two devices at the same moment', async () => {
+  test('is joined once by a user who accepts on two devices concurrently', async () => {
     for (const isReusable of [true, false]) {
       const token = await invite(await newList(), isReusable)
       const accountId = await site.addAccount()
@@ -117,7 +117,7 @@ forEachEngine('a shared list', engine => {
     }
   })
 
-  test('goes to the next member when its heir leaves while the owner’s account is being deleted', async () => {
+  test('passes to the next member if the successor leaves while the owner’s account is being deleted', async () => {
     const list = await newList()
     const [successor, next] = [await addWriter(list), await addWriter(list)]
     const { members } = deviceA.store

@@ -10,7 +10,7 @@ import { forEachEngine, sharedTwoStores } from '../helper.ts'
 const MINUTE_MS = 60_000
 const now = Date.UTC(2026, 10, 27)
 
-forEachEngine('the order of shops', engine => {
+forEachEngine('stored shop order', engine => {
   const site = sharedTwoStores(engine)
   let store: Store
   let shops: ShopService
@@ -48,7 +48,7 @@ forEachEngine('the order of shops', engine => {
   const move = (accountId: number, shop: string, name: string, before: string) =>
     shops.moveName(store.createSession(), accountId, shop, name, before === '' ? 'end' : { before })
 
-  test('is by name until it is set, and then as it was set, also for shops that come later', async () => {
+  test('is alphabetical until it is set, and new shops go last', async () => {
     const account = await site.addAccount()
     await add(account, 'a', 'Talho')
     await add(account, 'b', 'Lidl, Aldi')
@@ -62,7 +62,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await getShopOrder(account), 'Talho, Aldi, Lidl, , Bazar')
   })
 
-  test('within a shop is set by name, and survives the items', async () => {
+  test('within a shop is stored by item name, and outlives the items', async () => {
     const account = await site.addAccount()
     await add(account, 'Pão Leite Ovos', 'Lidl')
     assert.equal(await getItemOrder(account, 'lidl'), 'Leite Ovos Pão')
@@ -81,7 +81,7 @@ forEachEngine('the order of shops', engine => {
     )
   })
 
-  test('keeps what several move at the same moment, over two servers, each once however often it is sent', async () => {
+  test('keeps concurrent moves from two servers, and a repeated move changes nothing', async () => {
     const account = await site.addAccount()
     await add(account, 'a b c d e f g h', 'Lidl')
     await move(account, 'Lidl', 'h', '')
@@ -100,7 +100,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await getItemOrder(account, 'Lidl'), orderAfterMove)
   })
 
-  test('is each account’s own, and of no use to another', async () => {
+  test('is private to each account', async () => {
     const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
     await add(owner, 'a b', 'Segredo')
     await move(owner, 'Segredo', 'b', 'a')
@@ -112,7 +112,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await getItemOrder(owner, 'Segredo'), 'b a')
   })
 
-  test('comes with a list, in one query, whatever is on it and before it has a first change', async () => {
+  test('is returned with the list, even one that is empty and has no change yet', async () => {
     const account = await site.addAccount()
     const view = async () => {
       const db = store.createSession()
@@ -137,7 +137,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await itemService.findListView(store.createSession(), createOwnerAccess(account, 987_654)), undefined)
   })
 
-  test('is learned when what was ticked off is cleared, and not before', async () => {
+  test('is learned when ticked items are cleared, and not before', async () => {
     const account = await site.addAccount()
     await add(account, 'pao leite ovos', 'Lidl')
     const where = createOwnerAccess(account)
@@ -146,7 +146,7 @@ forEachEngine('the order of shops', engine => {
     )
     for (const type of ['ovos', 'pao', 'leite']) {
       await itemService.tick(store.createSession(), where, { done: [idsByName.get(type) ?? 0] })
-      // Ticks of one millisecond are of no order.
+      // Ticks in the same millisecond have no order.
       for (const at = Date.now(); Date.now() === at; ) await new Promise(resolve => setImmediate(resolve))
     }
     await shops.whenIdle()
@@ -159,7 +159,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await getItemOrder(account, 'Lidl'), 'ovos pao leite')
   })
 
-  test('that was set by hand is moved by two trips, not by one, nor by one told twice', async () => {
+  test('set manually is changed by two trips, but not by one, even if that is reported twice', async () => {
     const account = await site.addAccount()
     await add(account, 'a b c', 'Lidl')
     await move(account, 'Lidl', 'c', '')
@@ -170,7 +170,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await getItemOrder(account, 'Lidl'), 'c a b')
   })
 
-  test('is not learned by who does not want it', async () => {
+  test('is not learned while learning is turned off', async () => {
     const account = await site.addAccount()
     await shops.setLearning(store.createSession(), account, false)
     assert.equal((await shops.getOverview(store.createSession(), account)).learns, false)
@@ -181,7 +181,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await getItemOrder(account, 'Lidl'), 'a b')
   })
 
-  test('is forgotten, name by name or whole', async () => {
+  test('can be deleted for one name or for a whole shop', async () => {
     const account = await site.addAccount()
     await recordTrip(account, 'c b a', 'Lidl', now)
     await shops.moveShop(store.createSession(), account, 'Lidl', 'end')
@@ -195,7 +195,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(await shops.removeOrder(store.createSession(), account, 'lidl'), false)
   })
 
-  test(`is kept for ${MAX_SHOPS} shops`, async () => {
+  test(`is kept for at most ${MAX_SHOPS} shops`, async () => {
     const account = await site.addAccount()
     const ticked = Array.from({ length: MAX_SHOPS + 3 }, (_, shop) =>
       ['a', 'b'].map((type, index) => ({ type, shop: `Loja ${shop}`, doneAt: now + index }))
@@ -207,7 +207,7 @@ forEachEngine('the order of shops', engine => {
     assert.equal(names.size, MAX_SHOPS)
   })
 
-  test('that cannot be read is as if it were not there', async () => {
+  test('is ignored when the stored JSON is invalid', async () => {
     const account = await site.addAccount()
     await add(account, 'b a', 'Lidl')
     await move(account, 'Lidl', 'b', 'a')

@@ -5,19 +5,19 @@ import { createItemService } from '../../src/lists/items/service.ts'
 import { createStoreFixture } from '../helper/store-fixture.ts'
 import { buildItemContent, createTestDatabase, forEachEngine, startTcpProxy } from '../helper.ts'
 
-/** The command of MySQL's protocol. */
+/** The command byte in the MySQL protocol. */
 const COM_STMT_PREPARE = 0x16
 
 forEachEngine(
   'a transaction',
   engine => {
-    test('prepares no statement: a Galera node that aborts it meanwhile answers that all is well', async t => {
+    test('prepares no statement, because Galera would not report an abort during the prepare', async t => {
       const database = await createTestDatabase(t, engine)
       let isOpen = false
       let beginCount = 0
       const prepared: string[] = []
       const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port), chunk => {
-        // A command is one packet here: three bytes of length, its number, its kind and its text.
+        // Each command is one packet here: three length bytes, a sequence number, the command byte and the text.
         const text = chunk.subarray(5).toString()
         if (text === 'begin') beginCount++
         if (['begin', 'commit', 'rollback'].includes(text)) isOpen = text === 'begin'

@@ -8,7 +8,7 @@ import { forEachEngine, sharedTwoStores } from '../helper.ts'
 const DAY_MS = 86_400_000
 const now = Date.UTC(2026, 10, 27)
 
-forEachEngine('remembered names', engine => {
+forEachEngine('suggestions', engine => {
   const site = sharedTwoStores(engine)
   let store: Store
   let suggestions: SuggestionService
@@ -35,7 +35,7 @@ forEachEngine('remembered names', engine => {
   const suggestNames = async (accountId: number, text: string, limit?: number) =>
     (await suggestions.suggest(store.createSession(), accountId, text, limit)).map(suggestion => suggestion.name)
 
-  test('come back with the unit, quantity and shop of the last time', async () => {
+  test('carry the unit, quantity and shop of the latest purchase', async () => {
     const account = newAccountId()
     await remember(account, 'Laranjas', now - DAY_MS)
     await remember(account, 'laranjas', now, { shop: 'Pingo Doce', unit: 'kg', thousandths: 1500 })
@@ -44,7 +44,7 @@ forEachEngine('remembered names', engine => {
     ])
   })
 
-  test('are found whatever accents, capitals and spaces are written', async () => {
+  test('match regardless of accents, case and spacing', async () => {
     const account = newAccountId()
     for (const name of [
       'Pão de Mafra',
@@ -79,7 +79,7 @@ forEachEngine('remembered names', engine => {
     }
   })
 
-  test('that begin so come first, then those with such a word, each by how often and how lately', async () => {
+  test('rank prefix matches before word matches, each by frequency and recency', async () => {
     const account = newAccountId()
     for (const [name, ...days] of [
       ['Leite', 1, 8, 15, 22],
@@ -102,7 +102,7 @@ forEachEngine('remembered names', engine => {
     assert.deepEqual(await suggestNames(account, 'xyz'), [])
   })
 
-  test('take what stands for something in a pattern as it is written', async () => {
+  test('treat LIKE wildcards and special characters literally', async () => {
     const account = newAccountId()
     const specialNames = [
       'Leite 0%',
@@ -126,7 +126,7 @@ forEachEngine('remembered names', engine => {
     assert.equal((await suggestNames(account, '')).length, 8)
   })
 
-  test("are never another account's", async () => {
+  test("never include another account's names", async () => {
     const [ana, rui] = [newAccountId(), newAccountId()]
     await remember(ana, 'Medicamento')
     await remember(rui, 'Medronho')
@@ -141,7 +141,7 @@ forEachEngine('remembered names', engine => {
     assert.deepEqual(await suggestNames(ana, ''), ['Medicamento'])
   })
 
-  test('are forgotten by any flavor, but not when they were bought again meanwhile', async () => {
+  test('are deleted by any spelling, unless the item was bought again in the meantime', async () => {
     const account = newAccountId()
     await remember(account, 'Pão', now)
     await remember(account, 'Pão', now + 1000)
@@ -151,7 +151,7 @@ forEachEngine('remembered names', engine => {
     assert.deepEqual(await suggestNames(account, ''), [])
   })
 
-  test('are kept up to a number, the best of them, also where many score alike', async () => {
+  test('are trimmed to the highest scores, even with many ties', async () => {
     const account = newAccountId()
     suggestions.recordAdded(
       account,
@@ -169,7 +169,7 @@ forEachEngine('remembered names', engine => {
     assert.equal(await store.suggestions.trim(store.createSession(), account, 20), 0)
   })
 
-  test('that two servers remember for the first time at once count both times', async () => {
+  test('count both purchases when two servers first record a name concurrently', async () => {
     const account = newAccountId()
     const other = createSuggestionService(site.stores[1], error => failures.push(error))
     const purchases = Array.from({ length: 40 }, (_, n) => purchase(`Artigo ${n}`))
@@ -181,7 +181,7 @@ forEachEngine('remembered names', engine => {
     for (const { score } of scores) assert.equal(Number(score), 2 * getPurchaseScore(now))
   })
 
-  test('keep their order as time goes by, and are comparable for ever', () => {
+  test('have scores that halve every 30 days and stay finite until 2100', () => {
     const twice = 2 * getPurchaseScore(now - 30 * DAY_MS)
     assert.ok(Math.abs(twice / getPurchaseScore(now) - 1) < 1e-12)
     assert.ok(Number.isFinite(getPurchaseScore(Date.UTC(2100, 0)) * 10_000))

@@ -7,7 +7,7 @@ import { forEachEngine } from '../helper.ts'
 forEachEngine('migration 0018', engine => {
   const { site, deviceA, createAccountWithItems, createList, add, view } = twoServerFixture(engine)
 
-  test('leaves an API id that is twice on a list to the older item, and touches no other list', async () => {
+  test("keeps a duplicated uid only on a list's oldest item, and changes no other list", async () => {
     const { access } = await createAccountWithItems('older', 'newer', 'newest')
     const other = await createList(access.ownerId, 'Festa')
     await add(other, buildItem('elsewhere'))

@@ -12,8 +12,8 @@ import { fc } from '../helper/fast-check.ts'
 
 const BIDI_CONTROLS = [...'\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069']
 
-describe('what turns the direction of text', () => {
-  test('is taken off every name, shop, unit and note, in forms, lines and the API', () => {
+describe('bidirectional and invisible characters', () => {
+  test('bidi controls are stripped from names, shops, units and notes in forms, quick entry and the API', () => {
     for (const control of BIDI_CONTROLS) {
       const input = `a${control}b`
       const form = legacyItemForm.check({
@@ -36,7 +36,7 @@ describe('what turns the direction of text', () => {
     }
   })
 
-  test('is no more kept than what has no width, or the marks at the ends of a field, a list’s name and a shop', () => {
+  test('zero-width characters and direction marks are trimmed from item fields, list names and shops', () => {
     for (const invisible of [...'\u200b\u200c\u200d\u200e\u200f\u2060\ufeff\u00ad']) {
       const input = `${invisible} ${invisible}leite${invisible} ${invisible}`
       const fields = { product_type: input, quantity: `${invisible}2${invisible}`, local: input, note: input }
@@ -56,18 +56,18 @@ describe('what turns the direction of text', () => {
     }
   })
 
-  test('stays where letters from right to left need it, and they stand alone in a sentence', () => {
+  test('direction marks inside text are preserved, and right-to-left names are isolated in messages', () => {
     const t = getTranslatorForLanguage('pt')
     assert.equal(stripInvisible('a\u200f\u200e\u061cb'), 'a\u200f\u200e\u061cb')
     assert.equal(t('flash.added', { type: 'Pão' }), 'Adicionado: Pão.')
     for (const type of ['חלב', 'حليب 2%', 'חלב (3', '7 لبن']) {
       assert.equal(t('flash.added', { type }), `Adicionado: \u2068${type}\u2069.`)
     }
-    // As a row of the guide's application may have it.
+    // A row written by the legacy application may contain bidi controls.
     assert.equal(t('flash.added', { type: '\u2069\u202eab' }), 'Adicionado: \u2068ab\u2069.')
   })
 
-  test('never reaches beyond the name, whatever it is', () => {
+  test('an isolated name has balanced isolates and no direction overrides, for any input', () => {
     const names = fc
       .array(fc.constantFrom('a', 'ח', ' ', ...BIDI_CONTROLS), { maxLength: 12 })
       .map(characters => characters.join(''))

@@ -21,14 +21,14 @@ const item: Record<string, string | number> = Object.fromEntries(
 )
 const formWith = (properties: Record<string, FieldSchema>) => defineForm(Type.Object(properties))
 
-test('a field of an item says that it is optional where it may be left empty, and only there', () => {
+test('an item field\'s label ends with "(opcional)" exactly when the field is optional', () => {
   for (const { label, limits } of Object.values(itemFieldsForm.fields))
     assert.equal(getTranslatorForLanguage('pt')(label).endsWith('(opcional)'), !limits.includes('required'), label)
 })
 
-describe('the digest of a key', () => {
+describe('form digest for idempotency keys', () => {
   for (const [kind, { colour, values }] of Object.entries(colours)) {
-    test(`knows a field that is added to the schema without anybody telling it: ${kind}`, () => {
+    test(`automatically covers a field that is added to the schema: ${kind}`, () => {
       for (const properties of [
         { ...legacyItemSchema.properties, colour },
         { colour, ...legacyItemSchema.properties }
@@ -40,7 +40,7 @@ describe('the digest of a key', () => {
     })
   }
 
-  test('knows every field of an item', () => {
+  test('changes with every field of an item', () => {
     const form = formWith(legacyItemSchema.properties)
     const baseDigest = form.digest(item)
     for (const [key, { type }] of Object.entries(legacyItemSchema.properties)) {
@@ -48,7 +48,7 @@ describe('the digest of a key', () => {
     }
   })
 
-  test('does not take one field for another, nor a part of one', () => {
+  test('does not collide when text moves between fields', () => {
     const note = (label: 'label.type') => multilineField({ label, maxLength: 99 })
     const form = formWith({ a: note('label.type'), b: note('label.type'), c: textField({ label: 'label.type' }) })
     const values = ['', 'a', 'b', 'c', '1:a', 'a1:b', '1:a1:b']
@@ -56,19 +56,19 @@ describe('the digest of a key', () => {
     assert.equal(new Set(digests).size, values.length ** 3)
   })
 
-  test('of a form without the optional fields is what releases before those fields made of it', () => {
+  test('equals the legacy digest when the optional fields are empty', () => {
     const legacyItem = { type: 'Pão', quantity: 2, shop: 'Padaria' }
     const form = formWith({ ...legacyItemSchema.properties, colour: colours.lines.colour })
     assert.equal(form.digest({ ...legacyItem, note: '', colour: '' }), computeDigest('Pão', 2, 'Padaria'))
   })
 })
 
-describe('the schema of an item', () => {
-  test('has the fields that the table has columns for', () => {
+describe('item schema', () => {
+  test('has a table column for every field', () => {
     for (const name of Object.keys(legacyItemSchema.properties)) assert.ok(name in items, name)
   })
 
-  test('has a message for each limit, at the field', () => {
+  test('reports each violated limit at its field, and normalises valid multi-line text', () => {
     const form = formWith({
       ...legacyItemSchema.properties,
       colour: multilineField({ label: 'label.type', maxLength: 5 })
@@ -104,7 +104,7 @@ describe('the schema of an item', () => {
     }
   })
 
-  test('is the only place that names the fields of its form, beside the page that shows them', () => {
+  test('has form field names that the generic HTTP code and the list routes do not hard-code', () => {
     for (const file of [
       'http/response/error-handler.ts',
       'http/request/body-parser.ts',

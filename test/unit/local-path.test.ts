@@ -6,11 +6,11 @@ import { scaledCaseCount } from '../helper/quick-run.ts'
 
 const site = 'https://shop.example'
 
-/** Where a browser on this site goes when told `path`. */
+/** Returns the URL that a browser on this site navigates to for `path`. */
 const resolveInBrowser = (path: string) => new URL(path, `${site}/login`)
 
-describe('a path from outside', () => {
-  test('that stays on the site is kept, as a browser reads it', () => {
+describe('toSafeLocalPath', () => {
+  test('returns a same-site path, normalised as a browser would', () => {
     for (const [input, expected] of [
       ['/', '/'],
       ['/conta', '/conta'],
@@ -26,7 +26,7 @@ describe('a path from outside', () => {
     }
   })
 
-  test('that leaves the site, in whatever disguise, is none', () => {
+  test('returns undefined for off-site URLs however they are disguised, and for invalid input', () => {
     for (const input of [
       '//evil.test',
       '///evil.test',
@@ -62,7 +62,7 @@ describe('a path from outside', () => {
     }
   })
 
-  test('is never one that a browser would leave the site for', () => {
+  test('never returns a path that a browser resolves to another origin', () => {
     const piece = fc.oneof(
       {
         weight: 5,

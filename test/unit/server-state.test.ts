@@ -4,7 +4,7 @@ import { ServerState } from '../../src/cluster/server-state.ts'
 
 const schema = { found: 1, known: 1, problem: undefined, pendingContracts: [] }
 
-test('a database that no server had is told so when another has it back first, whatever was heard of it meanwhile', () => {
+test('ServerState reports whether all servers had lost the database when a peer reaches it first', () => {
   const serverState = new ServerState('web01', 10_000)
   serverState.peerCount = 1
   const events: [string, boolean][] = []
@@ -13,7 +13,7 @@ test('a database that no server had is told so when another has it back first, w
   serverState.recordDatabaseResponse(schema)
   serverState.markDatabaseUnresponsive()
   serverState.recordPeerCheck(undefined)
-  // A pgpool without a primary takes connections, and answers nothing.
+  // A pgpool without a primary accepts connections but never responds.
   serverState.markDatabaseReachable()
   serverState.markDatabaseUnresponsive()
   serverState.recordPeerCheck('web02')

@@ -4,7 +4,7 @@ import { foldText } from '../../src/shared/text.ts'
 import { fc } from '../helper/fast-check.ts'
 import { scaledCaseCount } from '../helper/quick-run.ts'
 
-describe('a folded name', () => {
+describe('name folding', () => {
   const equivalentNames = [
     ['Pão', 'pao', 'PÃO', 'pa\u0303o', ' Pão '],
     ['Açúcar  amarelo', 'acucar amarelo', 'AÇÚCAR\u00a0AMARELO', 'Açúcar\tamarelo'],
@@ -39,17 +39,17 @@ describe('a folded name', () => {
     })
   }
 
-  test('keeps apart what is apart', () => {
+  test('keeps different names distinct', () => {
     const names = ['leite', 'leites', 'leite meio gordo', '7up', 'coca-cola', '🥚', '🥛', '牛奶', '牛肉']
     assert.equal(new Set(names.map(foldText)).size, names.length)
   })
 
-  test('keeps the marks that make other words in other scripts', () => {
+  test('keeps combining marks that distinguish words in other scripts', () => {
     assert.notEqual(foldText('が'), foldText('か'))
     assert.notEqual(foldText('कि'), foldText('क'))
   })
 
-  test('of plain letters is what it is beside a letter with an accent', () => {
+  test('folds ASCII text in the same way with and without an accented letter after it', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary-ascii', maxLength: 60 }), name => {
         assert.equal(foldText(`${name}e`), foldText(`${name}é`))
@@ -58,7 +58,7 @@ describe('a folded name', () => {
     )
   })
 
-  test('stays as it is when it is folded again', () => {
+  test('is idempotent', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), name => {
         assert.equal(foldText(foldText(name)), foldText(name))

@@ -7,12 +7,12 @@ import { scaledCaseCount } from '../helper/quick-run.ts'
 
 const newToken = () => encodeToken(randomBytes(TOKEN_SECRET_BYTES))
 
-describe('a token', () => {
-  test('is never made twice, and has at least 160 random bits', () => {
+describe('API token format', () => {
+  test('generated tokens are unique and have at least 160 random bits', () => {
     const tokens = Array.from({ length: 2000 }, newToken)
     assert.equal(new Set(tokens).size, tokens.length)
     for (const token of tokens) assert.match(token, /^carrinho_[\dA-Za-z]{38}$/)
-    // 32 characters before the checksum, each of which takes all of 62 values.
+    // Each of the 32 characters before the checksum takes all 62 values.
     const charactersByPosition = Array.from(
       { length: 32 },
       (_, index) => new Set(tokens.map(token => token['carrinho_'.length + index]))
@@ -21,7 +21,7 @@ describe('a token', () => {
     assert.ok(32 * Math.log2(62) >= 160)
   })
 
-  test('is told apart from one with any other character, or two that changed places', () => {
+  test('the checksum detects a changed character and two swapped characters', () => {
     const alphabet = [...'0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz']
     fc.assert(
       fc.property(fc.integer({ min: 9, max: 46 }), fc.constantFrom(...alphabet), (index, replacement) => {
@@ -37,7 +37,7 @@ describe('a token', () => {
     )
   })
 
-  test('is none when cut off, prolonged, or something else', () => {
+  test('truncated, extended and otherwise malformed tokens are rejected', () => {
     const token = newToken()
     assert.ok(isWellFormedToken(token))
     for (const malformed of [

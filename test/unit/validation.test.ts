@@ -19,8 +19,8 @@ const visibleText = letters
   .map(text => text.replace(/[\p{Cc}\p{Cs}\u2028\u2029]/gu, ''))
   .filter(text => /[\p{L}\p{N}]/u.test(text))
 
-describe('an item', () => {
-  test('of visible text and a number from 1 to 9999 is taken as it is', () => {
+describe('item form', () => {
+  test('accepts visible text and a quantity from 1 to 9999', () => {
     fc.assert(
       fc.property(visibleText, fc.integer({ min: 1, max: 9999 }), visibleText, (type, quantity, shop) => {
         fc.pre([...type].length <= 140 && [...shop].length <= 140)
@@ -30,7 +30,7 @@ describe('an item', () => {
     )
   })
 
-  test('with any control character in it is refused at that field', () => {
+  test('rejects a control character at the field that contains it', () => {
     const control = fc.oneof(fc.integer({ min: 0, max: 0x1f }), fc.integer({ min: 0x7f, max: 0x9f }))
     fc.assert(
       fc.property(
@@ -48,7 +48,7 @@ describe('an item', () => {
     )
   })
 
-  test('whose quantity is any other number, or none, is refused', () => {
+  test('rejects a quantity that is not an integer from 1 to 9999', () => {
     const invalidQuantity = fc.oneof(
       fc.integer({ max: 0 }).map(String),
       fc.integer({ min: 10_000 }).map(String),
@@ -64,7 +64,7 @@ describe('an item', () => {
     )
   })
 
-  test('that only seems to have text in it is refused', () => {
+  test('rejects a name of only whitespace or invisible characters', () => {
     for (const text of [
       '',
       ' ',
@@ -83,7 +83,7 @@ describe('an item', () => {
     }
   })
 
-  test('longer than 140 characters is refused, however they are written', () => {
+  test('rejects a name longer than 140 code points', () => {
     for (const character of ['a', 'ã', '🍊', '日']) {
       const check = (times: number) => checkItem({ product_type: character.repeat(times), quantity: '1', local: 'b' })
       assert.ok(check(140).ok, character)
@@ -92,10 +92,10 @@ describe('an item', () => {
   })
 })
 
-describe('any form at all', () => {
+describe('form validation', () => {
   const value = fc.oneof(fc.string(), fc.constant(undefined), fc.array(fc.string()), fc.anything())
 
-  test('is taken or refused with a message for a field of its own, never an exception', () => {
+  test("accepts any input or reports errors at the form's own fields, and never throws", () => {
     const owner = { name: 'Ana Sousa', email: 'ana@example.org' }
     const forms: { check: (form: RawForm) => ValidationResult<unknown>; names: string[] }[] = [
       { check: checkItem, names: ['product_type', 'quantity', 'local'] },
@@ -126,7 +126,7 @@ describe('any form at all', () => {
   })
 })
 
-test('an id is a positive number that the databases can hold, or nothing', () => {
+test('parseId accepts only positive 32-bit integers', () => {
   for (const [raw, id] of [
     ['7', 7],
     [7, 7],
@@ -145,7 +145,7 @@ test('an id is a positive number that the databases can hold, or nothing', () =>
   }
 })
 
-test('an e-mail is one account, in whatever case', () => {
+test('an e-mail address has the same login key regardless of case and surrounding spaces', () => {
   fc.assert(
     fc.property(fc.emailAddress(), email => {
       assert.equal(toLoginKey(email.toUpperCase()), toLoginKey(` ${email.toLowerCase()} `))
@@ -153,7 +153,7 @@ test('an e-mail is one account, in whatever case', () => {
   )
 })
 
-describe('what nobody can see', () => {
+describe('invisible characters and Unicode normalisation', () => {
   const invisible = [
     '\u200b',
     '\u200e',
@@ -170,7 +170,7 @@ describe('what nobody can see', () => {
   ]
   const EMAIL = 'ana.josé@exemplo.pt'
 
-  test('in an e-mail, or around it, or how its accents are made, makes no other account of it', () => {
+  test("invisible characters, padding and accent composition do not change an e-mail address's login key", () => {
     const position = fc.integer({ min: 0, max: EMAIL.length })
     fc.assert(
       fc.property(
@@ -196,7 +196,7 @@ describe('what nobody can see', () => {
     )
   })
 
-  test('in an e-mail does not hide that there is none, nor a control character inside it', () => {
+  test('an e-mail address with an empty part, a control character or an inner space is rejected', () => {
     for (const email of [
       '\u200b',
       '\u200e@\u200e',
@@ -209,7 +209,7 @@ describe('what nobody can see', () => {
     }
   })
 
-  test('in a new password is refused at the field, but for what a keyboard writes in emoji and scripts', () => {
+  test('a new password with invisible characters is rejected, except for joiners in emoji and scripts that need them', () => {
     const check = (password: string) => checkSignup({ name: 'Ana', email: 'ana@exemplo.pt', password })
     for (const mark of [
       '\u200b',
@@ -233,7 +233,7 @@ describe('what nobody can see', () => {
       assert.ok(check(password).ok, password)
   })
 
-  test('a new password is taken composed, however it was typed, and the repetition with it', () => {
+  test('a new password and its repetition are normalised to NFC', () => {
     const password = 'pão com maçã'
     for (const [first, repeated] of [
       ['NFC', 'NFD'],
@@ -255,8 +255,8 @@ describe('what nobody can see', () => {
   })
 })
 
-describe('a body of the API', () => {
-  test('is told for each field what it may be, of whatever kind the field is', async () => {
+describe('API body validation', () => {
+  test('reports the violated constraint of each invalid field', async () => {
     const app = Fastify()
     registerSchemaValidation(app)
     const properties = {

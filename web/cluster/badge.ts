@@ -1,6 +1,8 @@
 import { createElement } from '../shared/dom.ts'
 
-/** A mark as a badge. Screen readers skip it, and read the name beside it. */
+/**
+ * Creates the coloured badge for a web server or database node. Screen readers skip it, and read the name beside it.
+ */
 export function createBadge({ text, colour }: { text: string; colour: number | 'bad' }, isNode: boolean): HTMLElement {
   const element = createElement('span', isNode ? 'mark node' : 'mark', text)
   element.dataset.colour = String(colour)

@@ -6,7 +6,7 @@ import { createAbsenceDetector, createGapDetector, type ResponseGap } from './ga
 import { createMarkAssigner, toLetterMark, toNumberMark } from './marks.ts'
 import { type ClusterProbe, type ResponderIdentity, startProbing } from './prober.ts'
 
-/** Slower answers count as gaps: a person notices them. */
+/** Slower responses count as gaps, because a user notices them. */
 const SLOW_RESPONSE_MS = 600
 /** Gaps less than this apart count as one fault. */
 const MERGE_GAPS_WITHIN_MS = 1_500
@@ -24,7 +24,7 @@ interface GapFault extends ObservedFault {
 
 const GAP_MESSAGE_KEYS = { gap: 'cluster.js.gap', 'gap database': 'cluster.js.databaseGap' } as const
 
-/** Around the whole page: asks who answers, and tells the panels what came of it. */
+/** The root element of the cluster page: probes which servers respond, and passes the results to the panels. */
 class ClusterWatch extends HTMLElement {
   private readonly getServerMark = createMarkAssigner(toLetterMark)
   private readonly getNodeMark = createMarkAssigner(toNumberMark)
@@ -39,12 +39,12 @@ class ClusterWatch extends HTMLElement {
   private readonly absences = { web: createAbsenceDetector(), database: createAbsenceDetector() }
   private failures = 0
   private lastGoodAt: number | undefined
-  /** The balancer that has the virtual address. */
+  /** The load balancer that holds the virtual IP address. */
   private activeBalancer: string | undefined
   private isPaused = false
 
   connectedCallback(): void {
-    // Once the page is whole; what needs scripts is shown, what says that they do not run is hidden.
+    // Runs once the page is complete: shows the parts that need scripts, and hides the notices that scripts are off.
     for (const id of ['pause', 'restart', 'answers', 'faults', 'counts', 'ledger'])
       queryRequired(this, `#${id}`).hidden = false
     for (const element of this.querySelectorAll<HTMLElement>('[data-without-scripts]')) element.hidden = true
@@ -73,7 +73,7 @@ class ClusterWatch extends HTMLElement {
     return queryRequired<HTMLElementTagNameMap[Tag]>(this, tag)
   }
 
-  /** Read out by screen readers: what happened, not each answer. */
+  /** Announces an event to screen readers. Individual responses are not announced. */
   private announce(text: string): void {
     setText(queryRequired(this, '#announce'), text)
   }
@@ -93,7 +93,7 @@ class ClusterWatch extends HTMLElement {
     const gaps = this.webGaps.takeEnded()
     for (const gap of gaps) this.recordGap('gap', gap)
     for (const gap of this.databaseGaps.takeEnded()) {
-      // Without a web server there is no database either: that is told once.
+      // A web server gap is also a database gap, so it is reported only once.
       if (!gaps.some(({ toMs }) => Math.abs(toMs - gap.toMs) < 50)) this.recordGap('gap database', gap)
     }
     this.panel('answer-shares').draw()
@@ -154,7 +154,10 @@ class ClusterWatch extends HTMLElement {
     this.panel('ledger-panel').compareSoon(last)
   }
 
-  /** Resets the timing after an interruption. Who answered is remembered, so that a server that died meanwhile is noticed. */
+  /**
+   * Resets the timing after an interruption. The list of responding servers is kept, so that one that died meanwhile is
+   * noticed.
+   */
   private resetTiming(): void {
     this.panel('answer-strip').cancelPending()
     for (const detector of [this.webGaps, this.databaseGaps]) detector.reset()

@@ -6,16 +6,16 @@ import { type LedgerComparison, toComparisonCounts, VERDICT_SYMBOLS } from './le
 const MAX_FAULTS = 6
 
 export interface ObservedFault {
-  /** Also its class. */
+  /** Also used as the CSS class of the fault's list item. */
   kind: string
-  /** The time of day. */
+  /** The wall-clock time, in milliseconds. */
   at: number
   text: string
-  /** What the ledger found after it. */
+  /** The result of the first ledger comparison after the fault. */
   result?: LedgerComparison
 }
 
-/** What happened lately, the newest first, and whether anything was lost by it. */
+/** Lists the recent faults, newest first, and whether each lost any writes. */
 class FaultList extends HTMLElement {
   private faults: ObservedFault[] = []
 

@@ -2,7 +2,7 @@ import { getPageLocale } from '../shared/texts.ts'
 
 const locale = getPageLocale()
 
-/** As the page's language writes them. */
+/** Formats a time of day in the page's language. */
 export const timeOfDayFormat = new Intl.DateTimeFormat(locale, {
   hour: '2-digit',
   minute: '2-digit',

@@ -1,13 +1,13 @@
-// Finds the gaps in a row of questions that are sent without waiting for each other. No page in here, so that tests load it.
+// Finds gaps in a series of overlapping probe requests. It uses no DOM, so that tests can import it.
 
 interface TimedProbe {
   sentAt: number
   isSettled: boolean
-  /** Undefined where no answer came. */
+  /** Undefined if no response arrived. */
   arrivedAt: number | undefined
 }
 
-/** `ms` long, to `toMs`; `question` is the one that ended it. */
+/** A period without a timely successful response. It lasted `ms`, and `probe` is the request that ended it. */
 export interface ResponseGap<Q> {
   fromMs: number
   toMs: number
@@ -16,20 +16,21 @@ export interface ResponseGap<Q> {
   probe: Q
 }
 
-/** Shorter than this between two good answers is the usual pace. */
+/** Up to this much time between two successful responses is normal. */
 const NORMAL_INTERVAL_MS = 400
 
 /**
- * A gap lasts from the arrival of the last good answer to a question sent before the first bad one, to the first arrival
- * of a good answer after. Bad is what got no good answer, and what got it after more than `slowMs`. Questions are looked at
- * in the order of sending, as an answer that never comes is only known by its deadline.
+ * Creates a detector of periods without good responses. A probe is bad if it got no good response, or took longer than
+ * `slowMs`. A gap lasts from the last good response to a probe sent before the first bad one, to the first good
+ * response after it. Probes are processed in the order of sending, because a missing response is only known at its
+ * timeout.
  */
 export function createGapDetector<Q extends TimedProbe>(isGood: (probe: Q) => boolean, slowMs: number) {
   let queue: Q[] = []
   let lastGoodAt: number | undefined
   let gap: { fromMs: number; failures: number } | undefined
 
-  /** The gap that ends with this question, if one does. */
+  /** Processes the next probe, and returns the gap that it ends, if any. */
   const advance = (probe: Q): ResponseGap<Q> | undefined => {
     const { sentAt, arrivedAt } = probe
     if (arrivedAt === undefined || !isGood(probe)) {
@@ -38,7 +39,7 @@ export function createGapDetector<Q extends TimedProbe>(isGood: (probe: Q) => bo
       return undefined
     }
     if (lastGoodAt !== undefined && arrivedAt - sentAt > slowMs) gap ??= { fromMs: lastGoodAt, failures: 0 }
-    // A later question may have been answered earlier.
+    // A later probe may have got its response earlier.
     const others = queue
       .filter(other => other.isSettled && isGood(other))
       .map(other => other.arrivedAt ?? Number.POSITIVE_INFINITY)
@@ -50,11 +51,13 @@ export function createGapDetector<Q extends TimedProbe>(isGood: (probe: Q) => bo
   }
 
   return {
-    /** A question was sent: an object with `sentAt`, later `isSettled`, and `arrivedAt` where it was answered. */
+    /**
+     * Registers a probe that was just sent. The caller later sets its `isSettled`, and `arrivedAt` if a response came.
+     */
     add(probe: Q): void {
       queue.push(probe)
     },
-    /** Gaps that are known to have ended since the last call. */
+    /** Returns the gaps that are known to have ended since the last call. */
     takeEnded(): ResponseGap<Q>[] {
       const ended: ResponseGap<Q>[] = []
       while (queue[0]?.isSettled) {
@@ -64,7 +67,7 @@ export function createGapDetector<Q extends TimedProbe>(isGood: (probe: Q) => bo
       }
       return ended
     },
-    /** After a pause: what lies before is no beginning of a gap. */
+    /** Discards all state after a pause, so that the pause does not count as a gap. */
     reset(): void {
       queue = []
       lastGoodAt = undefined
@@ -78,19 +81,19 @@ interface PresenceChange {
   name: string
 }
 
-/** A server counts as gone after this many answers in a row from others. */
+/** A server counts as gone after this many consecutive responses from others. */
 const ABSENT_AFTER_RESPONSES = 12
 const MIN_SHARE = 0.25
 
 /**
- * Infers from the order of answers that a server is `gone` or `back`, which a balancer hides. Only servers that gave at
- * least `usualShare` of the answers before are reported.
+ * Creates a detector that infers from the sequence of responses that a server is `gone` or `back`, which a load
+ * balancer hides. It reports only servers that gave at least MIN_SHARE of the earlier responses.
  */
 export function createAbsenceDetector() {
   let names: string[] = []
   const absent = new Set<string>()
   return {
-    /** What changed with this answer, if anything: at most one of each. */
+    /** Records a response from the named server, and returns the changes that it reveals. */
     recordResponse(name: string): PresenceChange[] {
       const changes: PresenceChange[] = []
       if (absent.delete(name)) changes.push({ change: 'back', name })

@@ -16,7 +16,10 @@ const PHASE_MESSAGE_KEYS: Partial<Record<LedgerView['doing'], MessageKey>> = {
   signedOut: 'cluster.js.signedOut'
 }
 
-/** Shows what the writer does, and what came of comparing. Says `faults-compared` and `news` of it to the page. */
+/**
+ * Shows the state of the test writer and the results of its comparisons. Dispatches the events `faults-compared` and
+ * `news`.
+ */
 class LedgerPanel extends HTMLElement {
   private writer?: LedgerWriter
   private lastVerdict?: string
@@ -77,7 +80,7 @@ class LedgerPanel extends HTMLElement {
     if (list.textContent !== evidence.join(''))
       list.replaceChildren(...evidence.map(text => createElement('li', '', text)))
     const anomalies = { lost: lost.length, duplicated: duplicated.length, resurrected: resurrected.length }
-    // In doubt: sent, not answered, and to be sent again.
+    // A write is in doubt if it was sent, got no response, and will be retried.
     const figures = { acknowledged, present, ...anomalies, inDoubt: isInDoubt(book) ? 1 : 0 }
     for (const [name, value] of Object.entries(figures)) {
       const figure = queryRequired(this, `[data-figure="${name}"]`)

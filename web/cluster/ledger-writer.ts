@@ -1,5 +1,5 @@
-// Writes on a list of its own, through the site's forms, and compares what was acknowledged with what the list holds.
-// One request at a time, as one person would.
+// Writes to a demonstration account's list through the site's forms, and compares the acknowledged writes with the
+// list. It sends one request at a time, as a single user would.
 
 import { sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
@@ -24,7 +24,7 @@ const CLEAN_INTERVAL_MS = 100
 const CHECK_INTERVAL_MS = 5_000
 const SESSION_POLL_INTERVAL_MS = 2_000
 
-/** The reserved domain of the accounts that this page makes. */
+/** The reserved domain of the accounts that this page creates. */
 const DEMO_DOMAIN = '@cluster.invalid'
 const isDemoSession = (session: SessionSummary): boolean => session.email.endsWith(DEMO_DOMAIN)
 
@@ -39,23 +39,25 @@ interface Credentials {
   password: string
 }
 
-/** What outlives a reload. */
+/**
+ * The state that is stored in sessionStorage to survive a reload. `doing` is the writer's phase, and `book` its ledger.
+ */
 interface PersistedState {
   doing: WriterPhase
   book: Ledger
-  /** Whose list the book is about. */
+  /** The account whose list the ledger describes. */
   email: string | null
-  /** How to sign in there again, where this page made it. */
+  /** The credentials of that account, if this page created it. */
   account: Credentials | null
   repeatedLogins: number
 }
 
-/** Why it does not write. */
+/** The reason why the writer has stopped. */
 type Problem = { kind: 'ownList' } | { kind: 'closed' } | { kind: 'refused'; message: string }
 
 export interface LedgerView extends PersistedState {
   problem: Problem | undefined
-  /** Null where nobody is signed in, undefined where that is not known. */
+  /** Null if no user is signed in; undefined if that is not known yet. */
   session: SessionSummary | null | undefined
   servedBy: string | undefined
   isListUnavailable: boolean
@@ -69,7 +71,7 @@ export interface LedgerWriter {
   run(): Promise<void>
   toggle(): void
   clean(): void
-  /** Looks at the list at once; `fault` is told in `compared` what came of it. */
+  /** Schedules an immediate comparison with the list. `fault` is passed to `onCompared` with the result. */
   compareSoon(fault?: ObservedFault): void
 }
 
@@ -85,15 +87,15 @@ function saveState(state: PersistedState): void {
   try {
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify(state))
   } catch {
-    // Without storage, only a reload forgets it.
+    // Without storage the state is lost only at a reload.
   }
 }
 
 interface LedgerWriterOptions {
   canSignUp: boolean
-  /** What there is to show. */
+  /** Called with the current state, for display. */
   onChange(view: LedgerView): void
-  /** Each comparison, with the faults since the last. */
+  /** Called after each comparison, with the faults since the previous one. */
   onCompared(result: TimedComparison, faults: ObservedFault[]): void
 }
 
@@ -115,12 +117,11 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   let lastResult: TimedComparison | undefined
   let checkAt = state.book.added.length > 0 ? 0 : Number.POSITIVE_INFINITY
   let sessionPollAt = 0
-  /** What it was asked to do once it is signed in. */
   let phaseAfterLogin: WriterPhase = 'writing'
   const faults: ObservedFault[] = []
 
   const isLedgerAccount = () => session?.email !== undefined && session.email === state.email
-  /** Removals of the list that is being emptied, as the last look found it. */
+  /** The remaining removals while cleaning up, from the last read of the list. */
   let cleanupQueue: LedgerWrite[] = []
 
   const isActive = () => ['writing', 'cleaning', 'stopping'].includes(state.doing)
@@ -144,7 +145,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     if (isActive()) setPhase('signedOut')
   }
 
-  /** True if it is known who is signed in. */
+  /** Finds out who is signed in. Returns false if the request failed. */
   async function fetchSession(): Promise<boolean> {
     sessionPollAt = Date.now() + SESSION_POLL_INTERVAL_MS
     const response = await fetchJsonState('/cluster')
@@ -155,12 +156,12 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
       session = status.session
       wasSignedIn = true
     } else handleSignedOut()
-    // Somebody else signed in on this browser: their list is not to be written on.
+    // Another user has signed in on this browser, and their list must not be written to.
     if (session && isActive() && !isLedgerAccount()) setPhase('signedOut')
     return true
   }
 
-  /** The rows, compared with the book; undefined when there was no list to compare with. */
+  /** Fetches the list and compares it with the ledger. Returns its rows, or undefined if it could not be read. */
   async function checkList(): Promise<ListedItem[] | undefined> {
     const response = await fetchJsonState('/carrinho/')
     if (response?.isSignedOut) handleSignedOut()
@@ -180,7 +181,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     account: Record<string, string>
   ): Promise<JsonSiteResponse | undefined> {
     const { fields } = await fetchFormFields(path)
-    // After it the browser is sent on to this page, which as JSON tells who is signed in.
+    // The form redirects to this page, whose JSON response says who is signed in.
     const response = fields ? await postFormFields(path, { ...fields, ...account, next: '/cluster' }) : undefined
     if (response) await fetchSession()
     return response
@@ -202,7 +203,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     if (!(await fetchSession())) return
     if (session && !isDemoSession(session)) problem = { kind: 'ownList' }
     else if (!session && state.account) {
-      // No answer: it is tried again. No such account any more: another is made.
+      // Without a response the login is retried. If the account no longer exists, a new one is created.
       const response = await submitCredentials('/login', { ...state.account })
       if (response && !session) state.account = null
     } else if (!session) await signUp()
@@ -221,7 +222,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
 
   // Writing
 
-  /** True unless there is nothing to remove. */
+  /** Prepares the next removal. Returns false only if there is nothing to remove. */
   async function beginRemoval(): Promise<boolean> {
     const { book, doing } = state
     if (doing === 'cleaning' && cleanupQueue.length > 0) {
@@ -243,7 +244,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
       fields: { ...fields, id: String(id) }
     })
     book.pending = toRemoval(row)
-    // One look at the list is enough to empty it; what it missed the next one finds.
+    // One read of the list is enough to empty it; the next read finds any rows that it missed.
     if (state.doing === 'cleaning') cleanupQueue = others.map(toRemoval)
     return true
   }
@@ -260,19 +261,19 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     book.pending = { kind: 'add', item, tries: 0, fields: { ...fields, ...values } }
   }
 
-  /** One try of the write that was begun; without an answer the next is the same, under the same key. */
+  /** Sends the pending write once. Without a response it is retried later with the same idempotency key. */
   async function send(book: Ledger, pending: LedgerWrite): Promise<void> {
     const { kind, fields } = pending
     pending.tries += 1
     publishState()
     const response = await postFormFields(kind === 'add' ? '/carrinho/' : '/apagar_artigo', fields)
-    // A 429 does not say whether an earlier try succeeded, so the write is retried.
+    // A 429 does not say whether an earlier attempt succeeded, so the write is retried.
     hasNoResponse = !response || response.status === 429
     if (!response || hasNoResponse) return
     if (response.isSignedOut) return handleSignedOut()
     if (response.ok) return acknowledgePendingWrite(book)
     if (typeof response.json.csrfToken === 'string') {
-      // Perhaps because somebody else signed in: that is asked first.
+      // The token may have changed because another user signed in, so the session is checked first.
       fields.csrf_token = response.json.csrfToken
       sessionPollAt = 0
       return
@@ -304,7 +305,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   async function run(): Promise<void> {
     for (;;) {
       const startedAt = performance.now()
-      // No writes that nobody sees.
+      // No writes while the page is hidden.
       if (!document.hidden) await tick()
       const intervalMs = state.doing === 'cleaning' ? CLEAN_INTERVAL_MS : WRITE_INTERVAL_MS
       await sleep(Math.max(20, intervalMs - (performance.now() - startedAt)))
@@ -315,7 +316,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     run,
     toggle() {
       if (state.doing === 'starting') return setPhase('nothing')
-      // What was begun is sent until it is known how it ended.
+      // A pending write is retried until its outcome is known.
       if (state.doing === 'writing') return setPhase('stopping')
       if (state.doing === 'cleaned') {
         state.book = createEmptyLedger()
@@ -326,7 +327,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     },
     clean() {
       if (isLedgerAccount()) return setPhase('cleaning')
-      // Signed out, or still signing in: that comes first. Where it never wrote there is nothing to clean.
+      // Signing in comes first. If the writer has never written, there is nothing to clean.
       if (state.email === null) return
       phaseAfterLogin = 'cleaning'
       setPhase('starting')

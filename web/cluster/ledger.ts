@@ -1,12 +1,12 @@
 // Compares acknowledged writes with the list. It uses no DOM or network, so that tests can import it.
 
-/** As `GET /carrinho/` tells programs. */
+/** An item in the JSON response of `GET /carrinho/`. `tipo` is its name. */
 export interface ListedItem {
   id: number
   tipo: string
 }
 
-/** A write, with what is sent: the same each time. */
+/** An addition or removal by the test writer, with its form fields, which are identical for every retry. */
 export interface LedgerWrite {
   kind: 'add' | 'remove'
   item: string
@@ -14,18 +14,24 @@ export interface LedgerWrite {
   fields: Record<string, string>
 }
 
-/** Plain data, so that it outlives a reload. Items are named `{mark} 1`, `{mark} 2`, … */
+/**
+ * The record of the test writer's acknowledged writes. It is plain data, stored in sessionStorage so that it survives a
+ * reload. Items are named `{mark} 1`, `{mark} 2`, …
+ */
 export interface Ledger {
   mark: string
   next: number
   added: string[]
   removed: string[]
-  /** The write that was begun and is not acknowledged; sent again, the same, until it is. */
+  /** The write that was started but not yet acknowledged. It is retried unchanged until it is. */
   pending: LedgerWrite | null
   totals: { added: number; removed: number }
-  /** Missed by the last comparison. */
+  /** The items that were missing at the last comparison. */
   missing: string[]
-  /** Missed by one comparison and there in the next: the list was read from a node that lagged behind. */
+  /**
+   * How many items were missing in one comparison but present in the next, because the list was read from a lagging
+   * node.
+   */
   staleReads: number
 }
 
@@ -39,10 +45,10 @@ export interface LedgerComparison {
   verdict: 'good' | 'bad' | 'nothing'
 }
 
-/** Beside the words, so that no verdict is a colour alone. */
+/** Symbols shown beside the text of a verdict, so that none relies on colour alone. */
 export const VERDICT_SYMBOLS = { good: '✓', bad: '✕', nothing: '–', unread: '…' } as const
 
-/** In figures, as the text of a comparison has them. */
+/** Converts a ledger comparison into the counts that its message shows. */
 export const toComparisonCounts = ({ acknowledged, present, lost, duplicated }: LedgerComparison) => ({
   acknowledged,
   present,
@@ -51,9 +57,10 @@ export const toComparisonCounts = ({ acknowledged, present, lost, duplicated }: 
 })
 
 /**
- * Compares item names that were acknowledged, each written once, with the rows of a list. What is `inDoubt`, sent and not
- * yet answered, may be there or not, but not twice. `acknowledged` are those that have to be there: added, not removed
- * and not in doubt. A comparison in which nothing had to be there proves nothing, unless something is wrong.
+ * Compares the names of acknowledged items, each written once, with the rows of a list. An `inDoubt` item, sent but not
+ * yet acknowledged, may be present or absent, but not duplicated. The result's `acknowledged` counts the items that
+ * must be present: added, not removed and not in doubt. If there are none and nothing is wrong, the verdict is
+ * `nothing`.
  */
 export function compareWritesWithList(
   acknowledgedAdds: string[],
@@ -84,7 +91,7 @@ export function compareWritesWithList(
   }
 }
 
-/** The list is kept about this long. */
+/** The writer keeps the list at about this length. */
 const TARGET_LIST_LENGTH = 24
 
 export const createLedger = (mark: string): Ledger => ({
@@ -98,10 +105,10 @@ export const createLedger = (mark: string): Ledger => ({
   staleReads: 0
 })
 
-/** Other rows are other people's, say, the presenter's own. */
+/** Other rows were added by someone else, such as the presenter. */
 const isLedgerItem = (ledger: Ledger, { tipo }: ListedItem): boolean => tipo.startsWith(`${ledger.mark} `)
 
-/** Compares, and forgets what is settled, so that the book stays small. */
+/** Compares the ledger with the list, and drops confirmed removals from it so that it stays small. */
 export function reconcileLedger(ledger: Ledger, listRows: ListedItem[]): LedgerComparison {
   const rows = listRows.filter(row => isLedgerItem(ledger, row))
   const { pending } = ledger
@@ -110,14 +117,14 @@ export function reconcileLedger(ledger: Ledger, listRows: ListedItem[]): LedgerC
   const presentNames = new Set(rows.map(row => row.tipo))
   ledger.staleReads += ledger.missing.filter(name => presentNames.has(name)).length
   ledger.missing = result.lost
-  // A forgotten item that comes back still counts as resurrected, as it is not in `added`.
+  // A dropped item that reappears still counts as resurrected, as it is not in `added`.
   const settled = new Set(ledger.removed.filter(name => !presentNames.has(name)))
   ledger.added = ledger.added.filter(name => !settled.has(name))
   ledger.removed = ledger.removed.filter(name => !settled.has(name))
   return result
 }
 
-/** The write that was pending was carried out. */
+/** Records in the ledger that its pending write has succeeded. */
 export function acknowledgePendingWrite(ledger: Ledger): void {
   if (!ledger.pending) return
   const { kind, item } = ledger.pending
@@ -127,18 +134,21 @@ export function acknowledgePendingWrite(ledger: Ledger): void {
   ledger.pending = null
 }
 
-/** Every third write removes an item, and every second once there are enough. */
+/**
+ * Whether the next test write should remove an item: every third write does, and every second once the list is long
+ * enough.
+ */
 export function shouldRemoveNext({ added, removed, totals }: Ledger): boolean {
   const written = totals.added + totals.removed
   return added.length - removed.length > 0 && written % (added.length < TARGET_LIST_LENGTH ? 3 : 2) === 0
 }
 
-/** The rows to remove next, the oldest first. Unexpected rows stay, as evidence. */
+/** Returns the ledger's items that may be removed next, oldest first. Unexpected rows stay, as evidence. */
 export const findRemovableItems = (ledger: Ledger, listRows: ListedItem[]): ListedItem[] =>
   listRows
     .filter(({ tipo }) => ledger.added.includes(tipo) && !ledger.removed.includes(tipo))
     .sort((a, b) => a.id - b.id)
 
-/** What is left to clean up, whatever it is. */
+/** Returns all rows whose name has the ledger's prefix, expected or not, for cleaning up. */
 export const findLedgerItems = (ledger: Ledger, listRows: ListedItem[]): ListedItem[] =>
   listRows.filter(row => isLedgerItem(ledger, row))

@@ -1,4 +1,5 @@
-// Names and their marks: a letter for a web server, a number for a database node. The colour is only a second sign.
+// The short marks that identify hosts on the cluster page: a letter for a web server, a number for a database node.
+// Colour is only a secondary cue.
 
 export interface ServerMark {
   name: string
@@ -9,7 +10,10 @@ export interface ServerMark {
 
 const COLOUR_COUNT = 6
 
-/** `web02` is B and `mariadb02` is 2, whichever answered first; names without such a number take what is free. */
+/**
+ * Creates a function that gives each host name a stable mark. `web02` is B and `mariadb02` is 2, whichever responded
+ * first; a name without such a number gets the first free mark.
+ */
 export function createMarkAssigner(toText: (index: number) => string): (name: string) => ServerMark {
   const marks = new Map<string, ServerMark>()
   const isTaken = (index: number) => [...marks.values()].some(mark => mark.index === index)

@@ -1,27 +1,29 @@
-// Asks `/whoami` four times a second without waiting for earlier answers.
+// Requests `/whoami` four times a second, without waiting for earlier responses.
 
 import { fetchFromApp, readAppJson } from '../shared/request.ts'
 
 const PROBE_INTERVAL_MS = 250
 /**
- * At most five are on their way at once: a browser opens six connections to a host, and a question that waited for one
- * would measure the browser. It is longer than the second after which a web server says that its database is silent.
+ * Keeps at most five probes in flight: a browser opens six connections to a host, and a probe that waited for one would
+ * measure the browser. It is longer than the second after which a web server reports its database as unresponsive.
  */
 const PROBE_TIMEOUT_MS = 1_250
-/** A timer as late as this means that the browser slept or was busy: what it measured then is not the cluster's. */
+/**
+ * A longer time between ticks means that the browser slept or was busy, so its measurements do not reflect the cluster.
+ */
 const MAX_TICK_GAP_MS = 750
 
-/** Who answered, and by which way. */
+/** The web server, database node and load balancer that handled a probe request. */
 export interface ResponderIdentity {
   server: string
   node: string | undefined
   balancer: string | undefined
-  /** The virtual address that was asked, where a balancer says so. */
+  /** The virtual IP address that was requested, if a load balancer reports it. */
   address: string | undefined
 }
 
 export interface ClusterProbe {
-  /** Of `performance.now()`; `at` is the time of day. */
+  /** From `performance.now()`; `at` is the wall-clock time. */
   sentAt: number
   at: number
   isSettled: boolean
@@ -32,7 +34,7 @@ export interface ClusterProbe {
 async function fetchIdentity(): Promise<ResponderIdentity | undefined> {
   const response = await fetchFromApp('/whoami', {
     cache: 'no-store',
-    // Without cookies, browsers use connections of their own for it, so that the ledger's requests are in nobody's way.
+    // Browsers use separate connections for requests without cookies, so the ledger's requests do not delay the probes.
     credentials: 'omit',
     headers: { accept: 'application/json' },
     timeoutMs: PROBE_TIMEOUT_MS
@@ -51,7 +53,7 @@ async function fetchIdentity(): Promise<ResponderIdentity | undefined> {
 interface ProbeListener {
   onSent(probe: ClusterProbe): void
   onSettled(probe: ClusterProbe): void
-  /** What is under way is dropped, and the time until the next question is nobody's gap. */
+  /** Called when the probes in flight are abandoned. The time until the next probe does not count as a gap. */
   onInterrupted(): void
 }
 

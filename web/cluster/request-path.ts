@@ -4,7 +4,7 @@ import { createBadge } from './badge.ts'
 import type { ServerMark } from './marks.ts'
 import type { ResponderIdentity } from './prober.ts'
 
-/** The way of the latest answer: address, balancer, web server, database node. */
+/** Shows the path of the latest request: virtual IP address, load balancer, web server, database node. */
 class RequestPath extends HTMLElement {
   show(
     { address, balancer, server, node }: ResponderIdentity,

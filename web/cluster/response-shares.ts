@@ -18,7 +18,10 @@ interface TableRow {
   percent: HTMLElement
 }
 
-/** Who gave how many of the answers; the legend under the strip has the same names. */
+/**
+ * A table of how many responses each web server and database node gave. It also fills the legend under the response
+ * strip.
+ */
 class ResponseShares extends HTMLElement {
   private readonly tallies = new Map<ServerMark, Tally>()
 
@@ -26,7 +29,7 @@ class ResponseShares extends HTMLElement {
     this.drawNames()
   }
 
-  /** How many answers web servers gave. */
+  /** The total number of responses from web servers. */
   get responseCount(): number {
     return this.sortedTallies(false).reduce((sum, { count }) => sum + count, 0)
   }

@@ -4,15 +4,15 @@ import { integerFormat, oneDecimalFormat } from './formats.ts'
 
 interface StatusView {
   isPaused: boolean
-  /** Since the last good answer; undefined before the first. */
+  /** The time since the last successful response; undefined before the first. */
   msSinceSuccess: number | undefined
-  /** A longer silence is shown as an outage. */
+  /** A longer time without a successful response is shown as an outage. */
   outageAfterMs: number
   good: number
   failed: number
 }
 
-/** One line: whether there are answers right now, and how many there were. */
+/** A status line that shows whether the cluster is responding, and how many requests succeeded and failed. */
 class ResponseStatus extends HTMLElement {
   show({ isPaused, msSinceSuccess, outageAfterMs, good, failed }: StatusView): void {
     const isUnresponsive = !isPaused && msSinceSuccess !== undefined && msSinceSuccess > outageAfterMs

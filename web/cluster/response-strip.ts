@@ -1,14 +1,14 @@
 import { createElement } from '../shared/dom.ts'
 import type { ServerMark } from './marks.ts'
 
-/** Half a minute: three lines of 40 on a wide screen, six of 20 on a phone. */
+/** Covers half a minute: three lines of 40 on a wide screen, six of 20 on a phone. */
 const CELL_COUNT = 120
 const CELLS_PER_LINE = 40
 const CELLS_PER_HALF_LINE = 20
 
 const FAILED_MARK = { text: '✕', colour: 'bad' } as const
 
-/** A fixed number of cells, filled in the order of sending. When it is full its oldest line goes. */
+/** A timeline with one cell per probe request, in the order of sending. When it is full, its oldest line is removed. */
 class ResponseStrip extends HTMLElement {
   private nextIndex = 0
 
@@ -16,7 +16,7 @@ class ResponseStrip extends HTMLElement {
     this.clear()
   }
 
-  /** The next cell, for a question that was sent. */
+  /** Reserves the next cell for a request that was just sent. */
   takeCell(): Element {
     if (this.nextIndex === CELL_COUNT) {
       for (const old of [...this.children].slice(0, CELLS_PER_LINE)) old.remove()
@@ -24,7 +24,7 @@ class ResponseStrip extends HTMLElement {
       this.nextIndex -= CELLS_PER_LINE
     }
     const cell = this.children[this.nextIndex] as Element
-    // Its label then goes to the right, where there is room for it.
+    // The label of such a cell extends to the right, where there is space for it.
     if (this.nextIndex % CELLS_PER_HALF_LINE < CELLS_PER_HALF_LINE / 2) cell.classList.add('early')
     this.nextIndex += 1
     cell.classList.add('asked')
@@ -43,7 +43,7 @@ class ResponseStrip extends HTMLElement {
     for (const mark of cell.children) showMark(mark, FAILED_MARK)
   }
 
-  /** At the cell with which a gap ended. */
+  /** Labels the cell at which a gap ended. */
   setLabel(cell: Element, text: string): void {
     this.removeLabel(cell)
     cell.append(createElement('span', 'label', text))
@@ -53,7 +53,7 @@ class ResponseStrip extends HTMLElement {
     cell.querySelector('.label')?.remove()
   }
 
-  /** Questions that nobody waits for any more, as the page was paused. */
+  /** Marks the requests in flight as abandoned, because probing was interrupted. */
   cancelPending(): void {
     for (const cell of this.querySelectorAll('.asked')) {
       cell.classList.remove('asked')

@@ -7,9 +7,9 @@ export interface SessionSummary {
   email: string
 }
 
-/** Shows which server made the session, and how often a new login was needed, which should be never. */
+/** Shows which server created the session, and how often a new login was needed, which should be never. */
 class SessionPanel extends HTMLElement {
-  /** `session` is null where nobody is signed in. */
+  /** `session` is null if no user is signed in. */
   show(session: SessionSummary | null, servedBy: string | undefined): void {
     const text = session
       ? t('cluster.js.session', { madeOn: session.madeOn, server: servedBy })

@@ -1,4 +1,4 @@
-// The site's own forms, as a browser without scripts would use them: read from their page, and sent.
+// Uses the site's own forms as a browser without scripts would: reads each from its page, and posts it.
 
 import { readFormFields } from '../shared/account.ts'
 import { parseHtmlPage } from '../shared/dom.ts'
@@ -14,7 +14,10 @@ export interface JsonSiteResponse extends SiteResponse {
   json: Record<string, unknown>
 }
 
-/** Undefined when the site is away, or failed at it: then it is not known whether the request was carried out. */
+/**
+ * Returns undefined if the site is unavailable or responds with a 5xx; it is then unknown whether the request took
+ * effect.
+ */
 async function requestOnce(url: string, options: RequestInit): Promise<SiteResponse | undefined> {
   const response = await fetchFromApp(url, { ...REQUEST_DEFAULTS, ...options })
   return response && response.status < 500 ? { ...response, isSignedOut: isSignedOutResponse(response) } : undefined
@@ -25,7 +28,7 @@ async function requestJson(url: string, options: RequestInit = {}): Promise<Json
   return response && { ...response, json: readAppJson(response) }
 }
 
-/** The form of a page that posts to `action`: its fields by name. */
+/** Fetches a page, and returns the fields of its form that posts to `action`. */
 export async function fetchFormFields(
   url: string,
   action = url

@@ -4,7 +4,7 @@ import { fetchJsonState } from './site-forms.ts'
 
 const POLL_INTERVAL_MS = 5_000
 
-/** Names the database nodes that all others wait for: the answers only show that writing is slow, through whichever node. */
+/** Names the database nodes that delay all others. The responses alone only show that writes are slow on every node. */
 class SlowNodes extends HTMLElement {
   connectedCallback(): void {
     setInterval(() => void this.poll(), POLL_INTERVAL_MS)

@@ -17,14 +17,16 @@ import { showToast } from './toast-region.ts'
 /** After this long, the form shows that it is still sending. */
 const SLOW_NOTICE_AFTER_MS = 400
 
-/** One row for each line: the fallback while the line parser is not loaded. */
+/** Returns one row for each line: the fallback while the line parser is not loaded. */
 const splitIntoRows = (text: string): EnteredRow[] =>
   text
     .split('\n')
     .filter(line => line.trim())
     .map(type => ({ type: type.trim(), amount: '' }))
 
-/** Around a form that adds: sends without a reload, and keeps what was typed until it is safe. */
+/**
+ * Wraps the quick-entry form: submits it without a reload, and keeps the text until the outbox or the server has it.
+ */
 class AddItem extends HTMLElement {
   private isSending = false
 
@@ -49,7 +51,7 @@ class AddItem extends HTMLElement {
     return queryRequired(this, 'textarea')
   }
 
-  /** The link to the detailed form takes the typed text along. */
+  /** Passes the text of the field to the detailed form when its link is clicked. */
   private readonly copyTextToLink = ({ target }: Event): void => {
     const link = (target as Element).closest<HTMLAnchorElement>('.fields a')
     const text = this.field.value

@@ -1,7 +1,7 @@
 import { createElement } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
-/** Around a form that could not be carried out: sends it by itself, unless something has to be typed again. */
+/** Wraps a form whose submission failed, and resubmits it after a delay, unless a password has to be entered again. */
 class AutoResubmit extends HTMLElement {
   connectedCallback(): void {
     if (!this.hasAttribute('after') || this.querySelector('input[type="password"]')) return
@@ -10,7 +10,7 @@ class AutoResubmit extends HTMLElement {
     this.append(notice)
     // Not `requestSubmit`, which Safari has from 16 on.
     const timer = setTimeout(() => this.querySelector('button')?.click(), afterSeconds * 1_000)
-    // Whoever starts to change something decides when it goes.
+    // A user who starts editing decides when to submit.
     const stop = () => {
       clearTimeout(timer)
       notice.remove()

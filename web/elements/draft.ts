@@ -1,10 +1,10 @@
-// The draft is what stands in the list's field and was not sent yet.
+// The draft is the text in the list's quick-entry field that has not been sent yet.
 
 const findField = (): HTMLTextAreaElement | null => document.querySelector('#quick textarea')
 
 export const isTypingDraft = (): boolean => document.activeElement === findField() && Boolean(findField()?.value)
 
-/** Browsers empty a page's fields at a reload, and keep the state of its history entry. */
+/** Reloads the page, and saves the draft in the history state, which survives a reload while form fields do not. */
 export function reloadWithDraft(): void {
   history.replaceState({ draft: findField()?.value }, '')
   location.reload()

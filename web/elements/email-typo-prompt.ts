@@ -2,7 +2,10 @@ import { detectEmailTypo, type EmailTypo } from '../../src/accounts/email-typos.
 import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
-/** Below an email: asks about one that looks mistyped before its form is sent, with a button for each answer. */
+/**
+ * Before a form is submitted, asks the user to confirm an e-mail address that looks mistyped, with a button for each
+ * choice.
+ */
 class EmailTypoPrompt extends HTMLElement {
   connectedCallback(): void {
     const form = this.closest('form')
@@ -10,7 +13,7 @@ class EmailTypoPrompt extends HTMLElement {
       const input = queryRequired<HTMLInputElement>(form, 'input[name="email"]')
       const isUnchanged = form.querySelector<HTMLInputElement>('[name="was_email"]')?.value === input.value
       const typo = detectEmailTypo(input.value)
-      // The server has asked already, and these are its buttons.
+      // A `sure` button means that the server has already rendered this prompt.
       if (!typo || isUnchanged || this.querySelector('[name="sure"]')) return
       event.preventDefault()
       this.showChoices(form, input, typo)

@@ -14,12 +14,15 @@ const TIMEOUT_MS = 10_000
 /** How long an addition waits for a tick of its item. */
 const SEND_TIMEOUT_MS = 3_000
 const POLL_INTERVAL_MS = 5_000
-/** When the site is unavailable, or was requested too often from this network. */
+/** The poll delay while the site is unavailable or rate-limits this network. */
 const RETRY_DELAY_MS = 30_000
-/** Nothing moves sooner after a tap. */
+/** Rows do not move for this long after a tap. */
 const TAP_PAUSE_MS = 3_000
 
-/** The list of a guest. Ticks go through the outbox. A guest has no session and so no stream, and the page polls instead. */
+/**
+ * The list as shown to a guest. Ticks go through the outbox. A guest has no session and so no event stream; the page
+ * polls instead.
+ */
 class GuestList extends HTMLElement {
   private timer?: number
   private touchedAt = Number.NEGATIVE_INFINITY
@@ -74,7 +77,7 @@ class GuestList extends HTMLElement {
     if (findEarlier()) await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
     const earlier = findEarlier()
     if (earlier) return setText(document.getElementById('e-entry'), t('list.js.tickFirst', { type: earlier.name }))
-    // The checkboxes would repeat ticks that others may have taken back since.
+    // The checkboxes would repeat ticks that others may have undone since.
     const inputs = Array.from(this.querySelectorAll('input'))
     for (const input of inputs) input.disabled = true
     form.submit()

@@ -9,7 +9,7 @@ import { findItemRows, readItemName, readRowAmount } from './item-rows.ts'
 
 type SaveHandler = (fields: Record<string, string>, file?: { name: string; content: Blob }) => void
 
-/** The fields of the item's form. The note is left out, and so stays unchanged. */
+/** Builds the fields of the item's form. The note is left out, and so stays unchanged. */
 const buildItemFields = (name: string, thousandths: number, unit: string, shop: string) => ({
   product_type: name,
   quantity: formatQuantity(thousandths, getPageLanguage()),
@@ -17,11 +17,11 @@ const buildItemFields = (name: string, thousandths: number, unit: string, shop: 
   local: shop
 })
 
-/** The offline stand-in for an item's page: edits the item as one line, or adds a picture. */
+/** Shows the offline replacement for an item's page, which edits the item as one line or adds a picture. */
 export function showEditor(panel: Element, row: Element, save: SaveHandler): void {
   const { thousandths, unit } = readRowAmount(row)
   const name = readItemName(row)
-  // What can be bought in several shops has a row in each, and what is in the basket is under none.
+  // An item with several shops has a row under each, and an item in the basket is under none.
   const isInOneShop =
     !row.closest('.done') &&
     findItemRows(row.closest('item-list') ?? document, row.getAttribute('data-item') ?? '').length === 1
@@ -47,7 +47,7 @@ export function showEditor(panel: Element, row: Element, save: SaveHandler): voi
   editor.append(field, createPlainButton('', t('item.save'), saveLine), label)
   field.addEventListener('keydown', event => {
     if (event.key !== 'Enter' || isComposing(event)) return
-    // It would press the first button of the list.
+    // Enter would otherwise press the first button of the list's form.
     event.preventDefault()
     saveLine()
   })

@@ -29,8 +29,8 @@ const INITIAL_RETRY_MS = 500
 const MAX_RETRY_MS = 5_000
 
 /**
- * The list, as a server made its page, with what waits in the outbox applied to it. Rows stay where they are until a while after
- * the last tap; then it becomes what the server says, row by row.
+ * The custom element of a shopping list: the server's HTML with the pending outbox entries applied to it. Rows stay in
+ * place until a while after the last tap; then they are updated to the server's state, row by row.
  */
 export class ItemList extends HTMLElement {
   /** Loads the morph function; app.ts sets this. Without it the rows are replaced. */
@@ -45,11 +45,11 @@ export class ItemList extends HTMLElement {
   private serverHtml = ''
   /** The keys of the outbox entries that the rows already show. */
   private appliedKeys = new Set<string>()
-  /** When `served` was requested. */
+  /** When `serverHtml` was requested. */
   private requestedAt = pageRequestedAt
   /** The keys of this list's pending entries, as last seen. The list refreshes when one is no longer pending. */
   private pendingKeys = new Set<string>()
-  /** The delay before the next try, while refreshing fails. */
+  /** The delay before the next attempt, while refreshing fails. */
   private retryMs?: number
   /** The outbox has changed since the rows were last rebuilt. */
   private needsRedraw = false
@@ -57,7 +57,7 @@ export class ItemList extends HTMLElement {
   private refreshCount = 0
   /** The latest refresh. */
   private refreshing?: Promise<void>
-  /** The latest change that this page made itself, and the latest that it was told of. */
+  /** The version of this page's own latest change. `notifiedVersion` is that of the latest live update. */
   private ownVersion = 0
   private notifiedVersion = 0
 
@@ -68,7 +68,7 @@ export class ItemList extends HTMLElement {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
     }
     this.taps.attach(this)
-    // Not on `submit`: which button it was, Safari tells from 15.4 on.
+    // Listens to clicks, because a `submit` event identifies its button only from Safari 15.4.
     this.addEventListener('click', event => this.onClick(event), true)
     this.addEventListener('change', event => {
       const box = event.target as HTMLInputElement
@@ -96,12 +96,12 @@ export class ItemList extends HTMLElement {
       if (ownListId > 0) void this.refresh()
     } else {
       this.notifiedVersion = version
-      // A lower version is news, too: the database may have been restored.
+      // A lower version also needs a refresh: the database may have been restored.
       if (this.isOffline || (version !== this.version && version !== this.ownVersion)) this.refreshWhenQuiet()
     }
   }
 
-  /** Fetches the list, and shows it once the taps have stopped. `isNew` highlights the added rows. */
+  /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
   async refresh(highlightNew = false): Promise<void> {
     if (this.isOffline && this.needsRedraw) await this.redraw()
     const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
@@ -142,7 +142,7 @@ export class ItemList extends HTMLElement {
   }
 
   private async retryRefresh(): Promise<void> {
-    // Additions that were not shown early have to be now.
+    // Additions that were not shown optimistically must be shown now.
     this.needsRedraw ||= this.retryMs === undefined
     this.retryMs = Math.min(2 * (this.retryMs ?? INITIAL_RETRY_MS / 2), MAX_RETRY_MS)
     if (this.needsRedraw && this.taps.remainingMs === 0) await this.redraw()
@@ -203,14 +203,14 @@ export class ItemList extends HTMLElement {
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
-  /** Announces other people's changes to screen readers, and notes whether rows moved. */
+  /** Announces other users' changes to screen readers, and records whether rows moved. */
   private announceRemoteChanges(before: ReturnType<typeof snapshotItems>): void {
     const after = snapshotItems(this)
     setText(document.getElementById('others'), describeRemoteChanges(before, after))
     if ([...before.keys()].join() !== [...after.keys()].join()) this.taps.recordMovement()
   }
 
-  /** Changes what stands above the rows, which stay where they are. */
+  /** Runs a change to the content above the list, and scrolls so that the rows stay where they are. */
   withStableScroll(change: () => void): void {
     const { top } = this.getBoundingClientRect()
     const restoreScroll = captureScrollAnchor(this)
@@ -225,12 +225,12 @@ export class ItemList extends HTMLElement {
     this.ownVersion = getChangeVersion(entry) ?? this.ownVersion
   }
 
-  /** Whether the rows have to do without the server for now. */
+  /** Whether the list cannot be updated from the server at present. */
   get isOffline(): boolean {
     return outbox.isOffline || this.retryMs !== undefined || isCachedPage()
   }
 
-  /** 0 for a first list, until something is written on it. */
+  /** The list's id; 0 for a first list until its first change. */
   get listId(): number {
     return Number(this.getAttribute('list'))
   }
@@ -240,7 +240,7 @@ export class ItemList extends HTMLElement {
     return { account: getPageAccountId(), list: this.path }
   }
 
-  /** Unlike `/carrinho`, this stays the same list when it is handed over. */
+  /** The list's path by id. Unlike `/carrinho`, it still refers to this list after a change of owner. */
   private get path(): string {
     return this.listId > 0 ? `/listas/${this.listId}` : this.basePath
   }
@@ -249,7 +249,10 @@ export class ItemList extends HTMLElement {
     return { paths: [this.basePath, this.path], version: this.version, requestedAt: this.requestedAt }
   }
 
-  /** An addition is shown early only if it has to be, as the server may read or merge it differently. */
+  /**
+   * Returns the entries to apply to a copy. An addition is shown optimistically only if necessary, as the server may
+   * parse or merge it differently.
+   */
   private findEntriesToShow(copy: ListCopy): OutboxEntry[] {
     return findEntriesMissingFromCopy(outbox.entries, copy).filter(
       ({ action, hasWaited }) => action !== '' || hasWaited || this.isOffline

@@ -4,16 +4,16 @@ import { queryRequired } from '../shared/dom.ts'
 import { findAmountButton, findClosestRow, readItemName, readRowAmount } from './item-rows.ts'
 
 interface ItemActions {
-  /** Adds so many thousandths, or takes them away. */
+  /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
   remove(id: string): void
-  /** Opens the offline editor. False if the link to the item's page should be followed instead. */
+  /** Opens the offline editor. Returns false if the link to the item's page should be followed instead. */
   edit(id: string, panel: Element): boolean
 }
 
 /**
- * What can be done with one item beside ticking it: −, +, editing and deleting. There is one for the list, under the row whose
- * quantity was pressed, over the next one, so that nothing moves.
+ * The panel with an item's actions besides ticking: −, +, edit and delete. A list has one panel. It opens under the row
+ * whose quantity was pressed and covers the next row, so that nothing moves.
  */
 export class ItemPanel {
   private readonly list: Element

@@ -6,7 +6,7 @@ import type { RowChange } from '../outbox/entry.ts'
 import { createElement } from '../shared/dom.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
 
-/** What may be bought in several shops has a row in each. */
+/** Returns all rows of one item. An item with several shops has a row under each. */
 export const findItemRows = (list: ParentNode, id: string): Element[] =>
   Array.from(list.querySelectorAll(`[data-item="${id}"]`))
 
@@ -18,14 +18,14 @@ export const readItemName = (row: Element | undefined): string => row?.querySele
 export const findCheckbox = (row: Element | null | undefined): HTMLInputElement | null =>
   row?.querySelector<HTMLInputElement>('input[name="done"]') ?? null
 
-/** The button with the quantity. */
+/** Returns the button that shows a row's quantity and opens the item's panel. */
 export const findAmountButton = (row: Element | null | undefined): HTMLButtonElement | null =>
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
 export const readRowAmount = (row: Element | undefined): { thousandths: number; unit: string } =>
   parseAmount(findAmountButton(row)?.textContent ?? '')
 
-/** All that is needed to show a row again. */
+/** Reads from a row all the state that is needed to show it again, as after an undo. */
 export const readRowState = (row: Element | undefined, id: string): Required<RowChange> => ({
   id,
   name: readItemName(row),
@@ -53,14 +53,14 @@ export function setRowDeleted(row: Element, isDeleted: boolean): void {
   }
 }
 
-/** The next row's checkbox, or the previous row's at the end of the list. */
+/** Returns the next row's checkbox, or the previous row's at the end of the list. */
 export function findNextCheckbox(row: Element): HTMLInputElement | null {
   const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
   const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
   return findCheckbox(next ?? rows[rows.length - 1])
 }
 
-/** An empty row with the markup of views/partials/rows.njk. */
+/** Creates an empty row with the markup of views/partials/rows.njk. */
 export function createItemRow(id: string): HTMLLIElement {
   const row = createElement('li')
   row.setAttribute('data-item', id)
@@ -73,11 +73,11 @@ export function createItemRow(id: string): HTMLLIElement {
   return row
 }
 
-/** The element to focus when the focused one is gone. */
+/** Returns the element to focus when the focused one has been removed from the list. */
 export const findFallbackFocus = (list: Element): HTMLElement | null =>
   list.querySelector<HTMLElement>('#empty, li input')
 
-/** Moved rows lose the focus in some browsers. */
+/** Restores the focus after the list was updated, because some browsers drop it when a row moves. */
 export function restoreRowFocus(list: Element, focused: HTMLElement | null): void {
   if (!focused || document.activeElement === focused) return
   const id = findClosestRow(focused)?.id

@@ -17,7 +17,7 @@ import {
 } from './item-rows.ts'
 import { showToast } from './toast-region.ts'
 
-/** An extra button that the server offers with its message. It posts one field. */
+/** An extra button that the server offers with its message. Pressing it posts one field. */
 export interface FollowUpAction {
   text: string
   path: string
@@ -27,7 +27,7 @@ export interface FollowUpAction {
 
 type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<OutboxEntry, 'list'>>
 
-/** The actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
+/** The user's actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
 export class ListActions {
   /** Loads the offline editor; app.ts sets this. */
   static loadEditor: () => Promise<{ showEditor?: typeof showEditor }> = async () => ({})
@@ -101,7 +101,7 @@ export class ListActions {
     restoreRowFocus(this.list, button)
   }
 
-  /** Does what a message about `entry` offers beside undoing. */
+  /** Runs the follow-up action that the server offered in its response to an entry. */
   async runFollowUp(
     { list }: OutboxEntry,
     { text, path, name, value }: FollowUpAction,
@@ -112,7 +112,10 @@ export class ListActions {
       await this.list.refreshNow()
   }
 
-  /** Undoes an entry, whether it is sent or not, or else the change `version` that somebody made to the entry's item. */
+  /**
+   * Undoes an entry, whether or not it was sent. With `version`, undoes that change by another user to the entry's item
+   * instead.
+   */
   async undo(entry: OutboxEntry, version = getChangeVersion(entry)): Promise<void> {
     const after = getUndoEffects(entry)
     const fields = { version: String(version ?? entry.key) }
@@ -130,14 +133,14 @@ export class ListActions {
     })
   }
 
-  /** Says that the change waits for a connection. */
+  /** Shows a toast that the change is waiting for a connection. */
   reportWaiting(entry: OutboxEntry): void {
     const text = hasUnstoredEntries() || entryStore.isAdding(entry.key) ? 'list.js.waitingHere' : 'list.js.waiting'
     showToast(t(text, { type: entry.name }), 'info', entry.action === 'anular' ? undefined : () => this.undo(entry))
     this.list.refreshWhenQuiet()
   }
 
-  /** Points to the notice above the list, which may be out of sight. */
+  /** Shows a toast that points to the notice above the list, which may be out of sight. */
   reportNotice({ name }: OutboxEntry): void {
     const show = async () => document.querySelector<HTMLElement>('#questions .wrong:last-of-type button')?.focus()
     showToast(t('list.js.seeNotice', { type: name }), 'info', undefined, { text: t('list.js.show'), onClick: show })
@@ -147,7 +150,7 @@ export class ListActions {
     return readRowState(findItemRows(this.list, id)[0], id)
   }
 
-  /** Sends a change, and shows the server's message or else `text`. True if it succeeded. */
+  /** Sends a change, and shows the server's message or else `text`. Returns true if it succeeded. */
   private async sendAndReport(change: EntryDraft, text: (json: JsonObject) => string): Promise<boolean> {
     const entry = await this.send(change)
     if (!entry?.outcome) return false
@@ -158,7 +161,10 @@ export class ListActions {
     return true
   }
 
-  /** Shows a change at once and sends it. Returns it with its outcome, unless that became a notice. */
+  /**
+   * Shows a change at once and sends it. Returns the entry with its outcome, or undefined if it was dropped or became a
+   * notice.
+   */
   private async send(change: EntryDraft): Promise<OutboxEntry | undefined> {
     if (!outbox.hasCapacity(change.file?.content)) {
       showToast(t('list.js.tooMany'), 'error')

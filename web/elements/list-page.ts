@@ -21,7 +21,7 @@ const isWritable = (page: Document): boolean => page.querySelector('add-item') !
 const getScriptUrl = (page: Document): string | null | undefined =>
   page.querySelector('script[type="module"]')?.getAttribute('src')
 
-/** Fetches a list's page, and compares it with the open one. */
+/** Fetches a list's page, and checks whether it has the same account, release and role as the open page. */
 export async function fetchListPage(url: string): Promise<FetchedList> {
   const requestedAt = Date.now()
   const response = await fetchFromApp(url, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
@@ -43,7 +43,7 @@ export async function fetchListPage(url: string): Promise<FetchedList> {
   }
 }
 
-/** Copies what a list's page has outside its rows: the name, and the links to its shops. */
+/** Copies the parts outside the rows from a freshly fetched list page: the list's name, and the links to its shops. */
 export function updateListHeader(page: Document): void {
   for (const selector of ['#ways', '.bar h1']) {
     const [part, freshPart] = [document, page].map(source => source.querySelector(selector))

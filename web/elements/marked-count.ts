@@ -14,7 +14,7 @@ class MarkedCount extends HTMLElement {
           : t(checkedCount === 1 ? 'usual.js.one' : 'usual.js.many', { count: checkedCount })
     }
     this.addEventListener('change', updateLabel)
-    // Some browsers have the boxes as they were left.
+    // Some browsers restore the checkboxes when the user returns to the page.
     addEventListener('pageshow', updateLabel)
   }
 }

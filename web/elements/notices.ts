@@ -9,7 +9,7 @@ import type { SiteState } from '../shared/probe.ts'
 import { getPageLocale, t } from '../shared/texts.ts'
 import type { FollowUpAction } from './list-actions.ts'
 
-/** With so many notices, one button dismisses them all. */
+/** From this many notices on, one button dismisses them all. */
 const DISMISS_ALL_THRESHOLD = 3
 
 type Control = HTMLElement | false | undefined
@@ -129,7 +129,7 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     input.focus()
   }
   const reason = refusal || t(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')
-  // The item's page shows both values, and asks which is to be.
+  // The item's page shows both values, and lets the user choose.
   const isEditable = /^artigo\/\d+$/.test(action) && (!outcome || error === 'conflict' || error === 'invalid')
   return createLine(
     'wrong',

@@ -12,11 +12,11 @@ import { createElement, setText } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import { createItemRow, findCheckbox, findItemRows, readRowAmount, setRowAmount, setRowDeleted } from './item-rows.ts'
 
-/** The parent of the list's sections. A reader's are in a disabled fieldset. */
+/** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 const getSectionContainer = (list: ParentNode): ParentNode =>
   list.querySelector('section')?.parentElement ?? list.querySelector('#items') ?? list
 
-/** Rows that the server's page lacks go into a section at the top, until a server sorts them by shop. */
+/** Inserts a row that the server's page lacks. It stays in a section at the top until a server sorts it by shop. */
 function insertRow(list: ParentNode, id: string): Element {
   const [className, heading] = isTemporaryId(id)
     ? (['unsent', 'list.js.unsent'] as const)
@@ -49,7 +49,7 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: RowEffect): v
       setRowDeleted(row, isRemoved)
       row.classList.toggle('gone', isRemoved && !isPendingEntry(entry))
     }
-    // Clearing the basket names the version at which each row was seen, and every change gives it a new one.
+    // Clearing the basket sends each row's version as a precondition, and every change gives the row a new one.
     const version = isPendingEntry(entry) ? entry.key : getChangeVersion(entry)
     if (version !== undefined) row.setAttribute('data-version', String(version))
   }
@@ -80,7 +80,7 @@ export function moveTickedToBasket(list: ParentNode, entries: readonly OutboxEnt
   for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
 }
 
-/** Puts an arrow on the rows whose changes are waiting. */
+/** Puts an arrow on the rows whose changes are still waiting to be sent. */
 export function markWaitingRows(list: ParentNode, entries: readonly OutboxEntry[]): void {
   const waiting = new Set(entries.filter(entry => entry.hasWaited && isPendingEntry(entry)).flatMap(getAffectedItemIds))
   for (const row of Array.from(list.querySelectorAll('[data-item]'))) {

@@ -2,7 +2,10 @@
 const SCROLL_EDGE_PX = 70
 const SCROLL_STEP_PX = 14
 
-/** Around a list whose rows have a form that moves them: a grip to drag each by. Its buttons do the same. */
+/**
+ * Adds a drag handle to each row of a list whose rows have a form for reordering. The form's buttons do the same
+ * without dragging.
+ */
 class OrderedList extends HTMLElement {
   connectedCallback(): void {
     if (this.querySelector('.grip')) return
@@ -45,7 +48,7 @@ class OrderedList extends HTMLElement {
       if (type === 'pointercancel') row.parentElement?.insertBefore(row, originalNext)
       else if (row.nextElementSibling !== originalNext) this.send(row)
     }
-    // Not on the grip: a row that changes its place loses what captured the pointer.
+    // Listens on the document, because a row that moves in the DOM loses its pointer capture.
     document.addEventListener('pointermove', onMove)
     document.addEventListener('pointerup', onEnd)
     document.addEventListener('pointercancel', onEnd)

@@ -2,7 +2,7 @@ import { fetchText, isOutageResponse, sleep } from '../shared/request.ts'
 
 const TIMEOUT_MS = 10_000
 
-/** On the page of an outage: asks first, so that it stays readable until there is something better to show. */
+/** Polls from the outage page, and reloads only once the site responds, so that the page stays readable until then. */
 class OutageReload extends HTMLElement {
   async connectedCallback(): Promise<void> {
     const intervalMs = Number(this.getAttribute('every')) * 1_000

@@ -9,10 +9,13 @@ import { t } from '../shared/texts.ts'
 
 const TIMEOUT_MS = 60_000
 
-/** `/listas/7` for `/listas/7/artigo/3/fotografias`. */
+/** Returns `/listas/7` for `/listas/7/artigo/3/fotografias`. */
 const getListPath = (url: string): string => url.replace(/\/artigo\/.*/, '')
 
-/** Around the form that adds a picture: makes it small before it is sent. Without an answer it waits in the outbox. */
+/**
+ * Wraps the form that adds a picture, and resizes the picture before uploading it. Without a response the picture goes
+ * into the outbox.
+ */
 class PictureForm extends HTMLElement {
   private isSending = false
 
@@ -65,7 +68,10 @@ class PictureForm extends HTMLElement {
     document.dispatchEvent(new Event('entry-added'))
   }
 
-  /** Stores the picture in the outbox under the same key, as the first try may have succeeded. False if it was not stored. */
+  /**
+   * Stores the picture in the outbox with the same idempotency key, as the first attempt may have succeeded. Returns
+   * false if it was not stored.
+   */
   private async storeInOutbox(url: string, key: string, content: Blob): Promise<boolean> {
     const list = getListPath(url)
     const target = { account: getPageAccountId(), list, action: url.slice(list.length + 1), fields: {} }
@@ -81,7 +87,7 @@ class PictureForm extends HTMLElement {
     return isStored
   }
 
-  /** Shows the page that the server answered with. After an error the chosen file stays selected. */
+  /** Shows the page that the server returned. After an error the chosen file stays selected. */
   private showPage(html: string, input: HTMLInputElement): void {
     const page = parseHtmlPage(html)
     const main = page.getElementById('main')

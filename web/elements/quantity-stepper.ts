@@ -1,7 +1,7 @@
 import { isComposing } from '../shared/composing.ts'
 import { createPlainButton } from '../shared/dom.ts'
 
-/** Around the field of a quantity: buttons for thumbs, and the arrow keys, between its limits. */
+/** Wraps a quantity field, and steps its value within its limits with − and + buttons and the arrow keys. */
 class QuantityStepper extends HTMLElement {
   connectedCallback(): void {
     if (this.querySelector('.step')) return
@@ -25,7 +25,7 @@ class QuantityStepper extends HTMLElement {
     if (value > 0 && value <= Number(input.dataset.max)) input.value = next + fractionPart
   }
 
-  /** Not reached by keyboard or screen reader, which have the field itself. */
+  /** Creates a button that is hidden from keyboards and screen readers, which use the field itself. */
   private createButton(delta: number, sign: string): HTMLButtonElement {
     const button = createPlainButton('step', sign, () => this.step(delta))
     button.tabIndex = -1

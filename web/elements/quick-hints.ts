@@ -60,7 +60,7 @@ class QuickHints extends HTMLElement {
     return { ...parsed, entries }
   }
 
-  /** What was written, as a list shows it. */
+  /** The entered text as list rows; undefined if it cannot be parsed. */
   get rows(): EnteredRow[] | undefined {
     const parsed = this.parse()
     if (!parsed.ok) return undefined
@@ -87,7 +87,7 @@ class QuickHints extends HTMLElement {
     this.replaceChildren(...preview, ...suggestionList)
   }
 
-  /** The parsed text; empty if it is only a name. */
+  /** Renders how the text was parsed; returns nothing if the text is only a name. */
   private renderPreview(): Element[] {
     const parsed = this.parse()
     if (!parsed.ok) return []
@@ -146,7 +146,10 @@ class QuickHints extends HTMLElement {
     this.show(this.renderPreview(), chips.length > 0 ? [list] : [])
   }
 
-  /** The quantity that was written stays, unless it is how the name begins. */
+  /**
+   * Creates a suggestion's button. A quantity that the user entered is kept, unless it is the beginning of the
+   * suggested name.
+   */
   private createChip(
     { name, shop, quantity, unit }: Suggestion,
     { explicit, ...entered }: ParsedLine,

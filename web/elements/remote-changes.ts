@@ -1,9 +1,9 @@
-// What others did to a list while it was open, in a sentence that a screen reader says when it has a moment.
+// Describes other users' changes to the open list in a sentence, for a polite screen reader announcement.
 
 import { t } from '../shared/texts.ts'
 import { findCheckbox, readItemName } from './item-rows.ts'
 
-/** More are counted, not named. */
+/** Any further items are counted, not named. */
 const MAX_NAMES = 3
 
 interface ItemSnapshot {
@@ -11,7 +11,7 @@ interface ItemSnapshot {
   isTicked: boolean
 }
 
-/** The items of a list, as it shows them now. */
+/** Returns the name and ticked state of each item that a list currently shows, by id. */
 export const snapshotItems = (list: Element): Map<string, ItemSnapshot> =>
   new Map(
     Array.from(list.querySelectorAll('li[data-item]:not(.gone)'), row => [

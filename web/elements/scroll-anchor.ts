@@ -1,8 +1,8 @@
 const isInBasket = (row: Element): boolean => row.closest('.done') !== null
 
 /**
- * Call this before a list changes. The returned function scrolls the visible rows back to where they were. Some browsers
- * lack scroll anchoring, and others follow the focused row into the basket.
+ * Records the position of a list's rows before it changes, and returns a function that scrolls the visible rows back
+ * there. Some browsers lack scroll anchoring, and others follow the focused row into the basket.
  */
 export function captureScrollAnchor(list: Element): () => void {
   const isAtTop = scrollY <= 0
@@ -17,7 +17,7 @@ export function captureScrollAnchor(list: Element): () => void {
       const row = document.getElementById(id)
       return row !== null && isInBasket(row) === wasInBasket
     }
-    // At the top, what is new is to be seen.
+    // A page that was at the top stays there, so that new rows are visible.
     const anchor = rows.find(row => row.top >= 0 && row.top < innerHeight && staysInPlace(row))
     const row = anchor && document.getElementById(anchor.id)
     if (row) scrollBy(0, isAtTop ? -scrollY : row.getBoundingClientRect().top - anchor.top)

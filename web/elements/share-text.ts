@@ -1,7 +1,7 @@
 import { createElement, createPlainButton, setText } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
-/** Around a text: buttons that copy it and, where the device can, hand it to another app. */
+/** Wraps a text area with buttons that copy its text and, if the device supports it, share it with another app. */
 class ShareText extends HTMLElement {
   connectedCallback(): void {
     const area = this.querySelector('textarea')

@@ -3,7 +3,7 @@ import { foldText } from '../../src/shared/text.ts'
 import { createElement, parseHtmlPage } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
-/** A row in the basket shows its shops, and after them who ticked it. */
+/** Reads the shops of a row in the basket. Its label shows them, followed by who ticked the item. */
 function readRowShops(row: Element): string[] {
   const label = row.querySelector('.m')?.firstChild
   return splitShops(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')

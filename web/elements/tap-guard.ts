@@ -1,11 +1,13 @@
 import { findClosestRow } from './item-rows.ts'
 
-/** Rows do not move sooner after a tap, or the next one would hit another row. */
+/** Rows do not move for this long after a tap, or the next tap would hit another row. */
 const TAP_PAUSE_MS = 3_000
 /** A tap this soon after rows moved was aimed at another row. */
 const REACTION_MS = 350
 
-/** Protects the user's taps on a list: tells when its rows may move, and cancels a tap on a row that has just moved. */
+/**
+ * Protects the user's taps on a list: decides when its rows may move, and cancels a tap on a row that has just moved.
+ */
 export class TapGuard {
   private pausedUntil = 0
   private isPressed = false

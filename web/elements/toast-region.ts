@@ -7,19 +7,20 @@ const VISIBLE_MS = 8_000
 type ToastKind = 'success' | 'error' | 'info'
 type Undo = () => Promise<void>
 
-/** Another button beside a message. */
+/** An extra button beside a toast's message. */
 interface ToastAction {
   text: string
   onClick: () => Promise<void>
 }
 
 /**
- * Where a list's page says what happened, the one place that screen readers listen to: at the window's bottom edge, so that no
- * control is covered and nothing moves under the thumb. What can be undone stays until something else is done.
+ * The live region for a list page's messages, and the only place that screen readers listen to. It is at the window's
+ * bottom edge, so that no control is covered and nothing moves under the user's thumb. A toast with Undo stays until
+ * the next action.
  */
 class ToastRegion extends HTMLElement {
   private timer?: number
-  /** What was done on this page and can be undone, the latest last. */
+  /** The undo functions for this page's actions, the latest last. */
   private readonly undos: Undo[] = []
   /** The element that had the focus when the toast appeared. */
   private previousFocus: Element | null = null
@@ -92,7 +93,7 @@ class ToastRegion extends HTMLElement {
     if (this.isFloating && (isInside ? !element.closest('button') : !this.querySelector('.error'))) this.hide()
   }
 
-  /** A phone's keyboard lies over the page, and would hide what is fixed to the bottom edge. */
+  /** A phone's keyboard covers the page, and would hide anything fixed to the bottom edge. */
   private readonly stayAboveKeyboard = (): void => {
     if (!window.visualViewport) return
     const { height, offsetTop } = window.visualViewport
@@ -119,7 +120,9 @@ class ToastRegion extends HTMLElement {
     else button?.click()
   }
 
-  /** The buttons come next after what was just used, wherever on the page that is. */
+  /**
+   * Puts the toast's buttons next in the tab order after the control that was just used, wherever that is on the page.
+   */
   private onTab(event: KeyboardEvent): void {
     const buttons = Array.from(this.querySelectorAll('button'))
     const { activeElement } = document
@@ -127,14 +130,14 @@ class ToastRegion extends HTMLElement {
       event.preventDefault()
       buttons[0].focus()
     } else if (activeElement === buttons[event.shiftKey ? 0 : buttons.length - 1] && this.previousFocus?.isConnected) {
-      // Tab then moves on from the origin, and Shift+Tab stops on it.
+      // Tab then moves on from the previously focused element, and Shift+Tab stops on it.
       ;(this.previousFocus as HTMLElement).focus()
       if (event.shiftKey) event.preventDefault()
     }
   }
 }
 
-/** Where Ctrl+Z undoes what was typed. */
+/** Whether the target is a form control in which Ctrl+Z undoes typing. */
 const isTextField = (target: EventTarget | null): boolean =>
   (target as Element | null)?.matches?.('textarea, input:not([type="checkbox"]), select') ?? false
 
@@ -145,6 +148,9 @@ declare global {
 }
 customElements.define('toast-region', ToastRegion)
 
-/** @param undo undoes what is said; with it, or another button, the message stays until something else is done */
+/**
+ * Shows a message at the bottom of the page. With `undo` or `action` it has a button, and stays until the user's next
+ * action.
+ */
 export const showToast = (text: string, kind: ToastKind, undo?: Undo, action?: ToastAction): void =>
   queryRequired<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)

@@ -1,4 +1,4 @@
-// Loaded on every page. All pages work without it: it avoids reloads, and retries when no server answers.
+// Loaded on every page. All pages work without it: it avoids reloads, and retries when no server responds.
 
 import '../elements/toast-region.ts'
 import { restoreDraft } from '../elements/draft.ts'
@@ -21,7 +21,7 @@ function hasLegacyOutbox(): boolean {
   try {
     return Object.keys(sessionStorage).some(name => name.startsWith('carrinho-kept-'))
   } catch {
-    // Storage is off.
+    // Storage is disabled.
     return false
   }
 }
@@ -29,7 +29,7 @@ if (hasLegacyOutbox())
   import('./legacy-outbox.ts').then(({ takeOverEarlier }) => takeOverEarlier()).then(startOutbox, startOutbox)
 else startOutbox()
 
-/** Fetched once. If that fails, the list replaces its rows instead of morphing them. */
+/** Loaded once. If that fails, the list replaces its rows instead of morphing them. */
 let morphModule: Promise<Partial<typeof import('./morph.ts')>> | undefined
 const loadMorph = () => {
   morphModule ??= import('./morph.ts').catch(() => ({}))

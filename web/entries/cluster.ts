@@ -1,4 +1,5 @@
-// The page for demonstrations: who answers, by which way, and whether anything that was acknowledged is missing.
+// Entry point of the cluster demonstration page, which shows which server and database node respond, and whether any
+// acknowledged write is missing.
 
 import '../cluster/response-strip.ts'
 import '../cluster/response-status.ts'
@@ -8,5 +9,5 @@ import '../cluster/slow-nodes.ts'
 import '../cluster/fault-list.ts'
 import '../cluster/session-panel.ts'
 import '../cluster/ledger-panel.ts'
-// Last, as it calls the other elements as soon as it is defined.
+// Imported last, as it calls the other elements as soon as it is defined.
 import '../cluster/cluster-watch.ts'

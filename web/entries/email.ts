@@ -1,3 +1,4 @@
-// On the pages that ask for a new email, beside app.ts. Without this file the server asks the same, and passwords are typed again.
+// Loaded with app.ts on pages that ask for a new e-mail address. Without it the server shows the same typo prompt, and
+// passwords must be entered again.
 
 import '../elements/email-typo-prompt.ts'

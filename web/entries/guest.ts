@@ -1,4 +1,4 @@
-// On the page of a guest's link, which works without it.
+// Loaded on the page of a guest link, which also works without it.
 
 import '../elements/guest-list.ts'
 import '../elements/notices.ts'

@@ -1,4 +1,5 @@
-// Hints, and the editor and shop filter for offline use. Loaded when the field gets the focus, or one of those is needed.
+// Loads the quick-entry hints, and the editor and shop filter for offline use. Fetched when the field gets the focus,
+// or when one of those is needed.
 
 import '../elements/quick-hints.ts'
 

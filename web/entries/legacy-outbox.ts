@@ -5,7 +5,7 @@ import { OutboxStore } from '../outbox/storage.ts'
 
 const LEGACY_KEY_PREFIX = 'carrinho-kept-'
 
-/** Moves those changes, each a URL and a JSON body, into the outbox. */
+/** Moves the unsent changes of release 0.3, each a URL and a JSON body, from sessionStorage into the outbox. */
 export async function takeOverEarlier(): Promise<void> {
   const store = new OutboxStore()
   for (const name of Object.keys(sessionStorage).filter(key => key.startsWith(LEGACY_KEY_PREFIX))) {
@@ -13,7 +13,7 @@ export async function takeOverEarlier(): Promise<void> {
     for (const { url, text, at } of parseLegacyChanges(stored)) {
       const { operation, ...body } = JSON.parse(text)
       const [, list = '', action = ''] = /^(.*)\/(\w+)$/.exec(url) ?? []
-      // A body may hold an empty array of ids, which makes no form field.
+      // A body may hold an empty array of ids, which produces no form field.
       const fields = Object.entries(body).flatMap(([key, value]) =>
         String(value) === '' ? [] : [[key, String(value)]]
       )

@@ -2,7 +2,7 @@
 
 import { Idiomorph } from 'idiomorph'
 
-/** Keeps the panel under a row, which the server knows nothing of. */
+/** Keeps an item's open panel, which is not in the server's HTML. */
 const callbacks = { beforeNodeRemoved: (node: Node) => !(node instanceof Element && node.matches('.panel')) }
 
 export const morph = (list: Element, fresh: Element): unknown => Idiomorph.morph(list, fresh, { callbacks })

@@ -1,3 +1,3 @@
-// On the page of an item's pictures.
+// Loaded on the page of an item's pictures.
 
 import '../elements/picture-form.ts'

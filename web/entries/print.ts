@@ -1,4 +1,4 @@
-// On the pages of a list to print and to send.
+// Loaded on the pages for printing a list and for sharing it as text.
 
 import '../elements/print-page.ts'
 import '../elements/share-text.ts'

@@ -1,3 +1,3 @@
-// On the pages of shops, beside app.ts. All of it works without this file, by buttons.
+// Loaded with app.ts on the shop pages. Without it, everything still works with buttons.
 
 import '../elements/ordered-list.ts'

@@ -1,3 +1,3 @@
-// On the page of what is usually bought, beside app.ts. Without it the button does the same, and does not say how much.
+// Loaded with app.ts on the suggestions page. Without it the Add button works the same, but shows no count.
 
 import '../elements/marked-count.ts'

@@ -2,15 +2,21 @@ const ASSET_CACHE_NAME = 'assets'
 /** Enough for several releases: a cached page needs the assets of its own release. */
 const MAX_ASSETS = 80
 
-/** Undefined also if the cache fails. */
+/** Returns an asset from the cache; undefined if it is not cached or the cache fails. */
 export const findCachedAsset = (request: Request | string): Promise<Response | undefined> =>
   caches.match(request, { ignoreVary: true }).catch(() => undefined)
 
-/** A proxy's page is no asset, and a server of another release responds with its own file, marked `no-store`. */
+/**
+ * Whether a response may be cached as an asset. A proxy may return an HTML page, and a server of another release
+ * returns its own file, marked `no-store`.
+ */
 const isAsset = ({ ok, headers }: Response): boolean =>
   ok && /immutable/.test(headers.get('cache-control') ?? '') && !/html/.test(headers.get('content-type') ?? '')
 
-/** Cache first, as an asset's name holds a hash of its content. It does not fail when the cache does. */
+/**
+ * Returns an asset from the cache, or else fetches and caches it; its name contains a hash of its content. Cache errors
+ * are ignored.
+ */
 export async function loadAsset(request: Request): Promise<Response> {
   const cached = await findCachedAsset(request)
   if (cached && isAsset(cached)) return cached

@@ -1,4 +1,5 @@
-// The offline copies: the overview of lists, and each list without a shop filter, of the account that signed in last.
+// Caches pages for offline use: the overview of lists, and each list without a shop filter, of the account that signed
+// in last.
 
 import { isAppPage, readResponse } from '../shared/request.ts'
 
@@ -6,13 +7,13 @@ import { isAppPage, readResponse } from '../shared/request.ts'
 const PAGE_CACHE_PREFIX = 'pages-'
 /** The home page, and the manifest's `start_url`, which the server redirects to the list that was open last. */
 const START_PATHS = ['/', '/listas/ultima']
-/** How often the further pages of a long list are fetched again. It must be less than the time that receipts are kept. */
+/** How often the later pages of a long list are fetched again. It must be less than the time that receipts are kept. */
 const NEXT_PAGE_MAX_AGE_MS = 24 * 60 * 60_000
 
 const readVersion = (html: string): string | undefined => /<item-list [^>]*(list="\d+" version="\d+")/.exec(html)?.[1]
 const readRequestTime = (html: string): number => Number(/<body data-saved="(\d+)"/.exec(html)?.[1] ?? 0)
 
-/** Drops the shop filter, which the page applies itself offline, and any text that was typed. */
+/** Drops the shop filter, which the page applies itself offline, and any entered text from a URL. */
 function toCacheKey(href: string): string {
   const url = new URL(href)
   const page = url.searchParams.get('pagina')
@@ -43,7 +44,10 @@ export async function clearPageCaches(except = ''): Promise<void> {
     if (name.startsWith(PAGE_CACHE_PREFIX) && name !== except) await caches.delete(name)
 }
 
-/** Stores a list's page, or deletes the copy of a list that is gone. Any page deletes the copies of other accounts. */
+/**
+ * Caches a list's page, or evicts the copy of a list that no longer exists. Any signed-in page also evicts the copies
+ * of other accounts.
+ */
 export async function updatePageCache(url: string, response: Response, requestedAt: number): Promise<void> {
   if (!/^text\/html/.test(response.headers.get('content-type') ?? '')) return void response.body?.cancel()
   const page = await readResponse(response)

@@ -10,7 +10,10 @@ type Connection = IDBPDatabase<Schema> | 'disabled' | 'unresponsive'
 /** Safari 14 may neither open the database nor fail. */
 const OPEN_TIMEOUT_MS = 10_000
 
-/** A lazy connection to IndexedDB that reconnects, as Safari closes the connections of background pages. */
+/**
+ * A lazy connection to the outbox's IndexedDB database. It reconnects, as Safari closes the connections of background
+ * pages.
+ */
 export class OutboxDatabase {
   /** The browser offers no IndexedDB at all, so nothing can be stored in it. */
   isDisabled = false

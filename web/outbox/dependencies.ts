@@ -8,7 +8,10 @@ import { type AddedRow, getAffectedItemIds, getChangeVersion, type OutboxEntry }
 export const refersToEntry = ({ fields }: OutboxEntry, key: string): boolean =>
   Object.values(fields).some(value => value.includes(key))
 
-/** An addition that the page could not parse has its whole lines as names, so quantities and shops are cut off. */
+/**
+ * Returns the folded names of an entry's items. An addition that the page could not parse has whole lines as names, so
+ * quantities and shops are cut off.
+ */
 const getItemNames = ({ name, rows = [], before = [], after = [], fields }: OutboxEntry): string[] =>
   [name, fields.product_type, ...rows.map(row => row.type), ...[...before, ...after].map(row => row.name)].flatMap(
     (text = '') => foldText(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
@@ -26,15 +29,15 @@ const mentionsSameItem = ({ fields }: OutboxEntry, other: OutboxEntry): boolean 
 const mayShareList = (a: OutboxEntry, b: OutboxEntry): boolean =>
   a.list === b.list || [a.list, b.list].includes('/carrinho')
 
-/** Whether two entries may concern the same item, so that `later` must not be sent first. */
+/** Whether two outbox entries may concern the same item, so that `later` must not be sent first. */
 export const mustBeSentAfter = (later: OutboxEntry, earlier: OutboxEntry): boolean =>
   refersToEntry(later, earlier.key) ||
   getAffectedItemIds(later).some(id => getAffectedItemIds(earlier).includes(id)) ||
   (mayShareList(later, earlier) && (mentionsSameItem(later, earlier) || mentionsSameItem(earlier, later)))
 
 /**
- * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry only
- * takes back something that did not happen, and a refused entry if its item cannot be identified.
+ * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry
+ * only undoes something that did not happen, and a rejected entry if its item cannot be identified.
  */
 export function resolveReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
   const { key, outcome, rows = [] } = parent
@@ -68,7 +71,10 @@ export function resolveReferences(entry: OutboxEntry, parent: OutboxEntry): Outb
   return { ...resolved, fields: { was: String(resolvedItems) } }
 }
 
-/** What became of the line that a temporary id stands for. Servers of release 1.0 report no `rows`, so its item may be older. */
+/**
+ * Returns the outcome of the line that a temporary id stands for. Servers of release 1.0 report no `rows`, so the item
+ * may have existed before.
+ */
 function findLineOutcome({ outcome }: OutboxEntry, id: string): AddedRow['outcome'] | undefined {
   if (!outcome?.isAccepted) return undefined
   const { rows, status } = outcome.json as { rows?: AddedRow[]; status: string }

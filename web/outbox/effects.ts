@@ -1,4 +1,4 @@
-// What entries do to the rows of a list. A page shows the server's list with these effects applied.
+// The effects of outbox entries on the rows of a list. A page shows the server's list with these effects applied.
 
 import { parseThousandths, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
 import {
@@ -11,25 +11,31 @@ import {
   type RowChange
 } from './entry.ts'
 
-/** Steps of release 1.0 do not say which quantity they lead to. */
+/**
+ * An optimistic change to one row. `delta` is for quantity steps of release 1.0, which do not record the resulting
+ * quantity.
+ */
 export type RowEffect = RowChange & { delta?: number }
 
-/** A server's page of a list. */
+/** Identifies a server-rendered copy of a list, to decide which outbox entries it already includes. */
 export interface ListCopy {
-  /** The values that `Entry.list` may have for this list. */
+  /** The values that `OutboxEntry.list` may have for this list. */
   paths: readonly string[]
   version: number
   /** When the page was requested, by this device's clock. */
   requestedAt: number
 }
 
-/** Reads `1,5 kg`. A row without a quantity counts as 1. */
+/** Parses a row's quantity text, such as `1,5 kg`. A row without a quantity counts as 1. */
 export function parseAmount(text: string): { thousandths: number; unit: string } {
   const [number = '', ...unit] = text.split(' ')
   return { thousandths: parseThousandths(number) ?? QUANTITY_SCALE, unit: unit.join(' ') }
 }
 
-/** The entries that a copy of a list may lack. The time settles it where the version cannot: after a restore, or without one. */
+/**
+ * Returns the outbox entries that a copy of a list may not include yet. The request time decides where the version
+ * cannot: after a restore, or for an entry without one.
+ */
 export function findEntriesMissingFromCopy(
   entries: readonly OutboxEntry[],
   { paths, version, requestedAt }: ListCopy
@@ -73,7 +79,7 @@ export function getRowEffects(entry: OutboxEntry): RowEffect[] {
   return ids.map(itemId => ({ id: itemId }))
 }
 
-/** The effects that take an entry back. */
+/** Returns the row changes that undo an outbox entry. */
 export const getUndoEffects = (entry: OutboxEntry): RowChange[] =>
   entry.before ??
   getRowEffects(entry).flatMap(({ id, outcome = 'created' }: RowEffect & Partial<AddedRow>): RowChange[] => {

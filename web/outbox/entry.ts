@@ -12,29 +12,34 @@ export interface OutboxEntry {
   id?: number
   /** The idempotency key. */
   key: string
-  /** The id of the account that made it. */
+  /** The id of the account that created the entry. */
   account: string
-  /** It is posted to `list/action`, such as `/listas/7` and `marcar`. The action of an addition is empty. */
+  /** The entry is posted to `list/action`, such as `/listas/7` and `marcar`. The action of an addition is empty. */
   list: string
   action: string
   fields: Record<string, string>
-  /** What messages call it, usually the item's name. */
+  /** The entry's name in messages, usually the item's name. */
   name: string
   at: number
   /** A picture, sent under this name. */
   file?: { name: string; content: Blob }
-  /** The lines of an addition, as the page read them. */
+  /** The lines of an addition, as the page parsed them. */
   rows?: EnteredRow[]
-  /** The rows that it was aimed at, as the user saw them. Undo shows these again. */
+  /** The affected rows as the user saw them. Undo shows these again. */
   before?: RowChange[]
-  /** Its effect on the rows, where `fields` do not tell. */
+  /** The effect on the rows, if it cannot be derived from `fields`. */
   after?: RowChange[]
-  /** The first try failed or was slow, so `<outbox-state>` reports the outcome. */
+  /** The first attempt failed or was slow, so `<outbox-state>` reports the outcome. */
   hasWaited?: boolean
-  /** The tries that failed although the application was reachable. `reason` is empty if a proxy refused. */
+  /**
+   * The attempts that failed although the application was reachable. `reason` is empty if a proxy rejected the request.
+   */
   failures?: { count: number; at: number; reason: string }
   outcome?: EntryOutcome
-  /** Why it was not done, or what the user has to decide. Empty if it was not sent, because its item was not added. */
+  /**
+   * Why the entry was rejected, or what the user has to decide. Empty if it was not sent, because its item was not
+   * added.
+   */
   refusal?: string
 }
 
@@ -43,7 +48,7 @@ export interface EnteredRow {
   amount: string
 }
 
-/** What the server reports for each line of an addition. */
+/** The server's result for one line of an addition. */
 export interface AddedRow {
   name: string
   thousandths: number
@@ -52,7 +57,7 @@ export interface AddedRow {
   outcome: 'created' | 'merged' | 'present'
 }
 
-/** The state that a row is set to. Applying one twice does no harm, which matters when a response was lost. */
+/** The state that a row is set to. Applying it is idempotent, which matters when a response was lost. */
 export interface RowChange {
   id: string
   name?: string
@@ -63,7 +68,7 @@ export interface RowChange {
   isRemoved?: boolean
 }
 
-/** The application's response to an entry. */
+/** The application's response to an outbox entry. */
 export interface EntryOutcome {
   /** False if the application rejected the entry, or did not find its item. */
   isAccepted: boolean
@@ -84,20 +89,20 @@ export const isPendingEntry = ({ outcome, refusal }: OutboxEntry): boolean =>
 
 export const isReceipt = ({ outcome, refusal }: OutboxEntry): boolean => outcome !== undefined && refusal === undefined
 
-/** The version of the change that the entry made; undefined if it has made none. */
+/** Returns the list version that the entry's change produced; undefined if it has changed nothing so far. */
 export const getChangeVersion = ({ outcome }: OutboxEntry): number | undefined =>
   (outcome?.json.version ?? outcome?.json.change) as number | undefined
 
-/** The error of an addition that concerns its text, and so belongs at the field. */
+/** Returns the validation error for an addition's text, which is shown at the field; undefined if there is none. */
 export const findTextError = ({ json }: EntryOutcome): string | undefined =>
   (json.fields as { entry?: string } | undefined)?.entry
 
-/** A temporary id for a new item, until a server assigns one. */
+/** Builds the id that a new item has until a server assigns one, from its entry's idempotency key and its line. */
 export const createTemporaryId = (key: string, lineIndex: number): string => `${key}_${lineIndex}`
 
 export const isTemporaryId = (id: string): boolean => id.includes('_')
 
-/** The ids of the items that an entry changes. */
+/** Returns the ids of the items that an outbox entry changes. */
 export function getAffectedItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
   const { done, open, id, step, was = '' } = fields
   const references = [done, open, id, step, ...was.split(','), /^artigo\/(\d+)/.exec(action)?.[1]]

@@ -11,25 +11,28 @@ const INITIAL_RETRY_MS = 500
 const MAX_RETRY_MS = 5_000
 /** A phone may freeze a background tab that holds the lock. */
 const LOCK_TIMEOUT_MS = 15_000
-/** The most entries that an account may have pending on a device. */
+/** The maximum number of pending outbox entries for an account on one device. */
 export const MAX_PENDING_ENTRIES = 1_000
-/** The most bytes of all pending pictures together. */
+/** The limit for the combined size of all pending pictures. */
 const MAX_PENDING_BYTES = 20_000_000
 
-/** Where the outbox runs: a page or the service worker. */
+/** The environment in which the outbox runs: a page or the service worker. */
 interface OutboxHost extends CsrfTokenHolder {
-  /** Nobody is signed in, or somebody else. */
+  /** Called when the outbox's account is not signed in, because no user or another user is. */
   onSignedOut(): void
   onChange(): void
 }
 
 interface Listener {
   resolve(entry: OutboxEntry | undefined): void
-  /** Undefined once it was called. */
+  /** Undefined once it has been called. */
   onWait: (() => void) | undefined
 }
 
-/** One tab after the other, where the browser has locks. Without one two may send the same, which its key makes harmless. */
+/**
+ * Runs `work` in one tab at a time, if the browser has Web Locks. Without the lock two tabs may send the same entry,
+ * which its idempotency key makes harmless.
+ */
 async function withLock(work: () => Promise<void>): Promise<void> {
   if (!('locks' in navigator)) return work()
   const controller = new AbortController()
@@ -41,13 +44,16 @@ async function withLock(work: () => Promise<void>): Promise<void> {
   await navigator.locks.request('carrinho-outbox', { signal: controller.signal }, onAcquired).catch(work)
 }
 
-/** Sends an account's entries in order, and retries each under the same key until the application responds. */
+/**
+ * Sends an account's offline changes in order, and retries each with the same idempotency key until the application
+ * responds.
+ */
 export class Outbox {
   /** This account's entries, the oldest first. */
   entries: readonly OutboxEntry[] = []
-  /** The latest try failed. */
+  /** The latest attempt failed. */
   isOffline = false
-  /** Something else responded to it, such as a proxy's login. */
+  /** Something other than the application responded to the latest attempt, such as a proxy's login. */
   isIntercepted = false
   /** How many entries that had to wait have an outcome, and how many of those the application confirmed in full. */
   sent = 0
@@ -75,12 +81,12 @@ export class Outbox {
     return this.entries.filter(isPendingEntry)
   }
 
-  /** Nothing is sent while the storage cannot be read, as it might overtake entries in there. */
+  /** Whether sending is paused because the storage cannot be read: a new entry might overtake those stored there. */
   get isPaused(): boolean {
     return this.store.isStateUnknown && !this.ignoresUnreadableStore
   }
 
-  /** Whether there is room for one more entry, and its picture. */
+  /** Whether one more entry, with its picture, fits within the limits. */
   hasCapacity(file?: Blob): boolean {
     const { pending } = this
     const bytes = pending.reduce((sum, entry) => sum + (entry.file?.content.size ?? 0), file?.size ?? 0)
@@ -88,8 +94,8 @@ export class Outbox {
   }
 
   /**
-   * Stores and sends an entry. Resolves with it once it has an outcome, or with undefined if it was removed without one. Calls
-   * `onWait` if the first try fails or is slow.
+   * Stores and sends an entry. Resolves with it once it has an outcome, or with undefined if it was removed without
+   * one. Calls `onWait` if the first attempt fails or is slow.
    */
   enqueue(entry: OutboxEntry, onWait: () => void): Promise<OutboxEntry | undefined> {
     if (this.pending.length === 0) this.sent = this.saved = 0
@@ -103,7 +109,7 @@ export class Outbox {
     return new Promise(resolve => this.listeners.set(entry.key, { resolve, onWait }))
   }
 
-  /** Sends until nothing is left that can be sent, or a try fails. */
+  /** Sends entries until none is left that can be sent, or an attempt fails. */
   send(): Promise<void> {
     this.isSendRequested = true
     this.sending ??= this.sendWhileRequested()
@@ -150,7 +156,7 @@ export class Outbox {
     if (this.isSignedOut) this.host.onSignedOut()
   }
 
-  /** Returns whether to go on. */
+  /** Sends the next entry, and returns whether to continue. */
   private async sendNext(): Promise<boolean> {
     const entry = this.isPaused ? undefined : findNextToSend(this.pending)
     const delivery = entry && (await deliverEntry(entry, this.host))
@@ -187,7 +193,7 @@ export class Outbox {
     )
   }
 
-  /** Takes over the store's entries, which other tabs and the worker change, too. */
+  /** Reloads the entries from the store, which other tabs and the service worker also change. */
   private refresh(): void {
     const wasPending = new Set(this.pending.map(({ key }) => key))
     this.entries = this.store.entries.filter(({ account }) => account === this.account)

@@ -4,7 +4,7 @@ import { isReceipt, type OutboxEntry } from './entry.ts'
 import { MAX_PENDING_ENTRIES, Outbox } from './outbox.ts'
 import { OutboxStore } from './storage.ts'
 
-/** The account of entries that were made with a guest link. The link itself is their `list`. */
+/** The account of entries created with a guest link. The link itself is their `list`. */
 const GUEST_ACCOUNT = 'guest'
 /** Other tabs may show an older copy of a list for this long. */
 const RECEIPT_RETENTION_MS = 7 * 24 * 60 * 60_000
@@ -24,7 +24,7 @@ export const outbox = new Outbox(
     getToken: () => document.querySelector<HTMLInputElement>('input[name="csrf_token"]')?.value ?? '',
     setToken: updateCsrfToken,
     onSignedOut() {
-      // Only a list's page goes to the login by itself.
+      // Only a list's page redirects to the login automatically.
       if (document.querySelector('item-list')) goToLogin()
     },
     onChange() {
@@ -37,7 +37,10 @@ export const outbox = new Outbox(
 /** Whether leaving the page would lose a change or a notice. */
 export const hasUnstoredEntries = (): boolean => !entryStore.volatile.every(isReceipt)
 
-/** The login says whether something waits for it. Where somebody else is signed in, the next page does. */
+/**
+ * Navigates to the login page, which says whether unsent changes are waiting. If another user is signed in, the next
+ * page says so.
+ */
 export function goToLogin(): void {
   removeEventListener('beforeunload', confirmUnload)
   redirectToLogin(outbox.pending.length > 0 ? !hasUnstoredEntries() : undefined)
@@ -61,7 +64,7 @@ async function sendInBackground(): Promise<void> {
 /** Whether the service worker served this page from its cache (web/service-worker.ts). */
 export const isCachedPage = (): boolean => document.body.dataset.saved !== undefined
 
-/** When this page, or the cached one that it is, was requested. */
+/** When this page was requested from the server. For a cached page it is the time of the original request. */
 export const pageRequestedAt = Number(document.body.dataset.saved ?? Date.now() - performance.now())
 
 export const deleteReceipts = (
@@ -72,7 +75,10 @@ export const deleteReceipts = (
     return entries.filter(entry => !obsolete.has(entry))
   })
 
-/** Deletes the receipts that no copy of this list needs any more, and those of other accounts, whose copies are gone. */
+/**
+ * Deletes the receipts (completed outbox entries) that no copy of this list needs any more, and those of other
+ * accounts, whose copies have been evicted.
+ */
 export function pruneReceipts({ paths, requestedAt }: ListCopy): Promise<void> {
   const isOtherAccount = ({ account }: OutboxEntry) =>
     outbox.account !== GUEST_ACCOUNT && ![GUEST_ACCOUNT, outbox.account].includes(account)
@@ -83,7 +89,7 @@ export function pruneReceipts({ paths, requestedAt }: ListCopy): Promise<void> {
   )
 }
 
-/** Sends what waits: now, and whenever there may be a connection again. */
+/** Sends the pending entries now, and again whenever the connection may have returned. */
 export function startOutbox(): void {
   if (!outbox.account) return
   if (isSharedComputer()) addEventListener('beforeunload', confirmUnload)

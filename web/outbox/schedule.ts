@@ -1,9 +1,9 @@
-// Which entry is sent next, and which wait for the user.
+// Decides which entry is sent next, and which wait for the user.
 
 import { mustBeSentAfter } from './dependencies.ts'
 import type { OutboxEntry } from './entry.ts'
 
-/** Older entries are sent only after confirmation: somebody else may have bought the same meanwhile. */
+/** Older entries are sent only after confirmation: another user may have bought the same item meanwhile. */
 const HOLD_AFTER_MS = 12 * 60 * 60_000
 const FAILURES_UNTIL_STUCK = 3
 const INITIAL_STUCK_DELAY_MS = 5_000
@@ -16,7 +16,10 @@ const elapsedSince = (time: number): number => Math.abs(Date.now() - time)
 
 export const isHeldForConfirmation = ({ at }: OutboxEntry): boolean => elapsedSince(at) > HOLD_AFTER_MS
 
-/** The entry keeps failing while the application is reachable. It is retried rarely, and lets other items pass. */
+/**
+ * Whether an outbox entry keeps failing while the application is reachable. Such an entry is retried rarely, and
+ * entries for other items may overtake it.
+ */
 export const isStuckEntry = ({ failures }: OutboxEntry): boolean => (failures?.count ?? 0) >= FAILURES_UNTIL_STUCK
 
 function isDue(entry: OutboxEntry): boolean {
@@ -26,7 +29,7 @@ function isDue(entry: OutboxEntry): boolean {
   return elapsedSince(failures.at) >= Math.min(delayMs, file ? MAX_UPLOAD_DELAY_MS : MAX_STUCK_DELAY_MS)
 }
 
-/** The oldest entry that can be sent without overtaking another one for the same item. */
+/** Returns the oldest outbox entry that can be sent without overtaking another one for the same item. */
 export function findNextToSend(pending: readonly OutboxEntry[]): OutboxEntry | undefined {
   const skipped: OutboxEntry[] = []
   for (const entry of pending) {

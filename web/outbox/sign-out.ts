@@ -33,7 +33,7 @@ addEventListener('submit', event => {
   void signOut(form)
 })
 
-/** The login page says that changes are waiting. This corrects it if none are left. */
+/** The login page's message that changes are waiting. It is corrected below if none are left. */
 const waitingNotice = document.querySelector<HTMLElement>('[data-gone]')
 if (waitingNotice) {
   void entryStore.read().then(() => {

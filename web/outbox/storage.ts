@@ -2,10 +2,12 @@ import { OutboxDatabase } from './database.ts'
 import { isPendingEntry, isReceipt, type OutboxEntry } from './entry.ts'
 
 type Entries = readonly OutboxEntry[]
-/** By key. Null stands for a deletion. */
+/** Entries by idempotency key. Null stands for a deletion. */
 type Writes = Map<string, OutboxEntry | null>
 
-/** Release 1.0 knows no receipts. It ignores a refused entry of another account, so they are stored as that. */
+/**
+ * Release 1.0 has no receipts, but ignores a rejected entry of another account, so receipts are stored in that form.
+ */
 const RECEIPT_PREFIX = 'receipt:'
 
 const toRecord = (entry: OutboxEntry): OutboxEntry =>
@@ -17,7 +19,7 @@ function fromRecord(record: OutboxEntry): OutboxEntry {
   return { ...entry, account: record.account.slice(RECEIPT_PREFIX.length) }
 }
 
-/** An entry only moves on: from pending to rejected, and from either to accepted. */
+/** Ranks an entry's state, which only advances: from pending to rejected, and from either to accepted. */
 const getProgress = (entry: OutboxEntry): number => (entry.outcome?.isAccepted ? 2 : Number(!isPendingEntry(entry)))
 
 /** Applies writes that were not stored to the records, unless another tab has moved an entry further or removed it. */
@@ -34,15 +36,16 @@ function merge(stored: Entries, writes: Writes): Entries {
   return Array.from(merged.values())
 }
 
-/** The records to write, and those to delete, in order to turn `stored` into `wanted`. */
+/** Returns the records to write and those to delete, in order to turn `stored` into `wanted`. */
 function diffEntries(stored: Entries, wanted: Entries): { changed: Entries; deleted: Entries } {
   const [unchanged, ids] = [new Set(stored), new Set(wanted.map(({ id }) => id))]
   return { changed: wanted.filter(entry => !unchanged.has(entry)), deleted: stored.filter(({ id }) => !ids.has(id)) }
 }
 
 /**
- * The entries of all accounts on this device, which tabs and the service worker share. A failed read leaves what was read
- * before. A failed write stays in memory, and is tried again with every later operation.
+ * Stores the outbox entries of all accounts on this device in IndexedDB, which tabs and the service worker share. A
+ * failed read keeps the entries that were read before. A failed write stays in memory, and is retried with every later
+ * operation.
  */
 export class OutboxStore {
   hasReadFailed = false
@@ -59,8 +62,8 @@ export class OutboxStore {
   private queue: Promise<unknown> = Promise.resolve()
 
   /**
-   * @param isShared keeps new entries and all receipts in memory. Entries that an earlier session stored are still read, and stay
-   * stored until they are sent or discarded.
+   * @param isSharedComputer keeps new entries and all receipts in memory. Entries that an earlier session stored are
+   * still read, and stay stored until they are sent or discarded.
    */
   constructor(isSharedComputer = false) {
     this.isSharedComputer = isSharedComputer
@@ -80,7 +83,7 @@ export class OutboxStore {
     return this.hasReadFailed && this.isOutdated
   }
 
-  /** The oldest first. */
+  /** All entries, oldest first. */
   get entries(): Entries {
     const known = merge(this.stored, this.unstored)
     return [
@@ -162,7 +165,10 @@ export class OutboxStore {
     return !this.isSharedComputer || (entry.id !== undefined && !isReceipt(entry))
   }
 
-  /** A full storage can still be read, and still deletes. */
+  /**
+   * Applies a change in memory after a failed write. Reads and deletions are still tried, as they work when the storage
+   * is full.
+   */
   private async updateInMemory(change: (entries: Entries) => Entries): Promise<void> {
     const records = await this.database.transact('readonly', ({ store }) => store.getAll())
     if (records) this.stored = records.map(fromRecord)

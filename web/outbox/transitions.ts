@@ -1,30 +1,35 @@
-// Pure functions from all stored entries to all stored entries. Each runs in one transaction, and may run twice.
+// Pure functions that transform the whole array of stored entries. Each runs in one transaction, and may run twice.
 
 import type { JsonObject } from '../shared/request.ts'
 import { refersToEntry, resolveReferences } from './dependencies.ts'
 import { type AddedRow, type EntryOutcome, isPendingEntry, type OutboxEntry } from './entry.ts'
 
-/** Whether an addition named an item that was on the list already. Servers of release 1.0 show that only by an offer. */
+/**
+ * Whether an addition named an item that was on the list already. Servers of release 1.0 show that only by offering a
+ * follow-up action.
+ */
 function hasPresentItem(json: JsonObject): boolean {
   const { rows, action } = json as { rows?: AddedRow[]; action?: unknown }
   return rows ? rows.some(row => row.outcome === 'present') : action !== undefined
 }
 
-/** Whether the user has to read the outcome or decide something, which a passing message is not enough for. */
+/** Whether the user has to read the outcome or decide something, for which a toast is not enough. */
 function needsAttention({ hasWaited }: OutboxEntry, { isAccepted, json }: EntryOutcome): boolean {
   const { status, deleted, quantityDropped } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
   if (!isAccepted || quantityDropped === true || kept?.length) return true
-  // The list was as the user wanted it already. That is news only to a user who is no longer watching.
+  // The list was already as the user wanted it. That needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
   return wasUnnecessary && hasWaited === true
 }
 
-/** Whether `entry` takes back all of `parent`. */
+/** Whether `entry` undoes all of the given earlier entry. */
 const withdraws = (entry: OutboxEntry, { key, rows }: OutboxEntry): boolean =>
   entry.fields.version === key || (rows?.length === 1 && entry.fields.id === `${key}_0`)
 
-/** Records an entry's outcome. If two tabs sent it, a confirmation wins over a rejection. */
+/**
+ * Records the server's response to an outbox entry. If two tabs sent the entry, a confirmation wins over a rejection.
+ */
 export function recordOutcome(
   entries: readonly OutboxEntry[],
   key: string,
@@ -37,7 +42,7 @@ export function recordOutcome(
   const settled: OutboxEntry = { ...content, outcome, hasWaited: entry.hasWaited || isLate }
   const isWithdrawn = outcome.isAccepted && entries.some(other => isPendingEntry(other) && withdraws(other, entry))
   if (needsAttention(settled, outcome)) {
-    // What the user has taken back needs no decision, and is not counted as saved either.
+    // An entry that the user has undone needs no decision, and is not counted as saved either.
     if (isWithdrawn) settled.hasWaited = false
     else settled.refusal = String(outcome.json.message ?? '')
   }
@@ -47,7 +52,7 @@ export function recordOutcome(
   )
 }
 
-/** Resolves the references to `parent`, and then those to the entries that this dropped or refused. */
+/** Resolves the references to `parent`, and then those to the entries that this dropped or rejected. */
 function resolveAll(entries: readonly OutboxEntry[], parent: OutboxEntry): readonly OutboxEntry[] {
   const failed: OutboxEntry[] = []
   const resolved = entries.flatMap(entry => {
@@ -68,7 +73,9 @@ export function resolveLateReferences(entries: readonly OutboxEntry[]): readonly
     .reduce(resolveAll, entries)
 }
 
-/** Removes pending entries and notices. What the application accepted stays as a receipt. */
+/**
+ * Removes the pending entries and notices with these keys. An entry that the application accepted stays as a receipt.
+ */
 export function discardEntries(entries: readonly OutboxEntry[], keys: readonly string[]): readonly OutboxEntry[] {
   const isChosen = (entry: OutboxEntry) => keys.includes(entry.key)
   const rest = entries.flatMap(entry => {

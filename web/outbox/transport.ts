@@ -10,16 +10,19 @@ export type DeliveryResult =
   | { kind: 'signedOut' }
   /** `isIntercepted`: something else responds in the application's place, such as a proxy's login. */
   | { kind: 'unavailable'; isIntercepted: boolean }
-  /** The application is reachable, but this entry got no verdict from it. */
+  /** The application is reachable, but neither accepted nor rejected this entry. */
   | { kind: 'failed'; reason: string }
 
-/** Where the CSRF token is kept. */
+/** Gives the outbox access to the current CSRF token. */
 export interface CsrfTokenHolder {
   getToken(): string
   setToken(token: string): void
 }
 
-/** Posts an entry once. Only the application's own JSON settles it. */
+/**
+ * Posts an outbox entry, and repeats it only to renew the CSRF token. Only a JSON response from the application itself
+ * counts as its outcome.
+ */
 export async function deliverEntry(entry: OutboxEntry, tokens: CsrfTokenHolder): Promise<DeliveryResult> {
   let response = await post(entry, tokens)
   if (response && readAppJson(response).error === 'csrf') response = await post(entry, tokens)
@@ -28,7 +31,7 @@ export async function deliverEntry(entry: OutboxEntry, tokens: CsrfTokenHolder):
   if (outcome) return { kind: 'settled', outcome }
 
   const error = response && isAppError(response) ? readAppJson(response) : undefined
-  // These affect every entry alike, except that only pictures need the folder of pictures.
+  // These errors affect every entry alike, except those of the picture storage, which only pictures need.
   const isBusy = error && [429, 503, 504].includes(Number(response?.status)) && !/^pictures_/.test(String(error.error))
   const state = isBusy ? 'unavailable' : (await probeSite()).state
   if (state === 'signedIn' || state === 'signedOut') return { kind: 'failed', reason: String(error?.message ?? '') }

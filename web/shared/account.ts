@@ -1,26 +1,29 @@
 /**
- * The signed-in account's id, or ''. Not `data-account`: scripts of release 0.3 reload the page when they miss that, as they
- * must.
+ * Returns the signed-in account's id, or ''. It is not in `data-account`, because scripts of release 0.3 must reload
+ * the page, which they do when that attribute is missing.
  */
 export const getPageAccountId = (): string => document.body.dataset.user ?? ''
 
 /** Whether the user signed in with "This is a shared computer", so that nothing of a list may be stored in the browser. */
 export const isSharedComputer = (): boolean => document.body.dataset.shared !== undefined
 
-/** The answers to these forms clear the browser's storage, unless the form says that changes wait in it. */
+/**
+ * Whether a form with this action ends the session. Its response clears the browser's storage, unless the form reports
+ * unsent changes.
+ */
 export const isSessionEndingPath = (path: string): boolean => ['/logout', '/conta/apagar'].includes(path)
 
-/** The longest `next` address that the server accepts: balancers refuse longer ones. */
+/** The longest `next` URL that the server accepts: load balancers reject longer ones. */
 const MAX_NEXT_URL_LENGTH = 3_900
 
 /** If the login page has not loaded by then, it may be requested again. */
 const NAVIGATION_TIMEOUT_MS = 10_000
-/** The navigation to the login page that is under way. */
+/** The navigation to the login page that is in progress. */
 const pendingNavigation = { login: '', at: Number.NEGATIVE_INFINITY }
 
 /**
- * Goes to the login page, which returns here with the text of the field. `isKept` makes it say whether unsent changes were
- * stored; undefined if there are none.
+ * Navigates to the login page, which returns here with the text of the quick-entry field. `areChangesStored` makes it
+ * say whether unsent changes were stored; pass undefined if there are none.
  */
 export function redirectToLogin(areChangesStored?: boolean): void {
   let returnUrl = location.pathname + location.search
@@ -40,12 +43,12 @@ export function redirectToLogin(areChangesStored?: boolean): void {
   location.assign(login)
 }
 
-/** A refusal may bring a new form token, which every form of the page then has. */
+/** Puts a new CSRF token, which an error response may contain, into every form of the page. */
 export function updateCsrfToken(token: unknown): void {
   if (typeof token !== 'string') return
   for (const input of document.querySelectorAll<HTMLInputElement>('input[name="csrf_token"]')) input.value = token
 }
 
-/** What a form would send. No form here has files. */
+/** Returns the fields that a form would submit. The form must have no file inputs. */
 export const readFormFields = (form: HTMLFormElement): Record<string, string> =>
   Object.fromEntries(new FormData(form)) as Record<string, string>

@@ -6,14 +6,14 @@ export function createElement<Tag extends keyof HTMLElementTagNameMap>(
   return Object.assign(document.createElement(tag), { className, textContent: text })
 }
 
-/** A button that submits no form. */
+/** Creates a `type="button"` button, which submits no form. */
 export function createPlainButton(className: string, text: string, onClick: () => void): HTMLButtonElement {
   const button = Object.assign(createElement('button', className, text), { type: 'button' })
   button.addEventListener('click', onClick)
   return button
 }
 
-/** Skips an unchanged text, so that a screen reader does not repeat it. */
+/** Sets an element's text only if it differs, so that a screen reader does not repeat it. */
 export function setText(element: Element | null, text: string): void {
   if (element && element.textContent !== text) element.textContent = text
 }

@@ -1,4 +1,7 @@
-/** A UUID by hand: `crypto.randomUUID` does not exist on plain http, where this is often served. */
+/**
+ * Generates a random UUID. `crypto.randomUUID` is not used, because it does not exist on plain HTTP, where carrinho is
+ * often served.
+ */
 export function generateIdempotencyKey(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16))
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40

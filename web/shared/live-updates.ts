@@ -1,15 +1,16 @@
 import { type ListVersion, probeSite, type SiteState } from './probe.ts'
 import { withJitter } from './request.ts'
 
-/** The server says something every 3 s (src/features/live/stream.ts). */
+/** The server sends an event at least every 3 s (src/features/live/stream.ts). */
 const STREAM_TIMEOUT_MS = 8_000
 const INITIAL_RETRY_MS = 1_000
 const MAX_RETRY_MS = 30_000
 
 /**
- * Calls `tell` for each change of the account's lists, and when the list `own` is gone. The stream is open only while the
- * page is visible, as all tabs share six connections to a site. If a proxy cuts or buffers the stream, this polls once and
- * then retries the stream, with backoff. `onState` learns when a login is needed, and when it no longer is.
+ * Calls `onUpdate` for each change to the account's lists, and when this page's list is no longer available. The event
+ * stream is open only while the page is visible, as all tabs share six connections to a site. If a proxy cuts or
+ * buffers the stream, this polls once and then retries the stream, with backoff. `onState` reports when a login is
+ * needed, and when it no longer is.
  */
 export function subscribeToListUpdates(
   getOwnListId: () => number,
@@ -37,7 +38,7 @@ export function subscribeToListUpdates(
   const onFailure = async () => {
     close()
     const { state, lists } = await probeSite()
-    // It was opened again meanwhile.
+    // The stream was reopened meanwhile.
     if (source || document.hidden) return
     if (state !== 'unavailable') onState(state)
     if (lists) {
@@ -64,7 +65,7 @@ export function subscribeToListUpdates(
     }
     for (const type of ['list', 'ready', 'alive'])
       stream.addEventListener(type, event => onEvent(event as MessageEvent<string>))
-    // After an answer that is no stream the browser does not come again by itself.
+    // After a response that is not an event stream, the browser does not reconnect by itself.
     stream.addEventListener('error', () => {
       if (stream === source && stream.readyState === EventSource.CLOSED) void onFailure()
     })

@@ -1,6 +1,6 @@
 /**
- * Menus are `<details class="menu">`, which open and close by themselves. Here they close, too, by Escape and once somebody goes
- * elsewhere. A tap on a row that closes a menu, or an item's panel, does nothing else.
+ * Menus are `<details class="menu">`, which open and close natively. This also closes them on Escape, and on a click or
+ * focus elsewhere. A tap on a row that closes a menu, or an item's panel, does nothing else.
  */
 
 const closeMenus = (shouldClose: (menu: Element) => boolean): void => {
@@ -8,7 +8,7 @@ const closeMenus = (shouldClose: (menu: Element) => boolean): void => {
     if (shouldClose(menu)) menu.removeAttribute('open')
 }
 
-/** The tap began on a row while a menu or panel was open. Noted at pointerdown, as they close before the click. */
+/** The tap began on a row while a menu or panel was open. Recorded at pointerdown, as they close before the click. */
 let isClosing = false
 
 addEventListener(
@@ -23,7 +23,7 @@ addEventListener(
 addEventListener(
   'click',
   event => {
-    // A click of the keyboard has no tap before it.
+    // A keyboard click has no pointerdown before it.
     if (isClosing && event.detail > 0) event.preventDefault()
     isClosing = false
   },

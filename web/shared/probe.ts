@@ -8,10 +8,16 @@ export interface ListVersion {
   version: number | null
 }
 
-/** `intercepted`: something else responds in the application's place, such as a proxy's login. */
+/**
+ * Whether the application can be reached, and whether the user is signed in. `intercepted` means that something else
+ * responds in its place, such as a proxy's login.
+ */
 export type SiteState = 'signedIn' | 'signedOut' | 'intercepted' | 'unavailable'
 
-/** Finds out who responds. A login proxy may let health checks through, so this requests a route that it guards. */
+/**
+ * Checks whether the application responds and the user is signed in. A login proxy may let health checks through, so
+ * this requests a route that it guards.
+ */
 export async function probeSite(): Promise<{ state: SiteState; lists?: ListVersion[] }> {
   const response = await fetchText('/eventos', {
     headers: { accept: 'application/json' },

@@ -2,7 +2,7 @@ import { isSharedComputer } from './account.ts'
 
 /**
  * Registers the service worker, if the browser offers one: it needs HTTPS or localhost. A shared computer gets none.
- * @param fetchRest fetches the scripts that the page otherwise loads on demand, so that they are cached too
+ * @param loadLazyScripts fetches the scripts that the page otherwise loads on demand, so that they are cached too
  */
 export async function registerServiceWorker(loadLazyScripts: () => Promise<unknown>): Promise<void> {
   if (!('serviceWorker' in navigator) || isSharedComputer()) return
@@ -20,7 +20,7 @@ export async function registerServiceWorker(loadLazyScripts: () => Promise<unkno
   await loadLazyScripts()
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (page && page.workerStart > 0) return
-  // This page, and what it uses, came before there was a worker.
+  // This page and its assets loaded before there was a worker, so it is asked to cache them.
   const files = performance.getEntriesByType('resource').map(({ name }) => name)
   const assets = files.filter(name => name.startsWith(`${location.origin}/static/`))
   navigator.serviceWorker.controller?.postMessage({ page: location.href, assets })

@@ -1,6 +1,6 @@
 export type JsonObject = Record<string, unknown>
 
-/** A response that was read to its end. */
+/** An HTTP response whose body has been read completely. */
 export interface TextResponse {
   status: number
   ok: boolean
@@ -11,16 +11,19 @@ export interface TextResponse {
 }
 
 export interface RequestOptions extends RequestInit {
-  /** Covers the body, too. */
+  /** The timeout includes reading the body. */
   timeoutMs: number
 }
 
 export const sleep = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms))
 
-/** Spreads retries, so that many clients do not return at the same moment. */
+/** Varies a retry delay randomly by up to 25%, so that many clients do not retry at the same moment. */
 export const withJitter = (ms: number): number => ms * (0.75 + Math.random() / 2)
 
-/** Returns whatever responded, which may be a proxy. Undefined if no whole response arrived. */
+/**
+ * Fetches a URL with a timeout and reads the body. The response may be a proxy's. Returns undefined if no complete
+ * response arrived.
+ */
 export async function fetchText(
   url: string,
   { timeoutMs, ...options }: RequestOptions
@@ -48,19 +51,27 @@ export async function readResponse(response: Response): Promise<TextResponse> {
   }
 }
 
-/** Returns the application's response. Undefined means that the outcome is unknown, and the request may be retried. */
+/**
+ * Fetches a URL, and returns the response only if it comes from the application and is not an outage. Undefined means
+ * that the outcome is unknown, and the request may be retried.
+ */
 export async function fetchFromApp(url: string, options: RequestOptions): Promise<TextResponse | undefined> {
   const response = await fetchText(url, options)
   return response && (isAppPage(response) || hasAppJson(response)) && !isOutageResponse(response) ? response : undefined
 }
 
-/** Some CDNs set `X-Served-By` as well, so the body has to be ours, too. */
+/**
+ * Whether a response is an HTML page of this application. Some CDNs also set `X-Served-By`, so the body is checked too.
+ */
 export const isAppPage = ({ headers, text }: TextResponse): boolean =>
   headers.has('x-served-by') && /<body [^>]*data-lang="/.test(text)
 
 const hasAppJson = (response: TextResponse): boolean => Object.keys(readAppJson(response)).length > 0
 
-/** Empty unless the body is a JSON object with our header. The caller must check for the members that it expects. */
+/**
+ * Parses a JSON response of this application. Returns an empty object if the body is not a JSON object or `X-Served-By`
+ * is missing. The caller must check for the members that it expects.
+ */
 export function readAppJson({ headers, text }: TextResponse): JsonObject {
   try {
     const json: unknown = headers.has('x-served-by') && JSON.parse(text)
@@ -70,14 +81,16 @@ export function readAppJson({ headers, text }: TextResponse): JsonObject {
   }
 }
 
-/** Whether the application, or a proxy that cannot reach it, reports an outage. A proxy's login page is none. */
+/** Whether the application, or a proxy that cannot reach it, reports an outage. A proxy's login page does not count. */
 export function isOutageResponse(response: TextResponse): boolean {
   const { status } = response
   if (status >= 502 && status <= 504) return true
   return (status === 404 || status >= 500) && !isAppPage(response) && !isAppError(response)
 }
 
-/** Each of our JSON errors has a code, and a request id or a form token. */
+/**
+ * Whether a response is a JSON error of this application, which always has a code, and a request id or a CSRF token.
+ */
 export function isAppError(response: TextResponse): boolean {
   const { error, requestId, csrfToken } = readAppJson(response)
   return typeof error === 'string' && typeof (requestId ?? csrfToken) === 'string'

@@ -1,11 +1,11 @@
-/** The longest side in pixels, as the server stores pictures. */
+/** Matches the size at which the server stores pictures. */
 const MAX_SIDE_PX = 1600
 const JPEG_QUALITY = 0.85
 
 /** Scales a picture down to an upright JPEG. Returns the file itself if it is small already, or unreadable. */
 export async function resizeImage(file: File): Promise<Blob> {
   try {
-    // Throws in old browsers and for unknown formats. The server then scales the picture, or refuses it.
+    // Throws in old browsers and for unknown formats. The server then scales the picture, or rejects it.
     const image = await createImageBitmap(file, { imageOrientation: 'from-image' })
     const scale = Math.min(1, MAX_SIDE_PX / Math.max(image.width, image.height))
     const canvas = document.createElement('canvas')

@@ -3,15 +3,18 @@ import { isolateBidi } from '../../src/shared/text.ts'
 
 export type MessageKey = keyof typeof ptCatalogue
 
-/** Not read from `<html lang>`, which changes when the browser translates the page. */
+/**
+ * Returns the page's locale, such as `pt-PT`. It is not read from `<html lang>`, which changes when the browser
+ * translates the page.
+ */
 export const getPageLocale = (): string => document.body.dataset.lang ?? 'pt'
 
-/** The same without its region: `pt` for `pt-PT`. */
+/** Returns the page's language without its region: `pt` for `pt-PT`. */
 export const getPageLanguage = () => getPageLocale().slice(0, 2) as 'pt' | 'en' | 'es'
 
 let texts: Partial<Record<MessageKey, string>> | undefined
 
-/** Looks a text up in the page's `#texts`, and fills in its `{…}` parameters. */
+/** Returns the translated text for a message key from the page's `#texts`, with its `{…}` placeholders filled in. */
 export function t(key: MessageKey, params: Record<string, unknown> = {}): string {
   texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<MessageKey, string>>
   return (texts[key] ?? key).replace(/\{(\w+)\}/g, (placeholder, name: string) =>

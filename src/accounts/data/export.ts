@@ -4,11 +4,10 @@ import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables
 import { purgeAccountWithin, purgeAccountWithRetry } from './purge.ts'
 import type { OwnedRow, RowKey } from './queries.ts'
 
-/** Rows read at a time, and sent part after part. */
+/** Rows that the export reads and streams per batch. */
 const EXPORT_BATCH_ROWS = 500
-/** Longest that one part may take. */
 const EXPORT_BATCH_TIMEOUT_MS = 8000
-/** How long the request itself spends deleting: less than balancers wait for an answer. */
+/** How long the request itself spends deleting data. Shorter than the load balancers' response timeout. */
 const INLINE_PURGE_MS = 800
 
 type ExportedRow = Record<string, unknown>
@@ -18,7 +17,9 @@ export type AccountDataService = ReturnType<typeof createAccountDataService>
 export function createAccountDataService(store: Store) {
   const { accountData, history } = store
 
-  /** Pages of what an account or a list has; each is read when the one before was taken. */
+  /**
+   * Yields the rows of an account or a list in batches. Each batch is read only after the previous one was consumed.
+   */
   async function* readBatches(db: DbSession, table: OwnedTable, ownerId: number): AsyncGenerator<ExportedRow[], void> {
     let after: RowKey | undefined
     while (true) {
@@ -38,7 +39,6 @@ export function createAccountDataService(store: Store) {
     }
   }
 
-  /** The pages of several owners in turn. */
   async function* readBatchesForOwners(
     db: DbSession,
     table: OwnedTable,
@@ -47,7 +47,7 @@ export function createAccountDataService(store: Store) {
     for (const ownerId of ownerIds) yield* readBatches(db, table, ownerId)
   }
 
-  /** `,"name":[…]`, never held whole. */
+  /** Streams `,"name":[…]` without holding the whole array in memory. */
   async function* streamJsonArray(name: string, batches: AsyncIterable<ExportedRow[]>): AsyncGenerator<string, void> {
     yield `,\n${JSON.stringify(name)}:[`
     let separator = '\n'
@@ -60,8 +60,8 @@ export function createAccountDataService(store: Store) {
 
   return {
     /**
-     * All that is known of an account as one JSON object, part after part. The first is read before anything is sent; should
-     * the database go away half-way, it ends without its end.
+     * Streams all of an account's data as one JSON object. The first query runs before anything is sent. If the
+     * database fails half-way, the JSON is truncated.
      */
     async *exportJson(db: DbSession, accountId: number, exportedAt: Date): AsyncGenerator<string, void> {
       const identity = await store.accounts.findIdentity(db, accountId)
@@ -78,7 +78,7 @@ export function createAccountDataService(store: Store) {
       yield '}\n'
     },
 
-    /** Deletes a closed account's data: at once if there is little, otherwise in the background. */
+    /** Deletes a closed account's data: within the request if there is little, otherwise in the background. */
     async purge(db: DbSession, accountId: number, onError: (error: unknown) => void): Promise<void> {
       if (!(await purgeAccountWithin(store, db, accountId, INLINE_PURGE_MS)))
         purgeAccountWithRetry(store, accountId).catch(onError)
@@ -95,7 +95,7 @@ async function* collectIds(batches: AsyncIterable<ExportedRow[]>, ids: number[])
   }
 }
 
-/** Turns timestamps into ISO dates, and stored JSON into objects. */
+/** Converts timestamps to ISO dates and parses stored JSON. */
 const toExportedRow = (row: OwnedRow): ExportedRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {

@@ -10,14 +10,16 @@ const LIST_BATCH_SIZE = 100
 const MAX_PURGE_ATTEMPTS = 5
 const RETRY_DELAY_MS = 500
 
-/** Removes sessions, tokens and memberships. Runs in the transaction that closes the account. */
+/** Deletes an account's sessions, tokens and memberships. Runs in the transaction that closes the account. */
 export async function revokeAccountAccess({ accountData }: Store, db: Db, accountId: number): Promise<void> {
   for (const table of ACCOUNT_TABLES) if (table.grantsAccess) await accountData.removeAll(db, table, accountId)
 }
 
 /**
- * Takes away all that an account has, piece by piece: each may be repeated, by another server too, and `next` gives the
- * session for each. Where that gives undefined, the rest is left to who comes after.
+ * Deletes all rows that belong to an account, in batches. Each batch is idempotent, so it can be retried, also by
+ * another server.
+ * @param nextSession returns the database session for each batch, or undefined to stop and leave the rest to a later
+ * run
  */
 export async function deleteAccountRows(
   { accountData, history, pictures }: Pick<Store, 'accountData' | 'history' | 'pictures'>,
@@ -46,7 +48,8 @@ export async function deleteAccountRows(
     if (!hasMore) break
     after = Number(last)
   }
-  // A change holds its list's row until it is written down, and there is none once the list is gone: changes go after lists.
+  // A change locks its list's row until it is recorded, and none can start once the list is deleted. So changes are
+  // deleted after lists.
   const otherTables = ACCOUNT_TABLES.filter(table => table !== listsTable)
   for (let after: string | undefined = ''; after !== undefined; ) {
     const db = nextSession()
@@ -65,14 +68,17 @@ export async function deleteAccountRows(
   return 'cleared'
 }
 
-/** Takes away what an account that was closed has, and then its row. Lists that others use are theirs from now on. */
+/**
+ * Hands a closed account's shared lists over to other members, then deletes its data and its row. Returns false if
+ * interrupted.
+ */
 async function purgeAccount(
   store: Store,
   accountId: number,
   nextSession: () => DbSession | undefined
 ): Promise<boolean> {
   if (!(await handOverOperations(store).handOverAll(accountId, nextSession))) return false
-  // Twice: a request that was at it when the account was closed may have begun another list, or remembered a name.
+  // Run twice: a request in flight when the account was closed may have created another list or stored a suggestion.
   for (let pass = 0; pass < 2; pass++) {
     if ((await deleteAccountRows(store, accountId, nextSession)) === 'interrupted') return false
   }
@@ -82,7 +88,7 @@ async function purgeAccount(
   return true
 }
 
-/** Deletes as much of a closed account as `limitMs` allows. True when all of it is gone. */
+/** Deletes as much of a closed account as `limitMs` allows. Returns true if the account is completely deleted. */
 export async function purgeAccountWithin(
   store: Store,
   db: DbSession,
@@ -93,12 +99,15 @@ export async function purgeAccountWithin(
   try {
     return await purgeAccount(store, accountId, () => (performance.now() < deadline ? db : undefined))
   } catch {
-    // The account is closed already. The try in the background meets the same error and reports it.
+    // The account is already closed. The background purge will hit the same error and report it.
     return false
   }
 }
 
-/** Deletes a closed account without a time limit. @throws the error of its last try */
+/**
+ * Deletes a closed account without a time limit, retrying on failure.
+ * @throws the error of the last attempt
+ */
 export async function purgeAccountWithRetry(store: Store, accountId: number): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -112,7 +121,7 @@ export async function purgeAccountWithRetry(store: Store, accountId: number): Pr
   }
 }
 
-/** Goes on where a server that was deleting an account died. */
+/** Finishes deleting closed accounts that a crashed server left half deleted. */
 export async function resumeAccountPurges(store: Store): Promise<void> {
   const closedAccountIds = await store.accounts.findClosed(store.createJobSession('deleting accounts'))
   for (const accountId of closedAccountIds) await purgeAccountWithRetry(store, accountId)

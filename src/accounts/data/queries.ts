@@ -7,15 +7,14 @@ import { items, type OwnedTable } from '../../store/tables.ts'
 export type RowKey = number | string
 export type OwnedRow = Record<string, RowKey | null>
 
-/** What accounts and lists have, whatever it is, table by table. */
+/** Generic queries that export and delete the rows of an account or a list, one table at a time. */
 export const accountDataQueries = {
-  /** How many items an account has. */
   async countItems(db: Db, accountId: number): Promise<number> {
     const [row] = await db.select({ n: count() }).from(items).where(eq(items.accountId, accountId))
     return row?.n ?? 0
   },
 
-  /** Reads the next batch of what an account or a list has, in the order of its keys: up to `limit` rows after the key `after`. */
+  /** Reads the next batch of an account's or a list's rows in key order: up to `limit` rows after the key `after`. */
   async readBatch(
     db: Db,
     ownedTable: OwnedTable,
@@ -53,7 +52,7 @@ export const accountDataQueries = {
   }
 }
 
-/** Finds the key with which the first batch of the matching rows ends; undefined if no row matches. */
+/** Finds the last key of the first batch of matching rows. `last` is undefined if no row matches. */
 async function findBatchEnd(
   db: Db,
   { table, keyColumn, largeColumn }: OwnedTable,
@@ -66,7 +65,10 @@ async function findBatchEnd(
   return { last: rows.at(-1)?.key as RowKey | undefined, hasMore }
 }
 
-/** Gives the quantity that lists show, also where the whole number was changed directly in the database. */
+/**
+ * Sets `thousandths` to the quantity that lists show, which differs if the integer column was edited directly in the
+ * database.
+ */
 const withEffectiveQuantity = (row: OwnedRow): OwnedRow =>
   row.thousandths === null
     ? row

@@ -7,29 +7,29 @@ export interface Account {
   email: string
 }
 
-/** That a browser has logged in to an account before. */
+/** Evidence, stored in a cookie, that a browser has logged in to an account before. */
 export interface DeviceToken {
   accountId: number
-  /** Of the password that it logged in with, see `passwordMark`. */
+  /** Identifies the password that the browser logged in with. @see getPasswordFingerprint */
   passwordFingerprint: string
-  /** The browser's own, by which its failures are counted. */
+  /** A random id under which this browser's failed logins are counted. */
   nonce: string
 }
 
-/** Who is at the other end of a login or sign-up. */
+/** The client that sent a login, sign-up or other account request. */
 export interface ClientInfo {
-  /** Of its address, see `clientNetwork`. */
+  /** The network of the client's IP address, as `getClientNetwork` returns it. */
   network: string
   deviceTokens: DeviceToken[]
-  /** In which mails to them are written. */
+  /** The language for mails to this user. */
   language: Language
 }
 
-/** Who has shown the password, and its mark for the browser to keep. */
+/** The result of a successful login or sign-up: the account, and the password fingerprint for the device cookie. */
 export interface Authenticated {
   account: Account
   passwordFingerprint: string
 }
 
-/** Changes with the password, and tells nothing of it. */
+/** Derives a value from the stored password hash that changes with the password but reveals nothing about it. */
 export const getPasswordFingerprint = (stored: string): string => computeDigest('password mark', stored).slice(0, 22)

@@ -2,12 +2,12 @@ import { and, desc, eq, gt, inArray, lte } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { loginFailures } from '../../store/tables.ts'
 
-/** Times are milliseconds since 1970. */
+/** A row of `login_failures`. Times are milliseconds since the Unix epoch. */
 export type LoginFailure = typeof loginFailures.$inferSelect
 
-/** `login_failures`: a row a failure and subject. */
+/** Queries on `login_failures`, which has one row per failure and throttle subject. */
 export const loginFailureQueries = {
-  /** The failures of one or two subjects in a span of time, the latest first, at most `limit` in all. */
+  /** Lists the failures of one or two subjects within a time range, newest first, up to `limit` in total. */
   listRecent: async (
     db: Db,
     subjects: readonly [string, string?],
@@ -25,7 +25,7 @@ export const loginFailureQueries = {
       .limit(limit)
   },
 
-  /** @throws an error with verdict `duplicate` when this very row was added already */
+  /** @throws a `duplicate` error if this row was already inserted */
   async add(db: Db, failure: LoginFailure): Promise<void> {
     await db.insert(loginFailures).values(failure)
   },

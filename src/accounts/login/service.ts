@@ -7,18 +7,18 @@ import type { LoginInput } from '../schema.ts'
 import { type Authenticated, type ClientInfo, getPasswordFingerprint } from './device-token.ts'
 import { type ThrottledResult, type ThrottleSubjects, throttleSubjects, toThrottledResult } from './throttle.ts'
 
-/** `accountId` is the account that was tried; undefined when the e-mail has none. */
+/** On failure, `accountId` is the account that was tried, or undefined if no account has that e-mail address. */
 type LoginResult =
   | Authenticated
   | { failed: true; accountId: number | undefined }
   | (ThrottledResult & { accountId: number | undefined })
 
-/** A login that does not succeed is answered no sooner, so that it takes the same whatever was wrong with it. */
+/** A failed login takes at least this long, so that its timing does not reveal why it failed. */
 const MIN_FAILURE_RESPONSE_MS = 300
 
-/** Finds out whose e-mail and password these are. */
+/** Creates the password login part of the account service. */
 export function loginOperations({ store, passwords, throttle, limits, queueAttempt }: AccountDeps) {
-  /** Replaces an older kind of hash, and returns the hash that is stored afterwards. */
+  /** Replaces an outdated password hash, and returns the hash that is stored afterwards. */
   const upgradeHash = async (db: DbSession, id: number, stored: string, password: string): Promise<string> => {
     if (!passwords.needsUpgrade(stored)) return stored
     const hash = await passwords.hash(password)
@@ -28,7 +28,10 @@ export function loginOperations({ store, passwords, throttle, limits, queueAttem
     return isReplaced ? hash : stored
   }
 
-  /** Chooses the counters for a login. A known browser has its own, so that strangers cannot lock it out. */
+  /**
+   * Chooses the throttle counters for a login. A known device has its own counter, so that attackers cannot lock it
+   * out.
+   */
   const chooseSubjects = (
     account: { id: number; password: string } | undefined,
     key: string,
@@ -38,7 +41,7 @@ export function loginOperations({ store, passwords, throttle, limits, queueAttem
     if (!deviceToken || !account) return [throttleSubjects.account(key), throttleSubjects.network(network, limits)]
     if (deviceToken.passwordFingerprint === getPasswordFingerprint(account.password))
       return [throttleSubjects.device(deviceToken.nonce)]
-    // Whoever knew an earlier password could have made any number of these.
+    // These share one counter: anyone who knew an earlier password could have obtained any number of device tokens.
     return [throttleSubjects.staleDevices(account.id)]
   }
 

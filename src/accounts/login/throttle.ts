@@ -5,27 +5,27 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { DeviceToken } from './device-token.ts'
 import type { LoginFailure } from './queries.ts'
 
-/** Failures older than this are forgotten. */
+/** Login failures older than this no longer count towards throttling. */
 export const LOGIN_FAILURE_WINDOW_MS = 60 * 60_000
 
 interface Allowance {
-  /** Failures without a wait. */
+  /** The number of failures at which the backoff starts. */
   freeFailures: number
 }
 
-/** One person mistypes a few times. */
+/** Allows for a user who mistypes a few times. */
 const ACCOUNT_ALLOWANCE: Allowance = { freeFailures: 5 }
-/** One in this many of an address's allowed sign-ups may be answered with "this e-mail is taken". */
+/** Only one in this many of a network's allowed sign-ups may get the response "this e-mail is taken". */
 const SIGNUPS_PER_TAKEN_EMAIL = 5
 
 const FIRST_WAIT_MS = 30_000
 const MAX_WAIT_MS = 15 * 60_000
-/** Doublings from the first to the longest wait; more failures than this need not be read. */
+/** The number of backoff steps from the first wait to the longest. Further failures need not be read. */
 const BACKOFF_STEPS = 6
 
 /**
- * Clocks of servers differ. A failure from further ahead than this was written by a clock that was wrong: it counts for
- * nothing, or whoever failed then would wait until the right time gets there.
+ * Failures dated further ahead than this were written by a server with a wrong clock. They are ignored, or the user
+ * would have to wait until that time.
  */
 const MAX_CLOCK_SKEW_MS = MAX_WAIT_MS
 
@@ -34,13 +34,13 @@ interface ThrottleSubject {
   allowance: Allowance
 }
 
-/** Who fails: an account and an address, or one of them. */
+/** The one or two counters that a failure is charged to, such as an account and a network. */
 export type ThrottleSubjects = readonly [ThrottleSubject] | readonly [ThrottleSubject, ThrottleSubject]
 
 export interface AuthLimits {
-  /** Failed logins from one address: behind it there may be a whole classroom. */
+  /** Failed logins allowed per network before throttling. A whole classroom may share one IP address. */
   loginLimit: number
-  /** Sign-ups from one address. */
+  /** Sign-ups allowed per network before throttling. */
   signupLimit: number
 }
 
@@ -57,19 +57,22 @@ const createSubject = (freeFailures: number, ...idParts: (string | number)[]): T
   allowance: { freeFailures }
 })
 
-/** Who is counted, each apart from the others. A network is what `clientNetwork` makes of an address. */
+/**
+ * Builds the subjects whose failures are counted, each with its own counter. A network is a result of
+ * `getClientNetwork`.
+ */
 export const throttleSubjects = {
   account: (emailKey: string): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'account', emailKey),
   network: (network: string, { loginLimit }: AuthLimits): ThrottleSubject =>
     createSubject(loginLimit, 'address', network),
-  /** A browser that has logged in to the account before, whom strangers cannot use up. */
+  /** A browser that has logged in to the account before. Other clients cannot use up its allowance. */
   device: (nonce: string): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'browser', nonce),
-  /** All the browsers together that have logged in with a password that the account no longer has. */
+  /** All browsers that logged in with a password that the account no longer has, counted together. */
   staleDevices: (accountId: number): ThrottleSubject =>
     createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'former browsers', accountId),
-  /** Guessing the current password inside a session. */
+  /** Password confirmations by a signed-in user. */
   session: (accountId: number): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'session', accountId),
-  /** Links for a forgotten password: those that an e-mail gets, and those that a network asks for. */
+  /** Password reset requests for one e-mail address. `resetByNetwork` counts those from one network. */
   reset: (emailKey: string): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'reset', emailKey),
   resetByNetwork: (network: string, { loginLimit }: AuthLimits): ThrottleSubject =>
     createSubject(loginLimit, 'reset from', network),
@@ -80,8 +83,9 @@ export const throttleSubjects = {
 }
 
 /**
- * Milliseconds until the next try is allowed, given the times of the failures, the latest first: nothing for the first
- * few, then half a minute, doubling with each further failure up to a quarter of an hour.
+ * Returns the milliseconds until the next attempt is allowed: 0 for the first few failures, then 30 seconds, doubling
+ * with each further failure up to 15 minutes.
+ * @param failures the times of the failures, newest first
  */
 export function getBackoffMs(failures: number[], { freeFailures }: Allowance, now: number): number {
   const [latest] = failures
@@ -90,7 +94,7 @@ export function getBackoffMs(failures: number[], { freeFailures }: Allowance, no
   return Math.max(0, Math.min(latest, now) + wait - now)
 }
 
-/** All counters of an account's failed logins, except those of networks, which others share. */
+/** Returns all counters of an account's failed logins, except the network counters, which other accounts share. */
 export const getAccountThrottleSubjects = (
   { id, email }: { id: number; email: string },
   deviceTokens: DeviceToken[]
@@ -103,9 +107,12 @@ export const getAccountThrottleSubjects = (
 
 export type LoginThrottle = ReturnType<typeof createLoginThrottle>
 
-/** Shared by all servers through the database; only failures write, and rows are only added. */
+/**
+ * Creates the login throttle, which all servers share through the database. Only failures cause writes, and rows are
+ * only inserted.
+ */
 export function createLoginThrottle({ loginFailures }: Store) {
-  /** Milliseconds to wait before a try, without what is in `own`; 0 to go ahead. */
+  /** Returns the milliseconds to wait before an attempt, or 0 if it may proceed. Ignores the rows in `ownFailures`. */
   const getWaitMs = async (
     db: DbSession,
     subjects: ThrottleSubjects,
@@ -117,7 +124,8 @@ export function createLoginThrottle({ loginFailures }: Store) {
       ownFailures.length +
       subjects.reduce((sum: number, { allowance }) => sum + allowance.freeFailures + BACKOFF_STEPS, 0)
     const range = { since: now - LOGIN_FAILURE_WINDOW_MS, until: now + MAX_CLOCK_SKEW_MS }
-    // One query for both. Where one has more failures than fit beside the other's, it has to wait in any case.
+    // One query covers both subjects. If the limit cuts rows off, one of them has so many failures that the caller must
+    // wait anyway.
     const rows = await loginFailures.listRecent(db, [first.id, second?.id], range, limit)
     const others = rows.filter(({ id }) => !ownFailures.some(row => row.id === id))
     const waits = subjects.map(({ id, allowance }) => {
@@ -147,10 +155,10 @@ export function createLoginThrottle({ loginFailures }: Store) {
     record,
 
     /**
-     * A guess at a password, unless it has to wait; whoever calls lets one guess at a secret wait for the other. Other
-     * servers take theirs meanwhile, so it looks again afterwards, when its own failure stands where all can see it: of
-     * two that came together one sees the other. Whoever is one too many is told to wait, right or wrong, so that no more
-     * answers tell something of the password than there are free failures.
+     * Verifies a password unless the attempt is throttled. The caller must serialise attempts on the same password.
+     * Other servers accept attempts meanwhile, so the counters are checked again after this failure is recorded: of two
+     * concurrent attempts, at least one sees the other. An attempt over the limit is throttled even if the password was
+     * correct, so no more responses reveal anything about the password than the allowance permits.
      */
     async attempt(
       db: DbSession,

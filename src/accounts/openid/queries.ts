@@ -5,7 +5,7 @@ import type { Account } from '../login/device-token.ts'
 
 type OpenIdLoginRow = typeof openIdLogins.$inferSelect
 
-/** `openid_logins`: who signs in to which account by OpenID Connect. */
+/** Queries on `openid_logins`, which links OpenID Connect users to accounts. */
 export const openIdLoginQueries = {
   async findAccount(db: Db, id: string): Promise<Account | undefined> {
     const [found] = await db
@@ -16,7 +16,7 @@ export const openIdLoginQueries = {
     return found
   },
 
-  /** Whether there is any for an account. */
+  /** Checks whether the account has any OpenID Connect login. */
   async isLinked(db: Db, accountId: number): Promise<boolean> {
     const found = await db
       .select({ id: openIdLogins.id })
@@ -26,7 +26,7 @@ export const openIdLoginQueries = {
     return found.length > 0
   },
 
-  /** @throws an error with verdict `duplicate` when it signs in to an account already */
+  /** @throws a `duplicate` error if this login is already linked to an account */
   async add(db: Db, row: OpenIdLoginRow): Promise<void> {
     await db.insert(openIdLogins).values(row)
   },

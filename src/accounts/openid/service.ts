@@ -7,7 +7,7 @@ import type { ThrottledResult } from '../login/throttle.ts'
 import { type AccountIdentity, buildNoPasswordMarker } from '../queries.ts'
 import { addAccount, claimEmailThrottled } from '../signup.ts'
 
-/** The name that a provider has for somebody: no other of its people has it, or ever will. */
+/** Identifies a user at an OpenID provider. The provider never gives the same subject to another user. */
 export interface OpenIdLogin {
   issuer: string
   subject: string
@@ -15,12 +15,12 @@ export interface OpenIdLogin {
 
 const getLoginId = ({ issuer, subject }: OpenIdLogin): string => computeDigest('openid', issuer, subject)
 
-/** Which account somebody signs in to by OpenID Connect. */
+/** Creates the part of the account service that links OpenID Connect users to accounts. */
 export function openIdOperations(deps: AccountDeps) {
   const { store } = deps
   const { openIdLogins } = store
 
-  /** Connects a provider's user to an account. False if that user is connected to another one. */
+  /** Links a provider's user to an account. Returns false if that user is linked to another account. */
   const link = (db: DbSession, accountId: number, login: OpenIdLogin): Promise<boolean> =>
     db.withRetry(async () => {
       const id = getLoginId(login)
@@ -36,18 +36,18 @@ export function openIdOperations(deps: AccountDeps) {
   return {
     linkOpenId: link,
 
-    /** Finds the account of a provider's user; undefined at their first visit. */
+    /** Finds the account of a provider's user. Returns undefined on their first login. */
     async findByOpenId(db: DbSession, login: OpenIdLogin, email: string | undefined): Promise<Account | undefined> {
       const linked = await openIdLogins.findAccount(db, getLoginId(login))
       if (linked || email === undefined) return linked
-      // The server that made their account may have died before it wrote down whose it is.
+      // The server that created the account may have crashed before it stored the link.
       const account = await findAccount(store, db, email)
       if (account?.password !== buildNoPasswordMarker(getLoginId(login))) return undefined
       await link(db, account.id, login)
       return { id: account.id, name: account.name, email: account.email }
     },
 
-    /** An account without a password; counted with the sign-ups of that network. */
+    /** Creates an account without a password. Counts towards the network's sign-up limit. */
     signUpWithOpenId: (
       db: DbSession,
       login: OpenIdLogin,
@@ -62,7 +62,10 @@ export function openIdOperations(deps: AccountDeps) {
 
     isLinkedToOpenId: (db: DbSession, accountId: number): Promise<boolean> => openIdLogins.isLinked(db, accountId),
 
-    /** From then on the password alone signs in. Whoever calls has asked for it. */
+    /**
+     * Removes the account's OpenID links, so that only the password signs in. The caller must have confirmed the
+     * password.
+     */
     unlinkOpenId: (db: DbSession, accountId: number): Promise<void> =>
       db.withRetry(() => openIdLogins.removeAll(db, accountId))
   }

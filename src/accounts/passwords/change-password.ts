@@ -6,13 +6,15 @@ interface PasswordReplacement {
   accountId: number
   hash: string
   notifications?: MailNotification[]
-  /** The hash of the one session that stays. */
+  /** The hash of the only session that stays valid. */
   keepSessionHash?: string
-  /** What has to be done first, in the same transaction. */
+  /** Runs first, in the same transaction. */
   beforeReplace?: (tx: Db) => Promise<void>
 }
 
-/** Sets a password, and ends sessions and reset links. Returns how many sessions it ended. */
+/**
+ * Sets a password, ends the account's sessions and invalidates its reset links. Returns the number of sessions ended.
+ */
 export const replacePassword = (
   { accounts, sessions, resets, mails, openIdLogins }: Store,
   db: DbSession,
@@ -23,7 +25,8 @@ export const replacePassword = (
       await beforeReplace?.(tx)
       await accounts.setPassword(tx, accountId, hash)
       await resets.invalidateAll(tx, accountId, Date.now())
-      // A reset disconnects the provider: somebody else may have made the account there with an unverified e-mail.
+      // A reset unlinks the OpenID provider: another person may have registered there with this e-mail address,
+      // unverified.
       if (keepSessionHash === undefined) await openIdLogins.removeAll(tx, accountId)
       for (const notification of notifications) await mails.add(tx, notification)
       return sessions.removeAll(tx, accountId, keepSessionHash)

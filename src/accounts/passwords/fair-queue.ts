@@ -1,15 +1,15 @@
 import { serverBusyError } from '../../shared/errors.ts'
 
-/** The longest queue of each kind. Further work is refused as busy. */
+/** The maximum number of waiting tasks of each kind. Further tasks are rejected as busy. */
 const MAX_QUEUE_LENGTH = 200
 const MAX_WAIT_MS = 6000
 
 export type TaskQueue = <R>(kind: string, work: () => Promise<R>) => Promise<R>
 
 /**
- * Lets work run, at most `places` at a time. Each kind has a queue of its own and the queues take turns, so that a crowd
- * of one kind, however large, costs another at most half of the places.
- * The function that it returns throws AppError busy when its queue is full, or nothing was free in time.
+ * Creates a queue that runs at most `concurrency` tasks at a time. Each kind of task waits in its own queue and the
+ * queues are served round-robin, so a flood of one kind takes at most half of the slots from another. The returned
+ * function throws AppError busy if its queue is full or the wait times out.
  */
 export function createFairQueue(concurrency: number): TaskQueue {
   const queues = new Map<string, (() => void)[]>()
@@ -37,7 +37,7 @@ export function createFairQueue(concurrency: number): TaskQueue {
     })
   }
 
-  /** The place goes to the queue that has waited longest for one, which then goes to the end. */
+  /** Gives the slot to the queue that has waited longest, and moves that queue to the back. */
   const release = () => {
     const [next] = queues
     if (!next) {
@@ -61,7 +61,7 @@ export function createFairQueue(concurrency: number): TaskQueue {
   }
 }
 
-/** Work under one key runs at most `places` at a time, in the order in which it came. */
+/** Creates a queue that runs at most `concurrency` tasks per key at a time, in order of arrival. */
 export function createPerKeyQueue(concurrency: number): TaskQueue {
   const queues = new Map<string, { run: TaskQueue; pending: number }>()
 

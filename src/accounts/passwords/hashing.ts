@@ -10,13 +10,14 @@ const ARGON2_OPTIONS = { type: argon2.argon2id, memoryCost: 19_456, timeCost: 2,
 export type PasswordHasher = ReturnType<typeof createPasswordHasher>
 
 /**
- * Hashing, at most `lanes` at a time: each hash takes a processor for some 30 ms, and pages must be answered meanwhile.
- * Verifying takes argon2id's time at least, also when the account's hash is a quick one, or there is no account at all.
+ * Creates a password hasher that runs at most `concurrency` hashes at a time, because each takes about 30 ms of CPU and
+ * pages must still be served. Verification always takes at least one argon2id run, even for a fast legacy hash or a
+ * missing account.
  */
 export function createPasswordHasher(concurrency = PASSWORD_HASH_CONCURRENCY) {
   const queue = createFairQueue(concurrency)
   const runQueued = <R>(work: () => Promise<R>): Promise<R> => queue('hash', work)
-  // Made at first use; nobody knows its password.
+  // The hash of a random password, created on first use.
   let decoyHash: Promise<string> | undefined
 
   const hash = (password: string): Promise<string> =>
@@ -34,11 +35,14 @@ export function createPasswordHasher(concurrency = PASSWORD_HASH_CONCURRENCY) {
   }
 
   return {
-    /** Of the password as composed characters (NFC), however it was typed. @throws AppError busy */
+    /**
+     * Hashes the password in Unicode NFC form.
+     * @throws AppError busy
+     */
     hash,
 
     /**
-     * Whether `password` is what `stored` was made from. A plaintext, as the guide's INSERT has it, is never accepted.
+     * Checks `password` against the hash `stored`. A plaintext password, as legacy rows may hold, never matches.
      * @throws AppError busy
      */
     async verify(stored: string | undefined, password: string): Promise<boolean> {
@@ -47,7 +51,7 @@ export function createPasswordHasher(concurrency = PASSWORD_HASH_CONCURRENCY) {
       return false
     },
 
-    /** True for hashes that are not what `hash` makes today. */
+    /** Returns true if the hash does not use the current algorithm and parameters. */
     needsUpgrade: (stored: string): boolean =>
       !stored.startsWith('$argon2id$') || argon2.needsRehash(stored, ARGON2_OPTIONS)
   }
@@ -56,8 +60,9 @@ export function createPasswordHasher(concurrency = PASSWORD_HASH_CONCURRENCY) {
 const INVISIBLE = /[\p{Cf}\p{Default_Ignorable_Code_Point}]/gu
 
 /**
- * What a password that was typed may have been hashed as: composed; as it came, in older hashes; decomposed, in those of
- * people who chose it on a Mac; and without what came along when it was pasted. One, unless it holds such characters.
+ * Returns the forms in which a password may have been hashed: composed (NFC), without invisible characters that were
+ * pasted with it, unnormalised (older hashes) and decomposed (older hashes of passwords chosen on a Mac). Most
+ * passwords have only one form.
  */
 function getPasswordVariants(password: string): Set<string> {
   const visible = password.replace(INVISIBLE, '')
@@ -72,8 +77,9 @@ interface WerkzeugHash {
 }
 
 /**
- * What Werkzeug's generate_password_hash writes: `scrypt:32768:8:1$salt$hex`, `pbkdf2:sha256:150000$salt$hex`, and until
- * release 3 also `sha256$salt$hex` and the like. Its `plain$$password` is no hash.
+ * Parses the output of Werkzeug's generate_password_hash: `scrypt:32768:8:1$salt$hex`, `pbkdf2:sha256:150000$salt$hex`
+ * and, before Werkzeug 3, `sha256$salt$hex` and the like. Returns undefined for anything else, including
+ * `plain$$password`.
  */
 function parseWerkzeug(stored: string): WerkzeugHash | undefined {
   const match = /^(pbkdf2|scrypt|md5|sha(?:1|224|256|384|512))((?::[\w-]+)*)\$([^$]*)\$([0-9a-f]{32,128})$/.exec(stored)
@@ -89,7 +95,7 @@ async function verifyWerkzeug(hash: WerkzeugHash, password: string): Promise<boo
   try {
     return timingSafeEqual(await derive(hash, password), hash.digest)
   } catch {
-    return false // a digest or cost that Node does not know: the same as a wrong password
+    return false // An unsupported digest or cost counts as a wrong password.
   }
 }
 
@@ -108,7 +114,7 @@ function parseScryptCost([n = '32768', r = '8', p = '1']: string[]) {
   return { N, r: blocks, p: parseCost(p, 16), maxmem: 256 * N * blocks }
 }
 
-/** A damaged row must not keep a processor busy for an hour. */
+/** Parses a cost parameter and bounds it, so that a corrupt row cannot keep a CPU busy for an hour. */
 function parseCost(text: string, max: number): number {
   const value = Number(text)
   if (!Number.isInteger(value) || value < 1 || value > max) throw new RangeError(`invalid hash cost: ${text}`)

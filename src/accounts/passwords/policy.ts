@@ -4,12 +4,12 @@ import { resolveReleasePath } from '../../shared/release.ts'
 
 const COMMON_PASSWORDS_FILE = resolveReleasePath('resources/common-passwords.txt')
 
-/** Read at once, as a server that is ready needs nothing of its release's folder, which may be on a storage that fails. */
+/** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
 let commonPasswordsText = readFileSync(COMMON_PASSWORDS_FILE, 'utf8')
-/** Made when the first password is chosen: most processes never need it. */
+/** Built on first use, because most processes never need it. */
 let commonPasswords: Set<string> | undefined
 
-/** More digits than this beside one's own name are taken for more than a year or a date. */
+/** Up to this many digits beside the user's name are treated as a guessable year or date. */
 const MAX_DIGITS = 8
 
 export interface PasswordOwner {
@@ -18,15 +18,15 @@ export interface PasswordOwner {
 }
 
 /**
- * What makes a new password easy to guess, however long: it is among the most common ones, or says nothing beyond its
- * owner's name and e-mail. Undefined for a good one.
+ * Returns the message key for why a new password is easy to guess, whatever its length: it is common, a simple pattern,
+ * or built from its owner's name and e-mail address. Returns undefined for an acceptable password.
  */
 export function findPasswordWeakness(password: string, { name, email }: PasswordOwner): MessageKey | undefined {
   if (isCommon(password) || isPattern(foldText(password))) return 'field.passwordCommon'
   return isPersonal(password, [name, email, 'carrinho']) ? 'field.passwordOwn' : undefined
 }
 
-/** Without what people vary without thinking: case, accents, width. */
+/** Removes differences in case, accents and character width. */
 const foldText = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 const lettersAndDigits = (text: string): string => foldText(text).replace(/[^\p{L}\p{N}]/gu, '')
 
@@ -39,7 +39,7 @@ function isCommon(password: string): boolean {
   return spellings.some(text => commonPasswords?.has(text))
 }
 
-/** One to three characters again and again, or a row of the alphabet or of the digits. */
+/** Detects one to three repeated characters, or a run of consecutive letters or digits. */
 function isPattern(text: string): boolean {
   if (/^(.{1,3}?)\1+$/su.test(text)) return true
   const codes = [...text].map(character => character.codePointAt(0) ?? 0)
@@ -47,7 +47,10 @@ function isPattern(text: string): boolean {
   return Math.abs(step) === 1 && codes.every((code, index) => index === 0 || code - (codes[index - 1] ?? 0) === step)
 }
 
-/** Whether it is made of nothing but these texts' words, in any order, repeated or not, and a few digits. */
+/**
+ * Checks whether the password consists only of words from `texts`, in any order and possibly repeated, and a few
+ * digits.
+ */
 function isPersonal(password: string, texts: string[]): boolean {
   const normalized = lettersAndDigits(password)
   const words = new Set(

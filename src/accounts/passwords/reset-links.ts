@@ -4,7 +4,10 @@ import type { DbSession } from '../../store/db-session.ts'
 
 const RESET_LINK_TTL_MS = 60 * 60_000
 
-/** Why a link sets no password any more. `used`: also where one was set in another way since. */
+/**
+ * The reason why a password reset link is no longer valid. `used` also applies if the password has since been set in
+ * another way.
+ */
 export type InvalidResetReason = 'used' | 'expired'
 
 export interface ResetLink {
@@ -12,7 +15,7 @@ export interface ResetLink {
   closed: InvalidResetReason | undefined
 }
 
-/** Makes a link that sets a new password once, within an hour. Its token is told now and never again. */
+/** Creates the token of a single-use password reset link that is valid for an hour. Only its hash is stored. */
 export async function createResetToken({ resets }: Store, db: DbSession, accountId: number): Promise<string> {
   const token = generateSecret()
   const createdAt = Date.now()
@@ -27,7 +30,7 @@ export async function createResetToken({ resets }: Store, db: DbSession, account
   return token
 }
 
-/** Whose password a link sets; undefined where there is no such link. Nothing is used up. */
+/** Finds a reset link and its account without consuming the link. Returns undefined for an unknown token. */
 export async function findResetLink({ resets }: Store, db: DbSession, token: string): Promise<ResetLink | undefined> {
   const found = await resets.find(db, computeDigest(token))
   if (!found) return undefined

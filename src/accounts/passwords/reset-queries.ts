@@ -4,14 +4,14 @@ import { accounts, passwordResets } from '../../store/tables.ts'
 
 type ResetRow = typeof passwordResets.$inferSelect
 
-/** `password_resets`: links that set a new password, under a hash of each. */
+/** Queries on `password_resets`, which stores each reset link under the hash of its token. */
 export const resetQueries = {
-  /** The same again changes nothing. */
+  /** Inserts a reset link. Idempotent. */
   async add(db: Db, row: ResetRow): Promise<void> {
     await db.insertIfAbsent(passwordResets, row)
   },
 
-  /** Also one that can no longer be used, and whose it is. */
+  /** Returns the link and its account, even if the link is used or expired. */
   async find(db: Db, hash: string) {
     const { accountId, expiresAt, closedAt } = passwordResets
     const [found] = await db
@@ -22,7 +22,7 @@ export const resetQueries = {
     return found
   },
 
-  /** Uses the link up. False if it was used before or has expired. */
+  /** Marks the link as used. Returns false if it was already used or has expired. */
   async consume(db: Db, hash: string, now: number): Promise<boolean> {
     const isValid = and(
       eq(passwordResets.hash, hash),

@@ -19,17 +19,19 @@ import { replacePassword } from './change-password.ts'
 import { findPasswordWeakness } from './policy.ts'
 import { createResetToken, findResetLink, type InvalidResetReason } from './reset-links.ts'
 
-/** Whoever asks for a link is answered no sooner, so that it takes the same whether or not there is such an account. */
+/** A reset request takes at least this long, so that its timing does not reveal whether the account exists. */
 const MIN_RESPONSE_MS = 300
-/** Instead of an account's number: nobody's. */
+/** An id that no account has. */
 const NO_ACCOUNT_ID = 0
 
-/** Sets a new password without the old one. */
+/** Creates the part of the account service that sets a new password without the old one. */
 export function resetOperations(deps: AccountDeps) {
   const { store, passwords, throttle, limits, hashQueue, queueAttempt } = deps
 
   return {
-    /** Queues a mail with a reset link. The account that it returns is for the log only, never for the answer. */
+    /**
+     * Queues a mail with a reset link. The returned account id is for the log only and must never reach the response.
+     */
     async requestReset(
       db: DbSession,
       email: string,
@@ -38,13 +40,13 @@ export function resetOperations(deps: AccountDeps) {
       const respondAt = performance.now() + MIN_RESPONSE_MS
       const key = toLoginKey(email)
       const subjects = [throttleSubjects.reset(key), throttleSubjects.resetByNetwork(network, limits)] as const
-      // Whatever comes of it counts, as a wrong guess does.
+      // Every request counts as a failed attempt, whatever its outcome.
       const outcome = await queueAttempt('reset', `reset ${key}`, () =>
         throttle.attempt(db, subjects, async () => false)
       )
       if (typeof outcome === 'object') return toThrottledResult(outcome.waitMs)
       const account = await findAccount(store, db, email)
-      // Queued for an unknown e-mail too, so that both take the same time. The sender drops that one.
+      // A mail is queued for an unknown address too, so that both cases take the same time. The mail worker drops it.
       const recipient = { accountId: account?.id ?? NO_ACCOUNT_ID, language }
       for (const mail of buildNotifications(deps, recipient, [{ kind: 'reset', address: null }])) {
         await db.withRetry(() => store.mails.add(db, mail))
@@ -53,16 +55,18 @@ export function resetOperations(deps: AccountDeps) {
       return { accountId: account?.id }
     },
 
-    /** The operator's way: the token of a link, to be handed over by other means than mail. Undefined when there is no such account. */
+    /**
+     * Creates a reset token for the operator to hand over without mail. Returns undefined if the account does not
+     * exist.
+     */
     async createResetToken(db: DbSession, email: string): Promise<string | undefined> {
       const account = await findAccount(store, db, email)
       return account && createResetToken(store, db, account.id)
     },
 
-    /** Whose password a link sets. @see findReset */
     findResetLink: (db: DbSession, token: string) => findResetLink(store, db, token),
 
-    /** Sets the password of the account that the link is for, and forgets the failures of those who did not know it. */
+    /** Sets the password of the link's account, and clears the account's failed login attempts. */
     async resetPassword(
       db: DbSession,
       token: string,
@@ -89,12 +93,12 @@ export function resetOperations(deps: AccountDeps) {
         return { accountId, ended, revoked }
       } catch (error) {
         if (!(error instanceof Rollback)) throw error
-        // The hash's salt is random: where it stands, an earlier try of this very request put it.
+        // The salt is random, so if this hash is stored, an earlier attempt of this same request stored it.
         return (await store.accounts.findPassword(db, accountId)) === hash ? { accountId, ended: 0, revoked } : 'used'
       }
     },
 
-    /** The operator's way in: sets a password without the old one and ends all sessions. */
+    /** Sets a password without the old one and ends all sessions. For the operator's command line. */
     async setPassword(db: DbSession, email: string, password: string): Promise<'set' | 'unknown' | FieldError> {
       const account = await findAccount(store, db, email)
       if (!account) return 'unknown'

@@ -2,10 +2,10 @@ import { and, desc, eq, gt, ne, sql } from 'drizzle-orm'
 import { type Db, defineCachedQuery } from '../../store/db.ts'
 import { accounts, sessions } from '../../store/tables.ts'
 
-/** Times are milliseconds since 1970. */
+/** A row of `sessions`. Times are milliseconds since the Unix epoch. */
 type SessionRow = typeof sessions.$inferSelect
 
-/** A session, and whose it is. */
+/** An unexpired session with its account's name and e-mail address. */
 interface LiveSession {
   accountId: number
   name: string
@@ -17,9 +17,9 @@ interface LiveSession {
 
 export type SessionQueries = ReturnType<typeof createSessionQueries>
 
-/** `sessions`: who is signed in, under a hash of the id in the cookie. */
+/** Creates the queries on `sessions`, which stores each login session under the hash of its id. */
 export function createSessionQueries() {
-  // On every request of someone signed in; it brings the account along.
+  // Runs on every signed-in request, so it loads the account in the same query.
   const selectLive = defineCachedQuery(db =>
     db
       .select({
@@ -36,7 +36,7 @@ export function createSessionQueries() {
   )
 
   return {
-    /** Undefined when there is none, or it has expired. */
+    /** Returns undefined if the session does not exist or has expired. */
     async findLive(db: Db, idHash: string, now: number): Promise<LiveSession | undefined> {
       const [row] = (await selectLive(db, { idHash, now })) as [number, string, string, number, number, string][]
       if (!row) return undefined
@@ -44,7 +44,7 @@ export function createSessionQueries() {
       return { accountId, name, email, createdAt, lastSeenAt, madeOn }
     },
 
-    /** @throws an error with verdict `duplicate` when it was added already */
+    /** @throws a `duplicate` error if the session was already inserted */
     async add(db: Db, session: SessionRow): Promise<void> {
       await db.insert(sessions).values(session)
     },
@@ -57,13 +57,13 @@ export function createSessionQueries() {
       await db.delete(sessions).where(eq(sessions.idHash, idHash))
     },
 
-    /** Ends an account's sessions, all or all but one; how many. */
+    /** Deletes an account's sessions, except the one with `exceptHash`, and returns how many it deleted. */
     async removeAll(db: Db, accountId: number, exceptHash?: string): Promise<number> {
       const isOther = exceptHash === undefined ? undefined : ne(sessions.idHash, exceptHash)
       return (await db.delete(sessions).where(and(eq(sessions.accountId, accountId), isOther))).affectedRows
     },
 
-    /** An account's live sessions, the one seen last first, at most 100. */
+    /** Lists up to 100 of an account's unexpired sessions, the most recently used first. */
     list: async (db: Db, accountId: number, now: number): Promise<SessionRow[]> =>
       db
         .select()

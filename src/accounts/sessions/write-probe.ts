@@ -4,13 +4,13 @@ import type { SessionQueries } from './queries.ts'
 
 /** An id that no account has. */
 const NO_ACCOUNT_ID = 0
-/** Some 30 KB: more than the page that any database has left half empty. */
+/** About 30 KB in total: more than fits in a partly filled page of any of the databases. */
 const PROBE_ROWS = 64
 
 /**
- * Writes something, and takes it away again, to see whether there is room. Sessions that ended in 1970: nobody is signed in
- * by them, and should this end halfway they are pruned like any others. Tried once.
- * @throws an error with verdict `full` when there is no room
+ * Checks that the database has disk space by inserting rows and deleting them again. The rows are sessions that expired
+ * in 1970, so they sign in no user, and are pruned if the probe is interrupted. The insert is not retried.
+ * @throws a `full` error if the disk is full
  */
 export async function probeDatabaseWrite(sessions: SessionQueries, db: DbSession): Promise<void> {
   const probeId = randomBytes(12).toString('base64url')

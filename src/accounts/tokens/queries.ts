@@ -14,7 +14,7 @@ const visibleColumns = {
   revokedAt: tokens.revokedAt,
   lastUsedAt: tokens.lastUsedAt
 }
-/** A token as its owner sees it: nobody sees more. */
+/** The details of an API token that its owner can see. The secret is not among them. */
 export type ApiToken = Pick<TokenRow, keyof typeof visibleColumns>
 
 export type TokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> & { accountName: string; email: string }
@@ -29,9 +29,9 @@ const isValidToken = (accountId: number, now: number) =>
     or(isNull(tokens.expiresAt), gt(tokens.expiresAt, now))
   )
 
-/** `tokens`: what programs act with, under a hash of each. */
+/** Queries on `tokens`, which stores each API token under its hash. */
 export const tokenQueries = {
-  /** Finds revoked and expired tokens too, so that the caller can say why they fail. */
+  /** Finds revoked and expired tokens too, so that the caller can report why they are rejected. */
   async findByHash(db: Db, hash: string): Promise<TokenWithAccount | undefined> {
     const { id, accountId, scope, expiresAt, revokedAt, lastUsedAt } = tokens
     const [token] = await db
@@ -51,7 +51,7 @@ export const tokenQueries = {
     return token
   },
 
-  /** Lists the valid tokens, the newest first. */
+  /** Lists the account's valid tokens, newest first. */
   listValid: async (db: Db, accountId: number, now: number, limit: number): Promise<ApiToken[]> =>
     db
       .select(visibleColumns)
@@ -60,12 +60,12 @@ export const tokenQueries = {
       .orderBy(desc(tokens.createdAt), asc(tokens.id))
       .limit(limit),
 
-  /** @throws an error with verdict `duplicate` when its id is there */
+  /** @throws a `duplicate` error if the id already exists */
   async add(db: Db, token: TokenRow): Promise<void> {
     await db.insert(tokens).values(token)
   },
 
-  /** False if the account has no such token, or it was revoked before. */
+  /** Returns false if the account has no such token, or it was already revoked. */
   async revoke(db: Db, accountId: number, id: string, now: number, forgetAt: number): Promise<boolean> {
     const { affectedRows } = await db
       .update(tokens)
@@ -79,7 +79,7 @@ export const tokenQueries = {
     return (await db.update(tokens).set({ revokedAt: now, forgetAt }).where(isValidToken(accountId, now))).affectedRows
   },
 
-  /** Notes a use, unless one was noted since `before`. */
+  /** Updates `lastUsedAt`, unless a use has been recorded since `before`. */
   async touch(db: Db, id: string, now: number, before: number): Promise<void> {
     await db
       .update(tokens)

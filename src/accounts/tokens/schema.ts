@@ -6,7 +6,7 @@ import { checkExistingPassword } from '../schema.ts'
 export const TOKEN_SCOPES = ['read', 'write'] as const
 export type TokenScope = (typeof TOKEN_SCOPES)[number]
 
-/** What the page offers; 0 is for a token that does not end by itself. */
+/** The token lifetimes that the form offers. 0 means that the token never expires. */
 export const TOKEN_LIFETIME_OPTIONS_DAYS = [30, 90, 365, 0] as const
 export const MAX_TOKEN_LIFETIME_DAYS = 3650
 
@@ -19,7 +19,7 @@ const tokenSchema = Type.Object({
 
 export const isTokenScope = (raw: unknown): raw is TokenScope => TOKEN_SCOPES.includes(raw as TokenScope)
 
-/** Days as a form or a command line has them; undefined for anything else. */
+/** Parses a token's lifetime in days from a form or the command line. Returns undefined if it is invalid. */
 export function parseTokenLifetimeDays(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   if (typeof text !== 'string' || !/^\d{1,4}$/.test(text)) return undefined
@@ -31,7 +31,10 @@ function checkDays(raw: unknown): FieldResult<number> {
   return days === undefined ? failField('field.days', { max: MAX_TOKEN_LIFETIME_DAYS }) : { value: days }
 }
 
-/** The form that makes a token; `operation` becomes its id, so that the form sent again makes no second one. */
+/**
+ * The form that creates an API token. The token's id is derived from `operation`, so resubmitting the form creates no
+ * second token.
+ */
 export const newTokenForm = defineForm(tokenSchema, {
   hidden: ['operation'],
   validators: {
@@ -40,5 +43,5 @@ export const newTokenForm = defineForm(tokenSchema, {
     current: checkExistingPassword
   }
 })
-/** The buttons that revoke. */
+/** The form behind the buttons that revoke an API token. */
 export const revokeTokenForm = defineForm(Type.Object({}), { hidden: ['id'] })

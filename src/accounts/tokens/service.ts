@@ -10,21 +10,26 @@ import type { TokenScope } from './schema.ts'
 
 export type { ApiToken } from './queries.ts'
 
-/** Tokens that an account may have at once. */
+/** The maximum number of valid API tokens that an account may have. */
 export const MAX_TOKENS_PER_ACCOUNT = 50
 
 const DAY_MS = 86_400_000
 const TOUCH_AFTER_MS = 60 * 60_000
-/** A program that was left running is still told why its token no longer counts. */
+/**
+ * Expired and revoked tokens are retained this long, so that a client that still uses one learns why it is rejected.
+ */
 const INVALID_TOKEN_RETENTION_MS = 90 * DAY_MS
 const NEVER = Number.MAX_SAFE_INTEGER
-/** For this long a repeated form shows its token, as a balancer repeats requests whose server died. */
+/**
+ * For this long, a resubmitted form shows the same token again, because load balancers retry requests whose server
+ * crashed.
+ */
 const REPLAY_WINDOW_MS = 10 * 60_000
 
 interface NewToken {
   name: string
   scope: TokenScope
-  /** 0: it does not end by itself. */
+  /** Days until the token expires, or 0 for never. */
   days: number
 }
 
@@ -34,26 +39,29 @@ interface TokenFormContext {
   secrets: readonly string[]
 }
 
-/** Whom a program acts for, and how far. */
+/** An authenticated API client: the account that it acts for, and its token's id and scope. */
 export interface ApiCaller {
   account: { id: number; name: string; email: string }
   tokenId: string
   scope: TokenScope
 }
 
-/** Why a token does not count. `mistyped`: no token was ever like that. */
+/** The reason why a token was rejected. `mistyped` means that its format or checksum is invalid. */
 type TokenRejection =
   | { reason: 'mistyped' | 'unknown' }
   | { reason: 'expired' | 'revoked'; accountId: number; tokenId: string }
 
 export type TokenService = ReturnType<typeof createTokenService>
 
-/** `warn` is told when a use could not be noted. */
+/** Creates the service for API tokens. `onTouchError` is called if a token's last use could not be recorded. */
 export function createTokenService(
   { tokens, createJobSession }: Store,
   onTouchError: (error: unknown) => void = () => {}
 ) {
-  /** In the background: whoever asked does not wait, and if it fails the next request tries again. */
+  /**
+   * Records a token's use in the background. The request does not wait, and after a failure the next request tries
+   * again.
+   */
   const touch = ({ id, lastUsedAt }: TokenWithAccount, now: number) => {
     const before = now - TOUCH_AFTER_MS
     if (lastUsedAt !== null && lastUsedAt >= before) return
@@ -63,8 +71,9 @@ export function createTokenService(
 
   return {
     /**
-     * Creates a token, of which only a hash is stored. The token of a form is derived from its key, so a reload or a retry shows the
-     * same one again; `used` if that is in use by now, or no longer new.
+     * Creates a token and stores only its hash. A form's token is derived from its idempotency key, so a reload or
+     * retry returns the same token. Returns `used` if that token has since been used or is too old to show again, and
+     * `full` at the account's limit.
      */
     async create(
       db: DbSession,
@@ -116,7 +125,7 @@ export function createTokenService(
       }
     },
 
-    /** Whose token this is, if it counts. */
+    /** Returns the caller that a token authenticates, or the reason why the token is rejected. */
     async authenticate(db: DbSession, text: string): Promise<ApiCaller | TokenRejection> {
       if (!isWellFormedToken(text)) return { reason: 'mistyped' }
       const found = await tokens.findByHash(db, computeDigest(text))
@@ -129,12 +138,12 @@ export function createTokenService(
       return { account: { id: accountId, name, email }, tokenId, scope }
     },
 
-    /** Lists the valid tokens, the newest first. */
+    /** Lists the account's valid tokens, newest first. */
     list: (db: DbSession, accountId: number) => tokens.listValid(db, accountId, Date.now(), MAX_TOKENS_PER_ACCOUNT),
 
-    /** False if the account has no such token, or it was revoked before. */
+    /** Returns false if the account has no such token, or it was already revoked. */
     async revoke(db: DbSession, accountId: number, id: string): Promise<boolean> {
-      // PostgreSQL refuses a query with a NUL.
+      // PostgreSQL rejects a query that contains a NUL character.
       if (hasControlCharacters(id)) return false
       const now = Date.now()
       return db.withRetry(
@@ -152,13 +161,16 @@ export function revokeAllTokens({ tokens }: Store, db: Db, accountId: number): P
 
 const TOKEN_PREFIX = 'carrinho_'
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
-/** 190 bits. */
+/** 32 base-62 characters hold 190 bits. */
 const SECRET_LENGTH = 32
-/** Four for each character, so that all characters are equally likely. */
+/** The bytes needed for an API token's secret: four per character, so that all characters are equally likely. */
 export const TOKEN_SECRET_BYTES = 4 * SECRET_LENGTH
 const CHECKSUM_LENGTH = 6
 
-/** Makes a token of secret bytes: a prefix by which people and scanners know it, the secret, and a checksum against typos. */
+/**
+ * Encodes secret bytes as an API token: a prefix that users and secret scanners recognise, the secret, and a checksum
+ * that detects typos.
+ */
 export function encodeToken(bytes: Buffer): string {
   const secret = Array.from(
     { length: SECRET_LENGTH },
@@ -167,7 +179,7 @@ export function encodeToken(bytes: Buffer): string {
   return TOKEN_PREFIX + secret + checksum(secret)
 }
 
-/** Whether it can be a token at all: what was mistyped or cut off cannot. */
+/** Checks an API token's format and checksum, which detects mistyped and truncated tokens without a query. */
 export function isWellFormedToken(text: string): boolean {
   if (!/^carrinho_[\dA-Za-z]{38}$/.test(text)) return false
   const secret = text.slice(TOKEN_PREFIX.length, -CHECKSUM_LENGTH)

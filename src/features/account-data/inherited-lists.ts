@@ -3,11 +3,11 @@ import type { DbSession } from '../../store/db-session.ts'
 
 /** A shared list that outlives the deletion of its owner's account. */
 export interface InheritedList {
-  /** Empty for a first list that was never renamed. */
+  /** The list's name; empty for a first list that was never renamed. */
   name: string
   isFirst: boolean
   itemCount: number
-  /** The name of the member who becomes its owner. */
+  /** The name of the member who becomes the list's owner. */
   heir: string
 }
 

@@ -18,7 +18,7 @@ import { findInheritedLists } from './inherited-lists.ts'
 
 const DELETE_ACCOUNT_PATH = '/conta/apagar'
 
-/** A copy of all that an account has, and its end. */
+/** Registers the routes that export all of an account's data and delete the account. */
 export function registerAccountDataRoutes(
   app: FastifyInstance,
   {
@@ -48,7 +48,7 @@ export function registerAccountDataRoutes(
   app.get('/conta/copia.json', { config: { readsHistory: true } }, async (request, reply) => {
     const now = new Date()
     const chunks = accountDataService.exportJson(request.db, getAccount(request).id, now)
-    // Read before the answer begins, so that an outage gets the usual error page.
+    // Read before the response starts, so that an outage gets the usual error page.
     const first = await chunks.next()
     logSecurityEvent(request, 'data.copied')
     reply.headers({

@@ -28,7 +28,10 @@ const ACCOUNT_PATH = '/conta'
 /** The query parameter that names the open section. */
 const OPEN_SECTION_PARAM = 'abrir'
 
-/** The page's forms, each in a section that is closed until somebody wants it, or the form was refused. */
+/**
+ * The forms of the account page. Each is in a section that stays collapsed until the user opens it or the form is
+ * rejected.
+ */
 type FormName = 'identity' | 'password' | 'ending'
 
 interface AccountRoutesDeps {
@@ -89,7 +92,7 @@ export function registerAccountRoutes(
   })
 
   app.get('/conta', (request, reply) => respond(request, reply, { page: () => renderPage(request, reply) }))
-  // Password managers send people here: https://w3c.github.io/webappsec-change-password-url/
+  // Password managers send users here: https://w3c.github.io/webappsec-change-password-url/
   app.get('/.well-known/change-password', (_request, reply) =>
     reply.redirect(`${ACCOUNT_PATH}?${OPEN_SECTION_PARAM}=password#password`, 302)
   )
@@ -139,7 +142,7 @@ export function registerAccountRoutes(
       getClientInfo(request)
     )
     if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
-    // Whoever copied the old cookie has nothing.
+    // Starts a new session, so that a stolen copy of the old cookie is useless.
     await signIn(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
     logSecurityEvent(request, 'password.changed', { ended: result.ended })
@@ -185,7 +188,7 @@ const OPERATING_SYSTEMS: [RegExp, string][] = [
   [/Linux|X11/, 'Linux']
 ]
 
-/** `Firefox · Android`: enough for people to know their own devices again. */
+/** Summarises a User-Agent as `Firefox · Android`: enough for users to recognise their own devices. */
 function describeDevice(userAgent: string): string {
   const find = (table: [RegExp, string][]) => {
     for (const [pattern, name] of table) {

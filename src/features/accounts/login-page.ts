@@ -16,7 +16,10 @@ import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 
 type UnsavedChangesKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'
 
-/** The message about changes that were made after the session had ended, chosen by the `kept` parameter. */
+/**
+ * Returns the key of the message about changes that were made after the session had ended, chosen by the `kept` query
+ * parameter.
+ */
 function getUnsavedChangesKey(keptParam: unknown): UnsavedChangesKey | undefined {
   switch (keptParam) {
     case undefined:
@@ -54,7 +57,8 @@ export function registerLoginRoutes(
     const next = toSafeNextPath(request.query.next)
     const unsavedChangesKey = getUnsavedChangesKey(request.query.kept)
     if (request.account) {
-      // Another account than that of the page, which was signed in meanwhile in another tab.
+      // The user has meanwhile signed in from another tab, to a different account than the one that the page belonged
+      // to.
       if (unsavedChangesKey) setFlash(reply, { kind: 'info', key: unsavedChangesKey })
       return reply.redirect(next, 302)
     }

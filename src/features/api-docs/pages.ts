@@ -35,7 +35,7 @@ interface OpenApiDocument {
   components: { schemas: Record<string, Schema> }
 }
 
-/** Shows the OpenAPI document as a page, without any third-party script. */
+/** Registers `/api`, which renders the OpenAPI document as a page without any third-party script. */
 export function registerApiDocsRoute(
   app: FastifyInstance,
   { getOpenApiDocument, limit }: { getOpenApiDocument: () => object; limit: number }
@@ -104,7 +104,7 @@ const splitParagraphs = (text: string) => text.replaceAll(/[*`]/g, '').split(/\n
 
 const getRefName = ({ $ref }: Schema) => $ref?.split('/').at(-1)
 
-/** The type of a body; for a file, its media types. */
+/** Formats the type of a request or response body; for a file, its media types. */
 function formatContent(content: Record<string, MediaType> = {}): string {
   const [first] = Object.values(content)
   return first?.schema?.format === 'binary' ? Object.keys(content).join(' | ') : formatType(first?.schema)

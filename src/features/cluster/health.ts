@@ -3,12 +3,12 @@ import type { ServerState } from '../../cluster/server-state.ts'
 import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
-/** Short, because the peer that asks has a request waiting. */
+/** The database ping's timeout is short, because the calling peer has a request waiting. */
 const PING_TIMEOUT_MS = 250
 
 /**
- * Pads the answer to more than one packet. Behind a wrong MTU, where only small packets pass, the health check then fails as
- * pages would, and the balancer uses another server.
+ * Pads the response to more than one packet. Behind a wrong MTU, where only small packets pass, the health check then
+ * fails as pages would, and the load balancer uses another server.
  */
 const PADDING = ' '.repeat(2000)
 
@@ -28,13 +28,13 @@ export function registerHealthRoutes(
   app.get('/health', handleReadiness)
   app.get('/health/ready', handleReadiness)
 
-  // A server that answers is alive, also while it drains: a restart would not help.
+  // A server that responds is alive, even while it drains: a restart would not help.
   app.get('/health/live', async (_request, reply) => {
     reply.header('cache-control', 'no-store')
     return { status: 'live', reasons: [], server: serverState.serverName }
   })
 
-  // Tells peers whether this server reaches the database and can write. Concurrent requests share one ping.
+  // Reports to peers whether this server reaches the database and can write. Concurrent requests share one ping.
   let pendingPing: Promise<boolean> | undefined
   const pingDatabase = (db: DbSession): Promise<boolean> => {
     if (serverState.isDraining || serverState.databaseReachability !== 'reachable') return Promise.resolve(false)
@@ -57,7 +57,7 @@ export function registerHealthRoutes(
       reasons: isReachable ? [] : ['the database does not answer'],
       server: serverState.serverName,
       instance: serverState.instance,
-      // A peer may leave its requests to this server only if it can write and balancers take it as ready.
+      // A peer may leave its requests to this server only if it can write and load balancers consider it ready.
       writes: isReachable && !serverState.isReadOnly && serverState.getReadiness().ready
     }
   })

@@ -4,7 +4,10 @@ import type { Config } from '../../config/config.ts'
 import { respond } from '../../http/response/respond.ts'
 import { fetchDatabaseNode, type ServerInfoDeps } from './server-page.ts'
 
-/** `/cluster`, for demonstrations: who answers, by which way, and whether anything that was acknowledged is missing. */
+/**
+ * Registers `/cluster`, the demonstration page: which server and database node respond, by which route, and whether any
+ * acknowledged write is missing.
+ */
 export function registerClusterRoute(
   app: FastifyInstance,
   { config, serverState, store }: ServerInfoDeps & { config: Config }
@@ -19,7 +22,7 @@ export function registerClusterRoute(
     const session = describeSession(request)
     return respond(request, reply, {
       json: () => {
-        // Scripts must not take an outage for being signed out.
+        // Scripts must not mistake an outage for being signed out.
         if (request.outage) throw request.outage
         return {
           server: serverState.serverName,

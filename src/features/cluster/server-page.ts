@@ -4,10 +4,13 @@ import { getRequestLanguage } from '../../http/request/language.ts'
 import { formatDate, formatDuration, formatTime } from '../../i18n/index.ts'
 import type { Store } from '../../open-store.ts'
 
-/** A node that does not answer in this time is shown as absent. */
+/** A database node that does not respond in this time is shown as absent. */
 const NODE_PING_TIMEOUT_MS = 1000
 
-/** The node that answers right now; its fields are null where none does. */
+/**
+ * Pings the database and returns the engine, and the name and role of the node that responded. Both are null if none
+ * did.
+ */
 export async function fetchDatabaseNode(request: FastifyRequest, { dialect: { engine } }: Store) {
   try {
     const { node, role } = await request.db.ping(NODE_PING_TIMEOUT_MS)
@@ -24,7 +27,10 @@ export interface ServerInfoDeps {
   store: Store
 }
 
-/** `/whoami`, for programs. It costs one round trip and waits for nothing else. */
+/**
+ * Registers `/whoami`, which identifies this server and its database node as JSON. It costs one round trip and waits
+ * for nothing else.
+ */
 export function registerWhoamiRoute(app: FastifyInstance, { serverState, store }: ServerInfoDeps): void {
   app.get('/whoami', async (request, reply) => {
     reply.header('cache-control', 'no-store')
@@ -39,7 +45,7 @@ export function registerWhoamiRoute(app: FastifyInstance, { serverState, store }
   })
 }
 
-/** `/servidor`: the same as a page, like the guide's test page. */
+/** Registers `/servidor`, the HTML version of `/whoami`, modelled on the lab guide's test page. */
 export function registerServerInfoRoute(app: FastifyInstance, { serverState, store }: ServerInfoDeps): void {
   app.get('/servidor', { config: { worksInOutage: true } }, async (request, reply) => {
     const lang = getRequestLanguage(request)

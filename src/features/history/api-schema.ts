@@ -135,7 +135,7 @@ export const changeParamsSchema = Type.Object({
   version: Type.String({ description: 'The number of a change.', examples: ['12'] })
 })
 
-/** The named schemas of the OpenAPI document. */
+/** The history schemas that the OpenAPI document lists as named components. */
 export const historySchemas = [
   removedItemSchema,
   changesSinceSchema,

@@ -20,7 +20,7 @@ import {
   type undoSinceSchema
 } from './api-schema.ts'
 
-/** A version that no list will ever have. */
+/** A version that no list will ever reach. Requesting the changes since it returns all items. */
 const UNREACHABLE_VERSION = Number.MAX_SAFE_INTEGER
 
 const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
@@ -59,7 +59,10 @@ export function registerHistoryApiRoutes(
   for (const schema of historySchemas) api.addSchema(schema)
   const baseSchema = { tags: ['changes'], params: listParamsSchema }
 
-  /** Returns a function that gives an item's id in the API. Ids that the changes lack are read from the items. */
+  /**
+   * Returns a function that maps an item's row id to its id in the API. Ids that the changes lack are read from the
+   * items.
+   */
   const loadPublicIds = async ({ db, list }: FastifyRequest, entries: readonly HistoryEntry[]) => {
     const itemChanges = entries.flatMap(({ detail }) => detail.items)
     const idsFromChanges = new Map<number, string>()

@@ -5,18 +5,18 @@ import { formatAmount, formatAmountLabel, QUANTITY_SCALE } from '../../lists/ite
 import { isolateBidi } from '../../shared/text.ts'
 import type { ChangeKind } from '../../store/tables.ts'
 
-/** Looks up what a change does not say of its items and lists. */
+/** The language, and the item and list details that a change does not store, needed to describe a history entry. */
 export interface HistoryTextContext {
   t: Translate
   lang: Language
   findItem(id: number): Partial<ItemContent> | undefined
-  /** A list's name; undefined for one that is gone. */
+  /** Returns a list's name; undefined if the list no longer exists. */
   findListName(id: number): string | undefined
-  /** What this list is called where it has no name. */
+  /** The name to show for this list when it has none. */
   defaultListName: string
 }
 
-/** A sentence names so many items, and counts the others. */
+/** A sentence names this many items, and counts the rest. */
 const MAX_NAMED_ITEMS = 4
 
 type PluralKeys = Partial<Record<'one' | 'many', MessageKey>>
@@ -28,7 +28,7 @@ const ITEM_MESSAGE_KEYS = {
   unticked: { one: 'history.unticked', many: 'history.untickedMany' }
 } as const satisfies Record<string, PluralKeys>
 
-/** What a change did, in a sentence without its subject. */
+/** Describes a change as a translated sentence without a subject. */
 export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextContext): string {
   const { t } = context
   const { items, list, undoes, again: isRedo, pair, from } = entry.detail
@@ -96,7 +96,7 @@ export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextCo
   }
   const added = touched.filter(({ before }) => before === null)
   const edited = touched.filter(({ before, after }) => before !== null && after !== null)
-  // Another reading of the same text took the place of these.
+  // These items were replaced by an alternative parse of the same text.
   const replaced = touched.filter(({ after }) => after === null)
   const sentences = added.length > 0 ? [describeItems('added', added)] : []
   if (replaced.length > 0) sentences.push(describeItems('removed', replaced))
@@ -105,7 +105,7 @@ export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextCo
   return sentences.join(' ')
 }
 
-/** Reconstructs the change that an undo took back, by reversing what the undo did. */
+/** Reconstructs the change that an undo reverted, by inverting the undo. */
 function invertEntry(entry: HistoryEntry): HistoryEntry {
   const { items, list, pair } = entry.detail
   const before = items.filter(isEffectiveChange).map(({ id, before, after }) => ({ id, before: after, after: before }))
@@ -131,7 +131,7 @@ function inferChangeKind({ items, list, pair }: ChangeDetail): ChangeKind {
   return setsOnly('doneAt') ? 'tick' : 'edit'
 }
 
-/** An item as `laranjas (2 kg)`: `2 kg de laranjas` would need the grammar of each language. */
+/** Formats an item as `laranjas (2 kg)`, because `2 kg de laranjas` would need the grammar of each language. */
 function formatItem({ id, before, after }: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
   const content = { ...findItem(id), ...before, ...after }
   if (content.type === undefined) return t('history.someItem')
@@ -146,7 +146,7 @@ function formatItems(changes: readonly ItemChange[], context: HistoryTextContext
   return more > 0 ? context.t('history.namesAndMore', { names: names.join(', '), count: more }) : names.join(', ')
 }
 
-/** One item's fields, each with what it was and what it became. */
+/** Describes an edit of one item, with the old and new value of each changed field. */
 function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
   const { before, after } = change
   const content = { ...findItem(change.id), ...before }
@@ -174,7 +174,10 @@ const pickAmount = (content: Partial<ItemContent> | null) => ({
   ...(content?.unit !== undefined && { unit: content.unit })
 })
 
-/** A member who changes their own membership joins or leaves. Any other change is the owner's. */
+/**
+ * Describes a membership change. A member who changes their own membership joins or leaves; any other change is the
+ * owner's.
+ */
 function describeMemberChange({ detail: { member }, accountId }: HistoryEntry, { t }: HistoryTextContext): string {
   if (!member) return t('history.nothing')
   const { id, name, after } = member

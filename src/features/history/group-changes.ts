@@ -5,21 +5,21 @@ import { MAX_UNDO_TICKS } from '../../lists/history/undo.ts'
 /** Ticks that are less than this apart belong to one shopping trip. */
 const MAX_TICK_GAP_MS = 60 * 60_000
 
-/** What a page tells in one line: a change, or several ticks in a row. */
+/** A line of the history page: a single change, or several consecutive ticks. */
 export interface HistoryGroup extends HistoryEntry {
-  /** The number of the earliest of them; `version` is that of the latest. */
+  /** The version of the group's earliest change; `version` is that of its latest. */
   firstVersion: number
 }
 
 const getChangedItems = ({ detail }: HistoryEntry): ItemChange[] => detail.items.filter(isEffectiveChange)
 
-/** A change that set only what was already so gets no line. */
+/** Returns false for a change that only set values to what they already were. Such a change is not shown. */
 function hasEffect(entry: HistoryEntry): boolean {
   const { list, member } = entry.detail
   return list !== undefined || member?.before !== member?.after || getChangedItems(entry).length > 0
 }
 
-/** Whether a change did nothing but put items into the basket, or nothing but take them out again. */
+/** Whether a change only ticked items (`isTicked`), or only unticked them. */
 const isUniformTick = (entry: HistoryEntry, isTicked: boolean): boolean =>
   entry.kind === 'tick' && getChangedItems(entry).every(({ after }) => Boolean(after?.doneAt) === isTicked)
 
@@ -32,10 +32,10 @@ const isSameGroup = (later: HistoryEntry, earlier: HistoryEntry): boolean =>
   // Versions jump at a restore, and ticks on both sides of it cannot be undone together.
   later.version - earlier.version < MAX_UNDO_TICKS
 
-/** Groups changes into the lines of the history's page. Both are ordered latest first. */
+/** Groups consecutive ticks into single lines of the history page. Input and output are ordered latest first. */
 export function groupHistoryEntries(entries: readonly HistoryEntry[]): HistoryGroup[] {
   const groups: HistoryGroup[] = []
-  /** The previous entry of the loop, which is the earliest of its line so far. */
+  /** The previous entry of the loop, which is the earliest of its group so far. */
   let later: HistoryEntry | undefined
   for (const entry of entries.filter(hasEffect)) {
     const group = groups.at(-1)

@@ -22,7 +22,9 @@ import type { RawForm } from '../../shared/form-schema.ts'
 import { describeHistoryEntry, type HistoryTextContext } from './describe-change.ts'
 import { groupHistoryEntries, type HistoryGroup } from './group-changes.ts'
 
-/** Items get the names that they had at the time, up to this many changes back. Older entries use today's names. */
+/**
+ * History entries show the item names of their time, up to this many changes back. Older entries use the current names.
+ */
 const MAX_REPLAY_DISTANCE = 3000
 
 interface HistoryRoutesDeps {
@@ -32,7 +34,7 @@ interface HistoryRoutesDeps {
   pictureService: PictureService
 }
 
-/** The history of a list: what happened, the list as it was, and buttons that undo it. */
+/** Registers a list's history page, the snapshots of its earlier versions, and the undo actions. */
 export function registerHistoryRoutes(
   scope: FastifyInstance,
   { historyService, itemService, listService, pictureService }: HistoryRoutesDeps
@@ -47,8 +49,8 @@ export function registerHistoryRoutes(
   type LoadedList = Awaited<ReturnType<typeof loadList>>
 
   /**
-   * Returns a function that puts an entry into words. A change stores only the fields that it changed, so the others are
-   * looked up first.
+   * Returns a function that formats a history entry for display. A change stores only the fields that it changed, so
+   * the others are loaded first.
    */
   const createEntryPresenter = async (
     request: FastifyRequest,
@@ -229,7 +231,7 @@ type ItemState = Partial<ItemContent>
 const isPartial = ({ type, thousandths, unit }: ItemState): boolean =>
   type === undefined || thousandths === undefined || unit === undefined
 
-/** The items as they were before these changes, as far as the changes tell. */
+/** Infers the state of each item before these changes, as far as the changes record it. */
 function inferInitialStates(oldestFirst: readonly HistoryEntry[]): Map<number, ItemState> {
   const itemStates = new Map<number, ItemState>()
   for (const { detail } of oldestFirst) {

@@ -46,7 +46,7 @@ interface ImportExportApiDeps {
 const invalidBodyProblem = (error: FieldError): Problem =>
   invalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
 
-/** Exports lists as files, and imports them. */
+/** Registers the API routes that export lists as files and import them. */
 export function registerImportExportApiRoutes(
   api: FastifyInstance,
   { itemService, listService, importService, shopService, uploadLimiter }: ImportExportApiDeps
@@ -162,7 +162,10 @@ export function registerImportExportApiRoutes(
 
 const busyProblem = (): Problem => new Problem('busy', { headers: { 'retry-after': '5' } })
 
-/** @throws Problem where nothing can be made of it */
+/**
+ * Decodes and parses an uploaded file.
+ * @throws Problem if it is empty, too large or unreadable, or the server is busy
+ */
 async function parseUpload(
   { bytes, refused: rejection }: Upload = {},
   options: ImportOptions = {}

@@ -6,7 +6,7 @@ import type { ListService } from '../../lists/service.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { isExportFormat, loadAllListsForExport, loadListForExport, sendListsAsFile } from './list-files.ts'
 
-/** One list as a file. */
+/** Registers the download of one list as a CSV, JSON or Markdown file. */
 export function registerListExportRoute(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
   scope.get<{ Params: { type: string } }>('/ficheiro.:type', async (request, reply) => {
     const { type } = request.params
@@ -16,7 +16,7 @@ export function registerListExportRoute(scope: FastifyInstance, { itemService }:
   })
 }
 
-/** All lists as one file. */
+/** Registers the download of all of an account's lists as one file. */
 export function registerAllListsExportRoute(
   scope: FastifyInstance,
   { itemService, listService }: { itemService: ItemService; listService: ListService }

@@ -39,7 +39,7 @@ const importForm = defineForm(Type.Object({ text: customTextField({ label: 'impo
 const TEXT_FIELD = importForm.fields.text.name
 /** The preview sends the text back, which may be longer than its file: it is UTF-8, and its lines end with CRLF. */
 const MAX_TEXT_BYTES = 2 * MAX_IMPORT_SIZE
-/** The preview shows so many items of each list, and so many unread lines. It counts the rest. */
+/** The preview shows this many items of each list, and this many unparsed lines. It counts the rest. */
 const MAX_PREVIEW_ROWS = 50
 
 interface ImportRoutesDeps {
@@ -48,7 +48,7 @@ interface ImportRoutesDeps {
   uploadLimiter: UploadLimiter
 }
 
-/** What the form had, and what it was read as. */
+/** The submitted import form, and the result of parsing it. */
 interface ImportInput {
   text: string
   /** The name for lists that have none in the file. */
@@ -58,7 +58,7 @@ interface ImportInput {
 
 const EMPTY_INPUT: ImportInput = { text: '', name: '' }
 
-/** Lists that somebody has elsewhere: pasted or in a file, looked at first, and then made with one press. */
+/** Registers the import page: the user pastes text or uploads a file, checks a preview, and then creates the lists. */
 export async function registerImportRoutes(
   scope: FastifyInstance,
   { importService, shopService, uploadLimiter }: ImportRoutesDeps
@@ -98,7 +98,7 @@ export async function registerImportRoutes(
     })
   }
 
-  // What was pasted before a login is in the query, if it was short enough for an address.
+  // Text pasted before a login arrives in the query string, if it was short enough for a URL.
   scope.get<{ Querystring: RawForm }>(IMPORT_PATH, ({ query }, reply) => {
     const text = rawValue(query, TEXT_FIELD)
     const isLost = query[UPLOAD_LOST_PARAM] !== undefined && text === ''
@@ -172,7 +172,10 @@ export async function registerImportRoutes(
     })
   })
 
-  /** A form that is too large is not read, nor is its CSRF token. None is needed, as this only shows the error. */
+  /**
+   * Shows the error for an upload that is too large or finds the server busy. Its form is not read, so the CSRF token
+   * is not checked; that is safe, as nothing changes.
+   */
   async function handleUploadError(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
     if (error.code !== 'too_large' && error.code !== 'busy') throw error
     if (request.outage) throw request.outage
@@ -185,7 +188,7 @@ export async function registerImportRoutes(
   }
 }
 
-/** Undoes an import: deletes all lists that it made. */
+/** Registers the route that undoes an import by deleting all lists that it created. */
 export function registerImportUndoRoute(
   scope: FastifyInstance,
   { importService }: { importService: ImportService }
@@ -210,7 +213,7 @@ export function registerImportUndoRoute(
   )
 }
 
-/** Makes a list's name of a file's name. */
+/** Derives a list name from a file name. */
 const fileNameToListName = (file = ''): string =>
   stripInvisible(file)
     .replace(/^.*[\\/]/, '')
@@ -218,7 +221,7 @@ const fileNameToListName = (file = ''): string =>
     .replaceAll('_', ' ')
     .trim()
 
-/** The decimal sign that the preview used, or the other one if its button was pressed. */
+/** Returns the decimal separator that the preview used, or the other one if its button was pressed. */
 function getDecimalOption(fields: RawForm): { decimal?: DecimalSeparator } {
   const { decimal } = fields
   if (decimal !== 'point' && decimal !== 'comma') return {}

@@ -9,7 +9,7 @@ import type { ListService } from '../../lists/service.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
 import { notFoundError } from '../../shared/errors.ts'
 
-/** What lists can be written as; `csv` is what a spreadsheet opens. */
+/** The Content-Type of each export format. CSV is the one for spreadsheets. */
 export const EXPORT_CONTENT_TYPES: Record<ExportFormat, string> = {
   csv: 'text/csv; charset=utf-8',
   json: 'application/json; charset=utf-8',
@@ -19,7 +19,10 @@ export const EXPORT_CONTENT_TYPES: Record<ExportFormat, string> = {
 export const isExportFormat = (raw: unknown): raw is ExportFormat =>
   typeof raw === 'string' && Object.hasOwn(EXPORT_CONTENT_TYPES, raw)
 
-/** Everything that is on a list, as files have it. @throws AppError not_found */
+/**
+ * Loads a list with all its items, in the shape that the export writers take.
+ * @throws AppError not_found
+ */
 export async function loadListForExport(
   request: FastifyRequest,
   itemService: ItemService,
@@ -60,7 +63,7 @@ export function sendListsAsFile(
   lists: readonly ListData[],
   format: ExportFormat
 ): FastifyReply {
-  // Every browser reads the second name, which is in UTF-8.
+  // Every browser reads `filename*`, which is in UTF-8.
   const encodedName = encodeURIComponent(name).replace(
     /['()*]/g,
     character => `%${character.charCodeAt(0).toString(16)}`

@@ -28,7 +28,7 @@ import type {
   MoveItemsBody
 } from './api-schema.ts'
 
-/** A text that cannot be an id is kept, so that the answer reports it as missing. */
+/** Keeps a malformed id as it is, so that the response reports it as missing. */
 const toItemRef = (text: string): ItemRef => parseItemRef(text) ?? text
 
 function parseListIdOrThrow(text: string): ListId {
@@ -37,7 +37,7 @@ function parseListIdOrThrow(text: string): ListId {
   return list
 }
 
-/** The problem for a request that gives one id to several items. It points at each repetition. */
+/** Builds the problem for a request that gives the same id to several items. It points at each repetition. */
 function duplicateIdProblem(items: AddItemsBody['items']): Problem {
   const fields = items.flatMap(({ id }, index) =>
     id !== undefined && items.findIndex(other => other.id === id) < index
@@ -47,7 +47,7 @@ function duplicateIdProblem(items: AddItemsBody['items']): Problem {
   return new Problem('id_taken', { text: 'problem.id_taken.twice', fields })
 }
 
-/** The routes that change several items in one change, which one undo takes back. */
+/** Registers the API routes that change several items in a single change, which one undo reverts. */
 export function registerBulkItemApiRoutes(
   api: FastifyInstance,
   { itemService, historyService }: { itemService: ItemService; historyService: HistoryService }
@@ -80,7 +80,7 @@ export function registerBulkItemApiRoutes(
       handle
     )
 
-  /** Why nothing was done. */
+  /** Converts a rejected outcome to a problem, which points at the missing items if there are any. */
   const toProblem = async (
     request: FastifyRequest,
     outcome: { status: RejectionReason; missing?: readonly ItemRef[] },
@@ -230,7 +230,7 @@ export function registerBulkItemApiRoutes(
   )
 }
 
-/** The added items in the order of the request, as the change left them. */
+/** Returns the added items as API JSON, in the order of the request and in their state right after the change. */
 export async function toAddedItemsJson(
   request: FastifyRequest,
   history: HistoryService,

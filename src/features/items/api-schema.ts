@@ -14,9 +14,7 @@ import { schemaRef } from '../../http/api/response-schemas.ts'
 const MERGE_DESCRIPTION =
   'Whether to increase the quantity of an existing item with the same name, unit and shop (or no shop) instead, and untick it.'
 
-/** The most items that one request may name. */
 const MAX_IDS_PER_REQUEST = 500
-/** The most that one request may add. */
 const MAX_NEW_ITEMS_PER_REQUEST = 200
 
 const idConstraints = { minLength: 1, maxLength: itemIdConstraints.maxLength, pattern: '^[A-Za-z0-9_-]+$' }
@@ -186,7 +184,7 @@ const itemsSchema = Type.Object(
   { $id: 'Items', description: 'Items of a list, a page of them.' }
 )
 
-/** The named schemas of the OpenAPI document. */
+/** The item schemas that the OpenAPI document lists as named components. */
 export const itemSchemas = [
   itemJsonSchema,
   newItemSchema,

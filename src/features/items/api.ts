@@ -63,7 +63,7 @@ export function registerItemApiRoutes(
   const baseSchema = { tags: ['items'], querystring: emptyQuerySchema }
   const itemResponse = { body: schemaRef('Item'), hasEtag: true }
 
-  /** The item as a change left it: the answer to a request is the same however often and late it is sent. */
+  /** Sends the item in its state right after the change, so that every retry gets the same response, however late. */
   const sendItem = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -78,7 +78,7 @@ export function registerItemApiRoutes(
     )
   }
 
-  /** Why nothing was done to an item. */
+  /** Converts a rejected write to a problem. A stale write also gets the current item and its ETag. */
   const toProblem = async (request: FastifyRequest, reply: FastifyReply, outcome: ChangeRejected | EditRejection) => {
     if (outcome.status === 'noList' || outcome.status === 'notThere') {
       return itemNotFoundProblem(request, itemService, [getItemRef(request)])

@@ -70,7 +70,7 @@ export const listUpdateSchema = Type.Object(
   }
 )
 
-/** The named schemas of the OpenAPI document. */
+/** The list schemas that the OpenAPI document lists as named components. */
 export const listSchemas = [
   listSchema,
   removedListSchema,

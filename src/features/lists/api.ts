@@ -47,8 +47,8 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
   }
 
   /**
-   * The list as a write left it, or why nothing was done. The answer to a request is the same however often and late it is
-   * sent.
+   * Sends the list in its state right after the write, so that every retry gets the same response, however late.
+   * @throws Problem if the write was rejected
    */
   const sendOutcome = async (
     request: FastifyRequest,

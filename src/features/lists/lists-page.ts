@@ -16,7 +16,7 @@ import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 const LISTS_PATH = '/listas/'
 const UNCOMPRESSED = { compress: false } as const
 
-/** All lists of an account, and what makes and fills them. */
+/** Registers the overview of an account's lists, and the routes that create a list and fill one from another. */
 export function registerListOverviewRoutes(
   app: FastifyInstance,
   { listService, itemService }: { listService: ListService; itemService: ItemService }
@@ -74,7 +74,7 @@ export function registerListOverviewRoutes(
     const key = rawValue(fields, 'operation') || undefined
     const result = await listService.create(request.db, getAccount(request).id, { name, isTemplate }, key)
     if (result.status === 'reused') {
-      // The browser kept an old page: what is on it now needs a key of its own.
+      // The browser resubmitted an old page. Its current input needs a new idempotency key.
       return rejectForm(request, reply, 'reused', pageWith({ ...fields, operation: generateUniqueKey() }))
     }
     if (!('listId' in result)) {

@@ -16,7 +16,7 @@ import { type AnyForm, type RawForm, rawValue } from '../../shared/form-schema.t
 
 const moveForm: AnyForm = { fields: {}, hidden: ['operation', 'to', 'do', 'pagina'], repeated: ['id'] }
 
-/** Items on one page. The ids of a full list would not fit into one request. */
+/** The move page is paginated, because the ids of a full list would not fit into one request. */
 const PAGE_SIZE = 1000
 
 interface Selection {
@@ -25,7 +25,7 @@ interface Selection {
   isAll?: boolean
 }
 
-/** Takes items of a list to another one, or copies them there. */
+/** Registers the page that moves or copies items to another list. */
 export function registerMoveItemsRoutes(
   scope: FastifyInstance,
   { listService, itemService }: { listService: ListService; itemService: ItemService }
@@ -118,7 +118,7 @@ export function registerMoveItemsRoutes(
         kind: 'success',
         key: action === 'mover' ? 'flash.moved' : 'flash.copied',
         params: { count, name },
-        // A move is taken back where it left from, a copy where it went to.
+        // A move is undone on the source list, a copy on the target list.
         undo: { path: `${action === 'mover' ? list.base : listBasePath(to)}/anular`, version: result.version }
       },
       json: { status: result.status, version: result.version, count }

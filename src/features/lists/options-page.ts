@@ -16,7 +16,10 @@ const LISTS_PATH = '/listas/'
 
 type ListChangeResult = Awaited<ReturnType<ListService['remove' | 'restore' | 'rename']>>
 
-/** Answers a button that changed a list as a whole. `page` is the list's page to go on to; without it, that of all lists. */
+/**
+ * Responds to a button that changed a list as a whole. `page` is the list's page to redirect to; the default is the
+ * overview of all lists.
+ */
 async function respondChanged(
   listService: ListService,
   reply: FastifyReply,
@@ -31,7 +34,7 @@ async function respondChanged(
       ...(result.status === 'tooOld' && { key: 'lists.tooOld' })
     })
   }
-  // The list as the change left it, so that a form that is sent twice gets the same answer twice.
+  // Reads the list in its state right after the change, so that a resubmitted form gets the same response.
   const list = await listService.findAtVersion(request.db, request.list, result)
   if (!list) throw notFoundError()
   return respond(request, reply, {
@@ -41,7 +44,7 @@ async function respondChanged(
   })
 }
 
-/** The options of a list: rename it, use it as a template, archive it, delete it. */
+/** Registers a list's options page and its actions: rename, use as a template, archive and delete. */
 export function registerListOptionsRoutes(scope: FastifyInstance, { listService }: { listService: ListService }): void {
   const config = { form: listActionForm, page: `${scope.prefix}/`, requiredRole: 'owner' } as const
 
@@ -55,7 +58,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     const info = findListById(all, request.list.id)
     if (!info) throw notFoundError()
     const others = all.filter(list => list !== info)
-    // The first list has a number, too, but its own pages are those at /carrinho.
+    // The first list has a numeric id too, but its own pages are under /carrinho.
     const ref = toListId(info)
     const toOption = (list: ListSummary) => ({ ref: toListId(list), name: listDisplayName(request, list) })
     return reply.page('lists/list-options', {
@@ -116,7 +119,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
   }
 }
 
-/** Restores a removed list, which has no other page. The first list is never removed. */
+/** Registers the route that restores a removed list, which has no other page. The first list is never removed. */
 export function registerListRestoreRoute(scope: FastifyInstance, { listService }: { listService: ListService }): void {
   const options = {
     compress: false,

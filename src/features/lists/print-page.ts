@@ -8,7 +8,7 @@ import { formatListAsText } from '../../lists/quick-entry/format.ts'
 import { groupByShop } from '../../lists/shops/groups.ts'
 import { notFoundError } from '../../shared/errors.ts'
 
-/** A list on paper, and as text to send to somebody. What is in the basket is in neither. */
+/** Registers the printable and plain-text versions of a list. Both leave out ticked items. */
 export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
   const loadOpenItems = async (request: FastifyRequest) => {
     const { db, list } = request
@@ -41,7 +41,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
 
   scope.get('/texto', async (request, reply) => {
     const { base, name, groups } = await loadOpenItems(request)
-    // What may be bought in several shops is in each of their groups, and once in the text.
+    // An item that may be bought in several shops is in each of their groups, but appears once in the text.
     const items = [...new Set(groups.flatMap(group => group.items))]
     const text = formatListAsText(
       items.map(({ type, thousandths, unit, shop, note }) => ({

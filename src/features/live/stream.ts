@@ -6,11 +6,14 @@ import { authenticateBearer } from '../../http/api/bearer.ts'
 import { wantsJson } from '../../http/request/language.ts'
 import type { ListVersion, ListWatcher } from '../../lists/watcher.ts'
 
-/** So often an event says that the stream is alive: a page gives it up after 8 s of silence (web/shared/live-updates.ts), balancers after 20 s. */
+/**
+ * The interval of keep-alive events. A page drops a stream after 8 s of silence (web/shared/live-updates.ts), and load
+ * balancers after 20 s.
+ */
 const HEARTBEAT_INTERVAL_MS = 3000
 /** A stream ends after about this long. The browser reconnects, and its session is checked again. */
 const STREAM_LIFETIME_MS = 5 * 60_000
-/** Streams per account and server: one more ends the oldest. */
+/** The limit of event streams per account and server. Opening one more ends the oldest. */
 const MAX_STREAMS = 20
 
 interface Stream {
@@ -27,8 +30,8 @@ interface LiveUpdateDeps {
 }
 
 /**
- * `/eventos`, server-sent events: which list is at which version, and nothing of what is on it. Where a stream is cut on its way,
- * the same address tells it as JSON.
+ * Registers `/eventos`, a server-sent event stream of list versions, without list contents. Clients whose stream is cut
+ * in transit can request the same URL as JSON.
  */
 export function registerLiveUpdateRoute(
   scope: FastifyInstance,
@@ -45,7 +48,7 @@ export function registerLiveUpdateRoute(
   scope.get('/eventos', { compress: false }, async (request, reply) => {
     const accountId = await findAccountId(request)
     reply.header('cache-control', 'no-store')
-    // Browsers do not come again after any status but 200.
+    // Browsers do not reconnect after any status other than 200.
     if (accountId === undefined) return reply.status(401).send({ error: 'unauthenticated' })
     if (wantsJson(request)) return { lists: await watcher.getVersions(request.db, accountId) }
 
@@ -55,15 +58,15 @@ export function registerLiveUpdateRoute(
     const response = reply.raw
     response.writeHead(200, reply.getHeaders() as OutgoingHttpHeaders)
     if (request.method === 'HEAD') return void response.end()
-    // At random, so that the browsers of a server that stops do not all reconnect at once.
+    // The delay is random, so that the browsers of a server that stops do not all reconnect at once.
     response.write(`retry: ${Math.round(200 + Math.random() * 800)}\n\n`)
     let isReady = false
     const stopWatching = watcher.watch(accountId, updates => {
-      // `ready` follows the first news, which name every list of the account.
+      // `ready` follows the first updates, which cover every list of the account.
       response.write(updates.map(formatListEvent).join('') + (isReady ? '' : formatSignalEvent('ready')))
       isReady = true
     })
-    // It does not wait for `close`, which may never come: a write after the end would crash the process.
+    // Cleans up without waiting for `close`, which may never come: a write after the end would crash the process.
     const end = () => {
       streams.delete(stream)
       stopWatching()
@@ -97,6 +100,6 @@ export function registerLiveUpdateRoute(
   })
 }
 
-/** Browsers drop an event without data. */
+/** Formats an event without a payload. It needs dummy data, because browsers drop an event that has none. */
 const formatSignalEvent = (event: string): string => `event: ${event}\ndata: 1\n\n`
 const formatListEvent = (update: ListVersion): string => `event: list\ndata: ${JSON.stringify(update)}\n\n`

@@ -11,14 +11,17 @@ import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond
 import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 import { OPENID_ACCOUNT_PATH, type OpenIdDeps, redirectToProvider, UNCONFIRMED_LOGIN_PARAM } from './flow.ts'
 
-/** Whether somebody's account is joined to the provider; and its first password, where it was made by that. */
+/**
+ * Registers the account page that links or unlinks the OpenID provider, and sets the first password of an account
+ * created through it.
+ */
 export function registerOpenIdAccountRoutes(
   scope: FastifyInstance,
   { accountService, ...deps }: OpenIdDeps & { accountService: AccountService }
 ): void {
   const { cookie, name, hasMail } = deps
 
-  /** Whether they have just shown the provider who they are, in this session. */
+  /** Whether the user has just re-authenticated at the provider, in this session. */
   const canSetPassword = (request: FastifyRequest): boolean => {
     const flow = cookie.read(request)?.kept
     return flow?.step === 'shown' && flow.session === request.sessionBinding()
@@ -77,7 +80,7 @@ export function registerOpenIdAccountRoutes(
   const options = { config: { form: newPasswordForm, page: OPENID_ACCOUNT_PATH } }
   scope.post(`${OPENID_ACCOUNT_PATH}/palavra-passe`, options, async (request, reply) => {
     const account = getAccount(request)
-    // The page says what has to be done first.
+    // The page explains what has to be done first.
     if (!canSetPassword(request)) return reply.redirect(OPENID_ACCOUNT_PATH, 303)
     const form = formContext(request, reply)
     const checked = checkNewPasswordForm(getFormBody(request), account)

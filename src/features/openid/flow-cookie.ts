@@ -12,14 +12,14 @@ import {
 import { computeDigest } from '../../shared/crypto.ts'
 import type { AuthorizationChecks } from './provider.ts'
 
-/** The choices that a user brings from the login page. */
+/** The options that a user brings from the login page: where to go afterwards, and whether the computer is shared. */
 export interface LoginOptions {
   next: string
   /** Whether this is a shared computer. Undefined keeps the choice of the current session. */
   isShared?: boolean | undefined
 }
 
-/** The user is at the provider. */
+/** An authorization request that is in progress: the user has been redirected to the provider. */
 interface PendingRequest extends LoginOptions {
   step: 'asked'
   question: AuthorizationChecks
@@ -27,34 +27,37 @@ interface PendingRequest extends LoginOptions {
   accountId?: number
 }
 
-/** What is known between two requests of one who signs in, whichever web server answers them. */
+/**
+ * The state of an OpenID sign-in between two requests. It is stored in a cookie, so that any web server can continue
+ * it.
+ */
 export type OidcFlowState =
   | PendingRequest
-  /** Is asked for the password of the account with this e-mail: nothing here signs in without it. */
+  /** The user must enter the password of the account with this e-mail address; this state alone signs no one in. */
   | ({ step: 'joining'; login: OpenIdLogin; email: string } & LoginOptions)
   /** The user is new, and has to type an e-mail address, as the provider sent none. */
   | ({ step: 'email'; login: OpenIdLogin; name: string | undefined } & LoginOptions)
-  /** Has just signed in there again, in this session. */
+  /** The user has just re-authenticated at the provider, in this session. */
   | { step: 'shown'; session: string }
 
 const COOKIE_NAME = 'carrinho_openid'
 const PENDING_PREFIX = `${COOKIE_NAME}_`
-/** Long enough to look up one's password for the provider. */
+/** The cookies last long enough for the user to look up their password for the provider. */
 const COOKIE_MAX_AGE_SECONDS = 15 * 60
-/** Browsers drop a cookie with more than 4096, its name among them. */
+/** Browsers drop a cookie of more than 4096 bytes, including its name. */
 const MAX_COOKIE_LENGTH = 4000
-/** For all these cookies together: nginx and Apache reject a `Cookie` header of more than 8 KB. */
+/** The limit for all these cookies together: nginx and Apache reject a `Cookie` header of more than 8 KB. */
 const MAX_TOTAL_LENGTH = 5000
 
 interface CookiePayload {
   kept: OidcFlowState
-  /** In milliseconds since 1970. */
+  /** When the state was stored, in milliseconds since 1970. */
   since: number
 }
 
 interface ReceivedCookie extends CookiePayload {
   name: string
-  /** The length of its name and value. */
+  /** The combined length of the cookie's name and value. */
   length: number
 }
 
@@ -65,8 +68,8 @@ const getPendingName = (state: string): string => PENDING_PREFIX + computeDigest
 const isLive = ({ since }: CookiePayload): boolean => Date.now() < since + COOKIE_MAX_AGE_SECONDS * 1000
 
 /**
- * Signed cookies. Each pending authorization request has its own, so that tabs do not overwrite each other's. The later steps
- * share one.
+ * Creates the store for OpenID sign-in state in signed cookies. Each pending authorization request has its own cookie,
+ * so that tabs do not overwrite each other's. The later steps share one.
  */
 export function createOpenIdFlowCookie(secrets: string[]) {
   const { sign, findSigningKey } = createSigner(deriveSigningKeys('openid', secrets))
@@ -76,7 +79,10 @@ export function createOpenIdFlowCookie(secrets: string[]) {
     return `${text}.${sign(text)}`
   }
 
-  /** Returns expired values too, but none that another site on this host has signed. */
+  /**
+   * Reads the cookies with this name that carry our signature, expired ones included. Those of another site on this
+   * host are ignored.
+   */
   const readSigned = (request: FastifyRequest, name: string): ReceivedCookie[] =>
     trustedCookieValues(request, name).flatMap(value => {
       const [text = '', signature = ''] = value.split('.')
@@ -123,7 +129,7 @@ export function createOpenIdFlowCookie(secrets: string[]) {
       return undefined
     },
 
-    /** Undefined for what is past its time, and for what none of our secrets signed. */
+    /** Reads the shared cookie. Returns undefined if it has expired or none of our secrets signed it. */
     read: (request: FastifyRequest): CookiePayload | undefined => readSigned(request, COOKIE_NAME).find(isLive),
 
     clear: (reply: FastifyReply): void => clearCookie(reply, COOKIE_NAME)

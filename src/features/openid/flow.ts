@@ -8,22 +8,22 @@ import type { MessageKey, MessageParams } from '../../i18n/index.ts'
 import { createOpenIdFlowCookie, type LoginOptions, type OpenIdFlowCookie } from './flow-cookie.ts'
 import { createOpenIdProvider, type OpenIdProvider, OpenIdProviderError } from './provider.ts'
 
-/** Where the provider sends people back to, as its operator writes it down there. */
+/** The path of the redirect URI, which the operator registers with the provider. */
 export const OPENID_CALLBACK_PATH = '/login/openid/callback'
 export const OPENID_ACCOUNT_PATH = '/conta/openid'
 /** The query parameter with which the account page offers a reset link for the first password. */
 export const UNCONFIRMED_LOGIN_PARAM = 'unconfirmed'
 
-/** What all pages of it share. */
+/** The dependencies that all OpenID routes share. */
 export interface OpenIdDeps {
   provider: OpenIdProvider
   cookie: OpenIdFlowCookie
-  /** What people call the provider. */
+  /** The provider's display name. */
   name: string
   hasMail: boolean
 }
 
-/** Undefined where people sign in with a password only. */
+/** Creates the OpenID provider client and its cookie store. Returns undefined if no provider is configured. */
 export const createOpenIdDeps = ({ openId, sessionSecrets, mail }: Config): OpenIdDeps | undefined =>
   openId && {
     provider: createOpenIdProvider(openId, openId.siteUrl + OPENID_CALLBACK_PATH),
@@ -36,8 +36,9 @@ export const buildLoginPath = ({ next, isShared }: LoginOptions): string =>
   `/login?${isShared ? 'shared=1&' : ''}next=${encodeURIComponent(next)}`
 
 /**
- * Sends somebody to the provider. What does not work is told on the page `back`, where there is another way in.
- * @param accountId who is signed in and comes back to the own account
+ * Redirects the user to the provider. A failure is shown on the page at `errorUrl`, which offers another way to sign
+ * in.
+ * @param accountId set if the user is signed in and returns to the account page
  */
 export async function redirectToProvider(
   request: FastifyRequest,
@@ -45,7 +46,7 @@ export async function redirectToProvider(
   { provider, cookie, name }: OpenIdDeps,
   { errorUrl, accountId, ...options }: LoginOptions & { errorUrl: string; accountId?: number }
 ): Promise<unknown> {
-  // A link on another site signs nobody in: it ends where our own button is.
+  // A link on another site must not start a sign-in, so it leads to the page with our own button.
   if (isCrossSite(request)) return reply.redirect(errorUrl, 302)
   try {
     const { url, checks } = await provider.startAuthorization(accountId !== undefined)
@@ -56,7 +57,7 @@ export async function redirectToProvider(
   }
 }
 
-/** Logs a ProviderError and shows it on the page `back`. @throws any other error */
+/** Logs an OpenIdProviderError and shows it on the page at `errorUrl`. Rethrows any other error. */
 export function handleProviderError(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -75,7 +76,7 @@ export const rejectStaleLoginStep = (request: FastifyRequest, reply: FastifyRepl
     ? reply.redirect(toSafeNextPath(undefined), 302)
     : redirectWithError(request, reply, '/login', 'openid.stale', { name })
 
-/** Why somebody does not get in, said on another page: this address is good for one visit. */
+/** Redirects to another page and shows a sign-in error there, because the current URL works only once. */
 export const redirectWithError = (
   request: FastifyRequest,
   reply: FastifyReply,

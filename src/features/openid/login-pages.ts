@@ -37,11 +37,14 @@ import {
 
 const LINK_ACCOUNT_PATH = '/login/openid/join'
 
-/** The way to the provider and back, and the password that joins an account to it. */
+/**
+ * Registers the OpenID sign-in: the redirect to the provider, its callback, and the password form that links an
+ * existing account.
+ */
 export async function registerOpenIdLoginRoutes(scope: FastifyInstance, deps: OpenIdSignupDeps): Promise<void> {
   const { provider, cookie, name, accountService, canSignUp } = deps
 
-  /** Handles a provider's user at their first visit: connects their account, makes one, or says why not. */
+  /** Handles a provider user's first sign-in: starts linking their account, creates one, or reports why it cannot. */
   const handleFirstLogin = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -82,7 +85,7 @@ export async function registerOpenIdLoginRoutes(scope: FastifyInstance, deps: Op
     return finishOpenIdSignup(request, reply, result, options)
   }
 
-  /** Handles the return of somebody who went to the provider from their account page. */
+  /** Handles the callback for a user who went to the provider from their account page. */
   const returnToAccount = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -105,7 +108,8 @@ export async function registerOpenIdLoginRoutes(scope: FastifyInstance, deps: Op
       })
       return reply.redirect(LINK_ACCOUNT_PATH, 303)
     }
-    // Without a recent `auth_time` the provider may have reused its session, which anybody at this browser could do.
+    // Without a recent `auth_time` the provider may have reused its session, which proves nothing about who is at this
+    // browser.
     if (providerUser.authenticatedAt === undefined || providerUser.authenticatedAt < pending.since - CLOCK_SKEW_MS) {
       request.log.warn({ claim: 'auth_time' }, 'OpenID provider did not confirm a new sign-in')
       return reply.redirect(`${OPENID_ACCOUNT_PATH}?${UNCONFIRMED_LOGIN_PARAM}=1`, 303)
@@ -212,7 +216,7 @@ export async function registerOpenIdLoginRoutes(scope: FastifyInstance, deps: Op
   })
 }
 
-/** Clocks of the provider and of our servers differ. */
+/** The allowed difference between the clocks of the provider and our servers. */
 const CLOCK_SKEW_MS = 60_000
 
 const toOpenIdLogin = ({ issuer, subject }: OpenIdUser) => ({ issuer, subject })

@@ -2,31 +2,40 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type * as Client from 'openid-client'
 import type { OpenIdConfig } from '../../config/openid.ts'
 
-/** What the answer is checked with: kept by the browser, as any web server may get it. */
+/**
+ * The values that the provider's callback is validated against. The browser stores them, because any web server may get
+ * the callback.
+ */
 export interface AuthorizationChecks {
   state: string
   nonce: string
-  /** Of PKCE: with it alone the answer's code is worth anything. */
+  /** The PKCE code verifier, without which the authorization code is useless. */
   verifier: string
 }
 
-/** Who somebody is at the provider. */
+/** A user's identity, as reported by the OpenID provider. */
 export interface OpenIdUser {
   issuer: string
   subject: string
-  /** Undefined where the provider does not tell. */
+  /** The e-mail address; undefined if the provider did not send one. */
   email: string | undefined
-  /** Whether the provider has seen that they get what is sent there. */
+  /** Whether the provider has verified the e-mail address. */
   isEmailVerified: boolean
   name: string | undefined
-  /** When they showed the provider who they are, in milliseconds since 1970, where it tells. */
+  /** When the user last authenticated at the provider, in milliseconds since 1970; undefined if it was not reported. */
   authenticatedAt: number | undefined
 }
 
-/** Why nobody is signed in. `cancelled`: they did not want to; `stale`: the answer is no longer good for anything. */
+/**
+ * Why a sign-in failed. `away`: the provider is unavailable or faulty. `cancelled`: the user declined. `stale`: the
+ * authorization code is no longer valid.
+ */
 type SignInFailure = 'away' | 'cancelled' | 'stale'
 
-/** It could not be asked, or answered wrongly. The message is for the operator, and tells of nobody. */
+/**
+ * Thrown if the provider is unreachable or returns an error or invalid response. The message is for the operator and
+ * has no personal data.
+ */
 export class OpenIdProviderError extends Error {
   readonly outcome: SignInFailure
 
@@ -36,14 +45,20 @@ export class OpenIdProviderError extends Error {
   }
 }
 
-/** All that one request waits for the provider: with the database's time it is less than balancers wait for an answer. */
+/**
+ * The total time that one request waits for the provider. Together with the database deadline it stays below the load
+ * balancer's timeout.
+ */
 const PROVIDER_TIMEOUT_SECONDS = 5
-/** Its configuration is asked for again after that. */
+/** How long the provider's discovery document is cached. */
 const DISCOVERY_TTL_MS = 60 * 60_000
 
 export type OpenIdProvider = ReturnType<typeof createOpenIdProvider>
 
-/** @param redirectUri where it sends people back to */
+/**
+ * Creates the client for an OpenID Connect provider.
+ * @param redirectUri the callback URL that the provider redirects users to
+ */
 export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdConfig, redirectUri: string) {
   let cached: { configuration: Promise<Client.Configuration>; expiresAt: number } | undefined
 
@@ -62,7 +77,7 @@ export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdC
     })
   }
 
-  /** Whoever comes meanwhile waits for the same answer; one that failed is forgotten. */
+  /** Returns the cached discovery result. Concurrent callers share one request, and a failure is not cached. */
   const getConfiguration = (): Promise<Client.Configuration> => {
     if (cached && performance.now() < cached.expiresAt) return cached.configuration
     const entry = { configuration: discover(), expiresAt: performance.now() + DISCOVERY_TTL_MS }
@@ -75,9 +90,9 @@ export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdC
 
   return {
     /**
-     * Where to send somebody, and what to keep until they are back.
-     * @param afresh they are to show who they are, though the provider may know them still
-     * @throws ProviderError
+     * Builds the authorization URL, and the checks to store until the callback.
+     * @param forceLogin makes the user authenticate again, even if the provider still has a session
+     * @throws OpenIdProviderError
      */
     startAuthorization: (forceLogin: boolean): Promise<{ url: URL; checks: AuthorizationChecks }> =>
       withProviderTimeout(async () => {
@@ -100,8 +115,8 @@ export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdC
       }),
 
     /**
-     * Who came back, by the query of the address that they came to.
-     * @throws ProviderError
+     * Validates the callback's query string, redeems its code and returns the user's identity.
+     * @throws OpenIdProviderError
      */
     completeAuthorization: (query: string, { state, nonce, verifier }: AuthorizationChecks): Promise<OpenIdUser> =>
       withProviderTimeout(async () => {
@@ -115,7 +130,7 @@ export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdC
         })
         const claims = tokens.claims()
         if (!claims) throw new Error('the provider sent no ID token')
-        // Many tell of an e-mail only where they are asked for it.
+        // Many providers send the e-mail address only from the UserInfo endpoint.
         const needsUserInfo =
           !toNonEmptyString(claims.email) && provider.serverMetadata().userinfo_endpoint !== undefined
         const profile = needsUserInfo ? await client.fetchUserInfo(provider, tokens.access_token, claims.sub) : claims
@@ -123,7 +138,7 @@ export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdC
           issuer: claims.iss,
           subject: claims.sub,
           email: toNonEmptyString(profile.email),
-          // Some write it as a text.
+          // Some providers send it as a string.
           isEmailVerified: String(profile.email_verified) === 'true',
           name: [profile.name, claims.name, profile.preferred_username, claims.preferred_username]
             .map(toNonEmptyString)
@@ -149,7 +164,10 @@ const formEncode = (text: string): string =>
     .replace(/[!'()*]/g, character => `%${character.charCodeAt(0).toString(16).toUpperCase()}`)
     .replaceAll('%20', '+')
 
-/** Stops waiting after `PATIENCE_S`. The work goes on, and the next request may use its result. @throws ProviderError */
+/**
+ * Stops waiting after `PROVIDER_TIMEOUT_SECONDS`. The work goes on, and the next request may use its result.
+ * @throws OpenIdProviderError
+ */
 async function withProviderTimeout<R>(work: () => Promise<R>): Promise<R> {
   const controller = new AbortController()
   const timeout = sleep(PROVIDER_TIMEOUT_SECONDS * 1000, undefined, { signal: controller.signal }).then(() => {
@@ -164,20 +182,23 @@ async function withProviderTimeout<R>(work: () => Promise<R>): Promise<R> {
   }
 }
 
-/** When it is first needed: most sites have no provider. */
+/** Imports the library on first use, because most sites have no provider. */
 const loadClient = (): Promise<typeof Client> => import('openid-client')
 
 const toNonEmptyString = (claim: unknown): string | undefined =>
   typeof claim === 'string' && claim !== '' ? claim : undefined
 
-/** By the codes of RFC 6749. */
+/** Classifies an error by its RFC 6749 error code. */
 function classifyFailure(error: unknown): SignInFailure {
   const { error: code } = error as { error?: unknown }
   if (code === 'access_denied') return 'cancelled'
   return code === 'invalid_grant' ? 'stale' : 'away'
 }
 
-/** Keeps only codes and the library's messages: the provider's description may hold personal data. */
+/**
+ * Describes an error by its codes and the library's messages only, because the provider's description may hold personal
+ * data.
+ */
 function describeError(error: unknown): string {
   const { code, error: oauthError, message, cause } = error as Record<string, unknown>
   const summary = [code, oauthError, message].filter(part => typeof part === 'string').join(': ')

@@ -47,7 +47,10 @@ export async function finishOpenIdSignup(
   })
 }
 
-/** Asks a new user for the e-mail address that the provider did not send. It is unverified, so it only creates an account. */
+/**
+ * Registers the form in which a new user enters the e-mail address that the provider did not send. That address is
+ * unverified, so it can only create an account.
+ */
 export function registerOpenIdEmailRoutes(
   scope: FastifyInstance,
   { cookie, name, accountService, canSignUp }: OpenIdSignupDeps

@@ -15,12 +15,15 @@ import { type AnyForm, type RawForm, rawValue } from '../../shared/form-schema.t
 const RESET_PATH = '/recuperar'
 const LINK_SENT_URL = `${RESET_PATH}?enviada=1`
 
-/** A checkbox. Without it, as from a client that does not know it, the tokens stay valid. */
+/**
+ * The checkbox that also revokes the account's API tokens. If it is absent, as from a client that does not know it,
+ * they stay valid.
+ */
 const REVOKE_TOKENS_FIELD = 'revoke_tokens'
 /** The checkbox is listed as hidden, so that the page for resending the form keeps it. */
 const resetForm: AnyForm = { ...newPasswordForm, hidden: [REVOKE_TOKENS_FIELD] }
 
-/** A new password for who has forgotten it: the page that sends a link, and the page that the link opens. */
+/** Registers the password reset: the page that sends a reset link, and the page that the link opens. */
 export async function registerPasswordResetRoutes(
   scope: FastifyInstance,
   { config, accountService }: { config: Config; accountService: AccountService }
@@ -61,7 +64,7 @@ export async function registerPasswordResetRoutes(
   await scope.register(async resetLinkScope => {
     await registerPublicLinkGuards(resetLinkScope)
 
-    /** Why a link does nothing, and what to do instead. */
+    /** Responds with the reason why a reset link is invalid, and what to do instead. */
     const rejectLink = (request: FastifyRequest, reply: FastifyReply, reason: InvalidResetReason | 'unknown') => {
       logSecurityEvent(request, 'reset.refused', { why: reason })
       return respond(request, reply, {
@@ -73,7 +76,7 @@ export async function registerPasswordResetRoutes(
     }
     const getToken = ({ params }: FastifyRequest) => (params as { token: string }).token
 
-    // Mail servers open links to look at them: that uses nothing up.
+    // Mail servers open links to scan them, so a GET must not use up the link.
     resetLinkScope.get(`${RESET_PATH}/:token`, async (request, reply) => {
       const link = await accountService.findResetLink(request.db, getToken(request))
       if (!link || link.closed) return rejectLink(request, reply, link?.closed ?? 'unknown')

@@ -81,11 +81,11 @@ interface PictureApiDeps {
   uploadLimiter: UploadLimiter
 }
 
-/** A problem that names the whole body as the wrong field. */
+/** Builds a problem that names the whole body as the invalid field. */
 const bodyProblem = (code: ProblemCode, error: FieldError): Problem =>
   new Problem(code, { fields: [{ field: 'body', in: 'body', pointer: '', error }], params: getProblemParams(code) })
 
-/** Why the picture that was sent cannot be kept. */
+/** Builds the problem that explains why an uploaded picture was rejected. */
 function rejectedPictureProblem(reason: PictureRejection): Problem {
   switch (reason) {
     case 'empty':
@@ -99,7 +99,7 @@ function rejectedPictureProblem(reason: PictureRejection): Problem {
   }
 }
 
-/** The pictures of an item. */
+/** Registers the API routes that list, download, upload and remove the pictures of an item. */
 export function registerPictureApiRoutes(
   api: FastifyInstance,
   { itemService, pictureService, historyService, uploadLimiter }: PictureApiDeps

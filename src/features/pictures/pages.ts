@@ -37,14 +37,17 @@ interface PictureRoutesDeps {
   uploadLimiter: UploadLimiter
 }
 
-/** The pictures of an item: to look at, add and take away. And each of them as a file. */
+/** Registers the page that shows, adds and removes an item's pictures, and the routes that serve the picture files. */
 export async function registerPictureRoutes(
   scope: FastifyInstance,
   { itemService, pictureService, uploadLimiter }: PictureRoutesDeps
 ): Promise<void> {
   const { files } = pictureService
   const parseItemIdParam = ({ params }: FastifyRequest) => parseId((params as { item: string }).item)
-  /** @throws AppError not_found */
+  /**
+   * Loads the item named in the URL.
+   * @throws AppError not_found
+   */
   const getItem = async (request: FastifyRequest): Promise<Item> => {
     const id = parseItemIdParam(request)
     const item = id === undefined ? undefined : await itemService.find(request.db, request.list, id)
@@ -71,7 +74,10 @@ export async function registerPictureRoutes(
     })
   }
 
-  /** @throws AppError while the folder is away; not found where the file was lost */
+  /**
+   * Reads a picture file.
+   * @throws AppError 503 while the picture folder is unavailable; 404 if the file was lost
+   */
   const readFile = async (file: string) => {
     const content = await files.read(file).catch(error => {
       throw error instanceof FileStoreError ? picturesUnavailableError(error) : error
@@ -120,7 +126,7 @@ export async function registerPictureRoutes(
     })
   }
 
-  /** Shows the page again, with the reason why the file was not kept. */
+  /** Renders the page again, with the reason why the file was rejected. */
   const rejectFile = async (reply: FastifyReply, status: number, error: string, fieldError: FieldError) => {
     const item = await getItem(reply.request)
     return respond(reply.request, reply, {
@@ -148,7 +154,7 @@ export async function registerPictureRoutes(
       { ...options, errorHandler: handleTooLarge },
       async (request, reply) => {
         const { db, list } = request
-        // The item is not looked up here, as a retry must be confirmed even if the item is gone by now.
+        // The item is not looked up here, as a retry must be confirmed even if the item has been removed since.
         const id = parseItemIdParam(request)
         if (id === undefined) throw notFoundError()
         const value = getFormBody(request)[FILE_FIELD]
@@ -190,7 +196,10 @@ export async function registerPictureRoutes(
     )
   })
 
-  /** A form that is too large is not read, nor is its CSRF token. None is needed, as this only shows the error. */
+  /**
+   * Shows the error for an oversized upload. Its form is not read, so the CSRF token is not checked; that is safe, as
+   * nothing changes.
+   */
   async function handleTooLarge(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
     if (error.code !== 'too_large') throw error
     if (request.outage) throw request.outage
@@ -200,14 +209,14 @@ export async function registerPictureRoutes(
   }
 }
 
-/** All pictures of an account, to take along. */
+/** Registers the download of all of an account's pictures as a ZIP file. */
 export function registerPictureExportRoute(
   scope: FastifyInstance,
   { pictureService }: { pictureService: PictureService }
 ): void {
   scope.get('/conta/fotografias.zip', { compress: false }, async (request, reply) => {
     const exported = pictureService.iterateByAccount(request.db, getAccount(request).id)
-    // The first picture is read before the headers are sent, so that a folder that is away is still a 503.
+    // The first picture is read before the headers are sent, so that an unavailable folder still gives a 503.
     const first = await exported.next().catch(error => {
       throw error instanceof FileStoreError ? picturesUnavailableError(error) : error
     })
@@ -221,7 +230,7 @@ export function registerPictureExportRoute(
 
 type ExportIteratorResult = Awaited<ReturnType<ReturnType<PictureService['iterateByAccount']>['next']>>
 
-/** Names each file by its hash, as the account's JSON copy refers to it. */
+/** Names each file by its hash, which is how the account's JSON export refers to it. */
 async function* toZipEntries(
   { value, done }: ExportIteratorResult,
   rest: ReturnType<PictureService['iterateByAccount']>

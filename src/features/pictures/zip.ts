@@ -1,13 +1,16 @@
 import { crc32 } from 'node:zlib'
 
 export interface ZipEntry {
-  /** With slashes, and no more than letters, digits, dots and dashes. */
+  /** The path in the archive: only letters, digits, dots, dashes and slashes. */
   name: string
   content: Uint8Array
   at: Date
 }
 
-/** A zip, one entry after the other, nothing compressed: pictures are already. Below 4 GB and 65,535 entries. */
+/**
+ * Streams a ZIP archive entry by entry, without compression, because pictures are already compressed. It must stay
+ * below 4 GB and 65,535 entries.
+ */
 export async function* streamZip(entries: AsyncIterable<ZipEntry>): AsyncGenerator<Buffer, void> {
   const directory: Buffer[] = []
   let offset = 0

@@ -8,7 +8,7 @@ import { formatAmountLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts
 import type { SearchService } from '../../lists/search/service.ts'
 import type { RawForm } from '../../shared/form-schema.ts'
 
-/** What is on any of an account's lists. */
+/** Registers the search for items across all of an account's lists. */
 export function registerSearchRoute(app: FastifyInstance, { searchService }: { searchService: SearchService }): void {
   app.get<{ Querystring: RawForm }>('/procurar', async (request, reply) => {
     const query = getSearchText(request.query)

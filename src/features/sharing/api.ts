@@ -104,7 +104,7 @@ const memberParams = Type.Object({
   member: Type.String({ description: 'The id of a member.', examples: ['3'] })
 })
 
-/** Who uses a list, for programs. */
+/** Registers the API routes for a list's members, invitations and guest links. */
 export function registerSharingApiRoutes(
   api: FastifyInstance,
   { config, listService, sharingService }: { config: Config; listService: ListService; sharingService: SharingService }

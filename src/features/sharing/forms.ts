@@ -3,16 +3,18 @@ import type { MemberRole } from '../../lists/access.ts'
 import { GUEST_LINK_DAYS } from '../../lists/sharing/invitations.ts'
 import { defineForm } from '../../shared/form-schema.ts'
 
-/** What the page offers, in days; the first is what it suggests. */
+/** The lifetimes offered for an invitation, in days. The first is the default. */
 export const INVITATION_EXPIRY_DAYS = [7, 1, 30] as const
 
-/** The same for links of guests. Each has an end: a paper gets lost, and nobody remembers what it opens. */
+/**
+ * The lifetimes offered for a guest link, in days. Every link expires, because a printed one can be lost and forgotten.
+ */
 export const GUEST_LINK_EXPIRY_DAYS = [GUEST_LINK_DAYS, 30, 7] as const
 
-/** The forms that make a link; `guest` is that for who has no account. */
+/** The form that creates an invitation link, or a guest link if `guest` is set. */
 export const inviteForm = defineForm(Type.Object({}), { hidden: ['operation', 'role', 'days', 'many', 'guest'] })
 
-/** Buttons about a member or a link. */
+/** The form of the buttons that act on a member or a link. */
 export const sharingActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'id', 'role'] })
 
 export const isMemberRole = (raw: unknown): raw is MemberRole => raw === 'writer' || raw === 'reader'

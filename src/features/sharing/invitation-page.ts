@@ -12,7 +12,7 @@ import { generateUniqueKey } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { sharingActionForm } from './forms.ts'
 
-/** What a link invites to, for whoever has it, and the button that accepts. */
+/** Registers the page of an invitation link, which needs no login, and the button that accepts the invitation. */
 export async function registerInvitationRoutes(
   scope: FastifyInstance,
   { sharingService }: { sharingService: SharingService }
@@ -32,7 +32,7 @@ export async function registerInvitationRoutes(
       const { account, db } = request
       const { owner, list, role, closed } = invitation
       const isMember = account ? await sharingService.isMember(db, invitation, account.id) : false
-      // A closed link reveals nothing about the list, which may have another name or owner by now.
+      // A link that is no longer valid reveals nothing about the list, which may have another name or owner by now.
       if (closed && !isMember) return reply.page('sharing/invitation-closed', { closed })
       return reply.page('sharing/invited', {
         ...{ owner, role, token, isMember },

@@ -23,7 +23,10 @@ interface SharingRoutesDeps {
   sharingService: SharingService
 }
 
-/** Who uses a list: the owner invites, changes what somebody may do, and hands the list over; everybody else may leave. */
+/**
+ * Registers a list's sharing page: the owner invites members, changes their roles and transfers ownership; other
+ * members may leave.
+ */
 export function registerSharingRoutes(
   scope: FastifyInstance,
   { config, listService, sharingService }: SharingRoutesDeps
@@ -83,7 +86,7 @@ export function registerSharingRoutes(
       logSecurityEvent(request, isGuest ? 'guest.linked' : 'invitation.made', { role })
       const url = `${getPublicUrl(config, request)}/${isGuest ? 'p' : 'convite'}/${created.token}`
       const { name, base } = await loadSharing(request)
-      // The only page that shows the link: no redirect, which would have to carry it along.
+      // Only this response shows the link. A redirect would have to carry it along.
       return respond(request, reply, {
         json: () => ({ id: created.id, url }),
         page: () => reply.page('sharing/invitation', { name, base, url, code: renderQrCode(url), ...invitation })
@@ -94,7 +97,7 @@ export function registerSharingRoutes(
   scope.post('/partilhar/revogar', ownerOptions, async (request, reply) => {
     const { db, list } = request
     const id = rawValue(getFormBody(request), 'id')
-    // PostgreSQL refuses a query with a NUL.
+    // PostgreSQL rejects a query with a NUL.
     const revoked = !hasControlCharacters(id) && (await sharingService.revoke(db, list, id))
     return respond(request, reply, {
       redirectTo: `${list.base}/partilhar`,
@@ -124,7 +127,7 @@ export function registerSharingRoutes(
     logSecurityEvent(request, 'member.changed', { list: result.listId, member: id, role })
     const cancelled = linksBefore > 0 ? linksBefore - (await countLinks()) : 0
     return respond(request, reply, {
-      // What was the owner's first list is one of somebody else's now.
+      // After a transfer, the former owner's first list has the URL of an ordinary list.
       redirectTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
       flash: {
         ...{ kind: 'success', key: `flash.member.${role}`, params: { name } },
@@ -161,6 +164,6 @@ export function registerSharingRoutes(
   )
 }
 
-/** The link as a QR code; undefined where the link is only a path. */
+/** Renders the link as an SVG QR code. Returns undefined if the link is only a path. */
 const renderQrCode = (url: string): string | undefined =>
   url.startsWith('/') ? undefined : renderSVG(url, { border: 2, pixelSize: 4 })

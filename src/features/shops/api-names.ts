@@ -11,7 +11,10 @@ import {
   stripInvisible
 } from '../../shared/text.ts'
 
-/** A name as it is kept, or what is wrong with it. */
+/**
+ * Cleans and validates a shop or item name for a custom order. Returns it as it is stored, with an error if it is
+ * invalid.
+ */
 export function validateOrderName(raw: string, isShop: boolean): { value: string; error?: FieldError } {
   if (hasControlCharacters(raw)) return { value: raw, error: { key: 'field.controlCharacters' } }
   const value = stripInvisible(raw).trim()
@@ -20,7 +23,10 @@ export function validateOrderName(raw: string, isShop: boolean): { value: string
   return isShop && value.includes(',') ? { value, error: { key: 'field.invalid' } } : { value }
 }
 
-/** @throws Problem invalid; a name may be there once, however it is written */
+/**
+ * Cleans and validates the names of a custom order.
+ * @throws Problem `invalid` for a bad name, or one that occurs twice in any spelling
+ */
 export function validateOrderNames(field: 'shops' | 'items', rawNames: readonly string[]): string[] {
   const errors: InvalidField[] = []
   const seenNames = new Set<string>()
@@ -39,7 +45,7 @@ export function validateOrderNames(field: 'shops' | 'items', rawNames: readonly 
 
 /** Bytes of a request that are reserved for the JSON around the names. */
 const JSON_OVERHEAD_BYTES = 1024
-/** A name's largest size in JSON: with everything but ASCII escaped. */
+/** Returns a name's largest possible size in JSON, with every non-ASCII character escaped. */
 const getJsonSize = (name: string): number => JSON.stringify(name).replace(/[^ -~]/g, '\\u0000').length + ', '.length
 
 /** Keeps the names that a PUT can send back: the valid ones, and as many as fit into one request. */

@@ -116,7 +116,7 @@ export const shopQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
-/** The named schemas of the OpenAPI document. */
+/** The shop schemas that the OpenAPI document lists as named components. */
 export const shopSchemas = [
   shopSchema,
   listByShopSchema,

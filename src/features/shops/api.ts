@@ -25,7 +25,10 @@ function parseShopParam(request: FastifyRequest): string {
   return value
 }
 
-/** The order of an account's shops, and of the items in each. It belongs to no list and has no history. */
+/**
+ * Registers the routes for the order of an account's shops, and of the items in each. An order belongs to no list and
+ * has no history.
+ */
 function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): void {
   const baseSchema = { tags: ['shops'] }
   const putSchema = {
@@ -51,7 +54,7 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
     return found && { version: found.version, shop: found.shop, items: filterSettableNames(found.names, false) }
   }
 
-  /** @param now reads the present order, for the answer to a stale If-Match */
+  /** Saves an order and sends it back. `loadCurrent` reads the current order, for the response to a stale If-Match. */
   const setOrder = async (
     request: FastifyRequest,
     reply: FastifyReply,

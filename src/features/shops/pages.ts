@@ -20,7 +20,10 @@ const SHOPS_PATH = '/lojas'
 const buildShopUrl = (shop: string) => (shop === '' ? SHOPS_PATH : `${SHOPS_PATH}?loja=${encodeURIComponent(shop)}`)
 const UNCOMPRESSED = { compress: false } as const
 
-/** The rows of the page. "Up" puts a name before the one above, "down" before the one after next, or at the end. */
+/**
+ * Builds the rows of the page. "Up" moves a name before the one above; "down" moves it before the one after next, or to
+ * the end.
+ */
 const toRows = (names: readonly string[]) =>
   names.map((name, index) => ({
     name,
@@ -29,7 +32,7 @@ const toRows = (names: readonly string[]) =>
     goesToEnd: index + 2 >= names.length
   }))
 
-/** In which order an account goes to shops, and through each of them. */
+/** Registers the pages on which an account orders its shops, and the items within each shop. */
 export function registerShopRoutes(app: FastifyInstance, { shopService }: { shopService: ShopService }): void {
   app.get<{ Querystring: RawForm }>(SHOPS_PATH, async (request, reply) => {
     const { id } = getAccount(request)
@@ -66,7 +69,7 @@ export function registerShopRoutes(app: FastifyInstance, { shopService }: { shop
       if (order === 'tooManyShops') return rejectAction(request, reply, order, { redirectTo: buildShopUrl(shop) })
       const index = order.findIndex(other => foldText(other) === foldText(name))
       return respond(request, reply, {
-        // The page opens where the name is now.
+        // The fragment scrolls to the name's new position.
         redirectTo: `${buildShopUrl(shop)}#p-${index}`,
         flash: {
           kind: 'success',

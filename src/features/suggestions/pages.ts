@@ -13,10 +13,13 @@ import { isFarLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
 import { type NameRemovalDeps, removeSuggestedNames } from './remove-names.ts'
 
 const SUGGESTIONS_PATH = '/sugestoes'
-/** Browsers are sent on to the regulars of their first list. */
+/** Browsers are redirected to the usual-items page of their first list. */
 const USUAL_ITEMS_PATH = '/carrinho/habituais'
 
-/** Suggestions as JSON for the list's script, and the route by which a program forgets one name. */
+/**
+ * Registers the JSON autocomplete route for the list's script, and the route by which a client removes one suggested
+ * name.
+ */
 export function registerSuggestionRoutes(app: FastifyInstance, deps: NameRemovalDeps): void {
   app.get<{ Querystring: RawForm }>(SUGGESTIONS_PATH, (request, reply) => {
     const query = getSearchText(request.query)

@@ -8,8 +8,8 @@ export interface NameRemovalDeps {
 }
 
 /**
- * Removes names from the suggestions and from the shops' orders, unless they were bought again after `seen`. Returns how
- * many were removed.
+ * Removes names from the suggestions and from the shops' item orders, unless they were bought again after `seenAt`.
+ * Returns how many were removed.
  */
 export async function removeSuggestedNames(
   { suggestionService, shopService }: NameRemovalDeps,
@@ -23,7 +23,8 @@ export async function removeSuggestedNames(
   for (const name of names) {
     const wasRemoved = await suggestionService.remove(db, accountId, name, seenAt)
     if (wasRemoved) count += 1
-    // A first try may have failed between the two steps, so a name that is already gone is taken out of the orders, too.
+    // An earlier attempt may have failed between the two steps, so a name that is already missing is removed from the
+    // orders too.
     if (wasRemoved || !(await suggestionService.has(db, accountId, name))) removedNames.push(name)
   }
   if (removedNames.length > 0)

@@ -18,7 +18,7 @@ import type { AnyForm, RawForm } from '../../shared/form-schema.ts'
 import { type NameRemovalDeps, removeSuggestedNames } from './remove-names.ts'
 
 const USUAL_ITEMS_PATH = '/habituais'
-/** Names on one page; the others are found by writing. */
+/** The number of usual purchases shown. Further ones are found by searching. */
 const PAGE_SIZE = 60
 
 /** Each `entry` is a checkbox with an item as a line of text. `seen` is when the latest of them was bought. */
@@ -28,7 +28,10 @@ interface UsualItemsDeps extends NameRemovalDeps {
   itemService: ItemService
 }
 
-/** What an account usually buys, with boxes: one button puts all that are marked on the list. */
+/**
+ * Registers the page of an account's usual purchases, with checkboxes and a button that adds the selected ones to the
+ * list.
+ */
 export function registerUsualItemsRoutes(
   scope: FastifyInstance,
   { suggestionService, shopService, itemService }: UsualItemsDeps
@@ -62,7 +65,7 @@ export function registerUsualItemsRoutes(
 
   const options = { config: { form: usualForm, page: scope.prefix + USUAL_ITEMS_PATH } }
 
-  /** Answers with the page where nothing was marked. */
+  /** Renders the page with an error, because nothing was selected. */
   const rejectEmptySelection = (request: FastifyRequest, reply: FastifyReply) =>
     respond(request, reply, {
       ...{ status: 400, error: 'invalid', message: getRequestTranslator(request)('move.none') },
@@ -78,7 +81,7 @@ export function registerUsualItemsRoutes(
     const fields = getFormBody(request)
     const entries = parseSelectedEntries(fields)
     if (entries.length === 0) return rejectEmptySelection(request, reply)
-    // The key includes the items, as somebody may go back to the page and select others.
+    // The idempotency key includes the items, because the user may go back to the page and select others.
     const key = formIdempotencyKey(fields, 'usual', ...getEntryValues(fields).map(String))
     const result = await itemService.addEnteredItems(db, list, entries.map(toNewItem), {
       key,
@@ -86,7 +89,7 @@ export function registerUsualItemsRoutes(
       isWritten: true
     })
     if (result.status === 'again') {
-      // Somebody else was the first, or the page was older than the list.
+      // Another user added them first, or the page was out of date.
       return respond(request, reply, {
         redirectTo: `${list.base}/`,
         flash: { kind: 'info', key: 'flash.usualThere' },
@@ -130,7 +133,10 @@ export function registerUsualItemsRoutes(
 
 const getEntryValues = ({ entry = [] }: RawForm): unknown[] => [entry].flat()
 
-/** @throws AppError bad_field for values that the page's checkboxes never send */
+/**
+ * Parses the selected checkboxes as items.
+ * @throws AppError bad_field for values that the page never sends
+ */
 function parseSelectedEntries(fields: RawForm): ParsedLine[] {
   const texts = getEntryValues(fields)
   if (texts.length > PAGE_SIZE) throw badRequestError('bad_field')

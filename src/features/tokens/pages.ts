@@ -89,7 +89,7 @@ export function registerTokenRoutes(
       return rejectPassword(request, reply, reconfirmed, { error: 'account', page })
     }
     logSecurityEvent(request, 'token.made', { token: created.id, scope })
-    // The only page that shows it: no redirect, which would have to carry it along.
+    // Only this response shows the token. A redirect would have to carry it along.
     return respond(request, reply, {
       json: () => created,
       page: () => reply.page('account/token', { name, token: created.token })
@@ -101,7 +101,7 @@ export function registerTokenRoutes(
     { config: { form: revokeTokenForm, page: TOKENS_PATH } },
     async (request, reply) => {
       const id = rawValue(getFormBody(request), 'id')
-      // Somebody else's, or gone: the same answer, which does not tell which.
+      // Another account's token and a missing one get the same response.
       const revoked = await tokenService.revoke(request.db, getAccount(request).id, id)
       if (revoked) logSecurityEvent(request, 'token.revoked', { token: id })
       return respond(request, reply, {

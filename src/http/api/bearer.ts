@@ -5,16 +5,16 @@ import { Problem, type ProblemCode } from './problem.ts'
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** Whom the program acts for. */
+    /** The API client that the bearer token authenticated. */
     caller: ApiCaller | undefined
   }
 }
 
-/** How a client is told what is wrong with its token, as RFC 6750 has it. */
+/** Builds the `WWW-Authenticate` value that reports a token error (RFC 6750). */
 const buildChallenge = (error?: string, extraParams = '') =>
   `Bearer realm="carrinho"${error === undefined ? '' : `, error="${error}"`}${extraParams}`
 
-/** Looks up the request's bearer token, and logs one that is refused. Undefined when it has none. */
+/** Authenticates the request's bearer token, and logs a rejected one. Returns undefined if the request has no token. */
 export async function authenticateBearer(request: FastifyRequest, tokenService: TokenService) {
   const [, token] = /^Bearer +(\S+) *$/i.exec(request.headers.authorization ?? '') ?? []
   if (token === undefined) return undefined
@@ -30,10 +30,12 @@ export async function authenticateBearer(request: FastifyRequest, tokenService: 
   return caller
 }
 
-/** A program says who it acts for with each request; cookies are nothing here. */
+/**
+ * Requires a valid bearer token on every request of this scope, with the `write` scope for writes. Cookies are ignored.
+ */
 export function requireBearerToken(app: FastifyInstance, { tokenService }: { tokenService: TokenService }): void {
   app.decorateRequest('caller', undefined)
-  // For the log, as on pages.
+  // The security log reads `request.account`, as it does for pages.
   app.decorateRequest('account', {
     getter() {
       return this.caller?.account
@@ -61,7 +63,7 @@ export function requireBearerToken(app: FastifyInstance, { tokenService }: { tok
 const createAuthProblem = (code: ProblemCode, challenge: string) =>
   new Problem(code, { headers: { 'www-authenticate': challenge } })
 
-/** Of a route behind `bearer`. */
+/** Returns the authenticated API client. Only for routes behind `requireBearerToken`. */
 export function getCaller({ caller }: FastifyRequest): ApiCaller {
   if (!caller) throw new Error('an API route ran without a token')
   return caller

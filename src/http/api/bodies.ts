@@ -2,7 +2,10 @@ import type { FastifyInstance } from 'fastify'
 import { assertUtf8Charset, decodeUtf8, parseQuery, registerBodyHeaderChecks } from '../request/body-parser.ts'
 import { invalidFieldsProblem, Problem } from './problem.ts'
 
-/** A route without a body schema takes no body, or `{}`. @throws Problem invalid */
+/**
+ * Rejects any body but `{}`, for a route without a body schema.
+ * @throws Problem invalid
+ */
 function assertEmptyBody(body: unknown): void {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     const error = { key: 'problem.field.type', params: { type: 'object' } } as const
@@ -15,7 +18,7 @@ function assertEmptyBody(body: unknown): void {
   )
 }
 
-/** JSON in UTF-8, each member of an object once. */
+/** Registers the API's body parser, which accepts only UTF-8 JSON without duplicate members. */
 export function registerJsonBodyParser(scope: FastifyInstance): void {
   registerBodyHeaderChecks(scope)
   scope.removeAllContentTypeParsers()
@@ -27,7 +30,7 @@ export function registerJsonBodyParser(scope: FastifyInstance): void {
       try {
         assertUtf8Charset(request, body as Buffer)
         const text = decodeUtf8(body as Buffer)
-        // A client that names the type of what it does not send.
+        // Some clients send a Content-Type without a body.
         if (text === '') return done(null, undefined)
         parseJson(request, text, (error, value) => {
           if (error) return done(new Problem('bad_json'), undefined)
@@ -51,11 +54,11 @@ export function registerJsonBodyParser(scope: FastifyInstance): void {
 }
 
 /**
- * The name of a member that an object of a JSON text has twice, with where it is; undefined when there is none. The text
- * has been parsed before: it is JSON. No parser of Node 20 tells, and which of the two was meant cannot be known.
+ * Finds a member name that occurs twice in one object of a valid JSON text, and returns it with its JSON pointer. No
+ * parser in Node 20 reports duplicates, and the intended value cannot be known.
  */
 function findDuplicateMember(text: string): { field: string; pointer: string } | undefined {
-  /** The objects and arrays that are open: the names so far, or how many elements. */
+  /** The enclosing objects and arrays, each with its member names so far and its current name or index. */
   const stack: { names: Set<string> | undefined; segment: string | number }[] = []
   let previousToken = ''
   for (const [token] of text.matchAll(/"(?:[^"\\]|\\.)*"|[{}[\],:]/g)) {

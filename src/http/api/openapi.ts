@@ -19,7 +19,10 @@ An account's writes are limited in the same way, across all its tokens and sessi
 
 **Problems** follow RFC 9457, in the language of \`Accept-Language\`, with a machine-readable \`code\`.`
 
-/** The OpenAPI document, made of the schemas of the routes that follow. Returns it, once the application is ready. */
+/**
+ * Serves the OpenAPI document, built from the schemas of the routes that are registered afterwards. Returns a function
+ * that gives the document once the application is ready.
+ */
 export async function registerOpenApi(scope: FastifyInstance): Promise<() => object> {
   await scope.register(swagger, {
     openapi: {

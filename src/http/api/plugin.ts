@@ -25,13 +25,13 @@ interface ApiDeps {
   tokenService: TokenService
   logThrottled: LogThrottle
   countWrite: WriteCounter
-  /** Adds the routes, below API. */
+  /** Registers the routes, relative to `API_PREFIX`. */
   registerRoutes: (api: FastifyInstance) => void
 }
 
 /**
- * What programs speak to: a token with each request, no cookie, JSON in and out, a problem for whatever goes wrong. Returns
- * what is said of it all, once the application is ready.
+ * Registers the JSON API: bearer tokens instead of cookies, and a problem response for every error. Returns a function
+ * that gives the OpenAPI document once the application is ready.
  */
 export async function registerApi(
   app: FastifyInstance,
@@ -42,7 +42,7 @@ export async function registerApi(
     async scope => {
       registerProblemHandlers(scope, logThrottled)
       registerJsonBodyParser(scope)
-      // No shared cache may keep a list.
+      // Shared caches must not store a list.
       scope.addHook('onSend', async (_request, reply) => {
         if (!reply.hasHeader('cache-control')) reply.header('cache-control', 'private, no-cache')
       })
@@ -50,15 +50,16 @@ export async function registerApi(
       getDocument = await registerOpenApi(scope)
 
       await scope.register(async authenticated => {
-        // Here, where the routes add schemas: a scope with schemas of its own does not inherit it.
+        // Registered in the scope where the routes add schemas, because a scope with its own schemas does not inherit
+        // the validator.
         registerSchemaValidation(authenticated)
         authenticated.addHook('onRequest', async () => {
-          // On another schema even a token may not be what it seems.
+          // On an incompatible schema, even the token's row could be misread.
           if (!serverState.isSchemaCompatible)
             throw databaseUnavailableError(new Error('database schema is incompatible with this release'))
         })
         requireBearerToken(authenticated, { tokenService })
-        // Counted by each server for itself: a table of counters would cost every read of the API a write.
+        // Each server counts separately: counters in the database would add a write to every API read.
         await authenticated.register(rateLimit, {
           max: config.apiLimit,
           timeWindow: 60_000,
@@ -87,7 +88,7 @@ export async function registerApi(
   return () => getDocument()
 }
 
-/** The one way from whatever went wrong to its answer. */
+/** Sends any error as an RFC 9457 problem response. */
 export function sendProblem(raw: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const { body, headers } = buildProblemResponse(toProblem(raw), request)
   return reply.status(body.status).headers(headers).type('application/problem+json').send(body)

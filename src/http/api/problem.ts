@@ -11,7 +11,7 @@ import { AppError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { toAppError } from '../response/error-handler.ts'
 
-/** What can go wrong, and the status that it is answered with. The texts are `problem.<code>` and `problem.<code>.text`. */
+/** The HTTP status of each API error code. The message keys are `problem.<code>` and `problem.<code>.text`. */
 export const PROBLEM_STATUSES = {
   bad_request: 400,
   bad_json: 400,
@@ -130,14 +130,14 @@ type ProblemBody = Static<typeof problemSchema>
 export interface InvalidField {
   field: string
   in: 'body' | 'query' | 'path' | 'header'
-  /** Of a body's field; by default of one on top. */
+  /** The JSON pointer of a body field. Defaults to a top-level member named `field`. */
   pointer?: string
   error: FieldError
 }
 
 interface ProblemOptions {
   params?: MessageParams
-  /** What can be done about it, where that is not what the kind of problem says. */
+  /** The message key for `detail`, replacing the default for this problem code. */
   text?: MessageKey
   fields?: readonly InvalidField[]
   current?: object
@@ -145,7 +145,7 @@ interface ProblemOptions {
   cause?: unknown
 }
 
-/** What a program is told when its request is refused. */
+/** An API error, which is sent to the client as an RFC 9457 problem response. */
 export class Problem extends Error {
   readonly code: ProblemCode
   readonly statusCode: number
@@ -164,7 +164,7 @@ export const invalidFieldsProblem = (...fields: InvalidField[]) => new Problem('
 
 const isProblemCode = (code: string): code is ProblemCode => Object.hasOwn(PROBLEM_STATUSES, code)
 
-/** Whatever went wrong, as a problem. */
+/** Converts any thrown error to a `Problem`. */
 export function toProblem(raw: unknown): Problem {
   if (raw instanceof Problem) return raw
   const { code: fastifyCode } = raw as { code?: unknown }
@@ -180,7 +180,10 @@ export function toProblem(raw: unknown): Problem {
   })
 }
 
-/** English, where a program does not say what its people read; Node's own `fetch` says `*`, which names none. */
+/**
+ * Returns the language for an API response. Defaults to English if `Accept-Language` is missing, empty or `*`, which
+ * Node's `fetch` sends.
+ */
 export const getApiLanguage = (request: FastifyRequest): Language => {
   const acceptLanguage = request.headers['accept-language']
   return acceptLanguage === undefined || ['', '*'].includes(acceptLanguage.trim())
@@ -188,7 +191,7 @@ export const getApiLanguage = (request: FastifyRequest): Language => {
     : negotiateLanguage(acceptLanguage)
 }
 
-/** The problem's answer: its body, and the headers that go with it. */
+/** Builds the translated body and the headers of a problem response. */
 export function buildProblemResponse(
   { code, statusCode, options }: Problem,
   request: FastifyRequest
@@ -196,7 +199,7 @@ export function buildProblemResponse(
   const language = getApiLanguage(request)
   const t = getTranslatorForLanguage(language)
   const { params, text: detail, fields, current, headers } = options
-  // The sentence for people who wait for the one server that has the database is that for any outage.
+  // `database_elsewhere` uses the same texts as any other database outage.
   const titleKey: MessageKey = `problem.${code === 'database_elsewhere' ? 'database_unavailable' : code}`
   return {
     body: {

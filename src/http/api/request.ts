@@ -13,7 +13,7 @@ const idempotencyKeySchema = Type.String({
 })
 const etagHeaderSchema = (description: string) => Type.String({ description, examples: ['"12"'] })
 
-/** What every write carries. */
+/** The header schema of an API write, which requires an `Idempotency-Key`. */
 export const writeHeadersSchema = Type.Object({ 'Idempotency-Key': idempotencyKeySchema })
 
 export const optionalIfMatchHeadersSchema = Type.Object({
@@ -21,7 +21,10 @@ export const optionalIfMatchHeadersSchema = Type.Object({
   'If-Match': Type.Optional(etagHeaderSchema('Applies the request only if the current ETag is one of these.'))
 })
 
-/** For what would overwrite what somebody else may have changed: whoever wants that says so, with `*`. */
+/**
+ * The header schema of a write that could overwrite another user's change. `If-Match` is required, and `*` forces the
+ * write.
+ */
 export const requiredIfMatchHeadersSchema = Type.Object({
   'Idempotency-Key': idempotencyKeySchema,
   'If-Match': etagHeaderSchema('The ETag that the client last read, or `*` to apply the request unconditionally.')
@@ -33,7 +36,7 @@ export const readHeadersSchema = Type.Object({
 
 export const emptyQuerySchema = Type.Object({}, { additionalProperties: false })
 
-/** The key of a write, without the quotes that it may come in. */
+/** Returns the `Idempotency-Key` header without its optional quotes. */
 export function getIdempotencyKey({ headers }: FastifyRequest): string {
   const header = String(headers['idempotency-key'])
   return header.startsWith('"') ? header.slice(1, -1) : header
@@ -41,7 +44,10 @@ export function getIdempotencyKey({ headers }: FastifyRequest): string {
 
 export const formatVersionEtag = (version: number): string => `"${version}"`
 
-/** Reads `If-Match` as versions: none for `*`, and the impossible version -1 where no tag is ours. */
+/**
+ * Parses `If-Match` into the acceptable versions. Returns no condition for `*` or a missing header, and the impossible
+ * version -1 if no tag is a version.
+ */
 export function parseIfMatch({ headers }: FastifyRequest): { ifVersions?: number[] } {
   const tags = parseEtags(headers['if-match'] ?? '*')
   if (tags === '*') return {}
@@ -49,7 +55,7 @@ export function parseIfMatch({ headers }: FastifyRequest): { ifVersions?: number
   return { ifVersions: versions.length > 0 ? versions : [-1] }
 }
 
-/** Sends what is at this version, or that it still is what the program has. */
+/** Sends `body` with `version` as its ETag, or 304 if `If-None-Match` matches. */
 export function sendWithEtag(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -61,20 +67,19 @@ export function sendWithEtag(
   return matchesIfNoneMatch(request, etag) ? reply.status(304).send() : reply.send(body)
 }
 
-/** Marks the answer to a repeated request. */
+/** Sets the `Idempotency-Replayed` header if the request had already been applied. */
 export function markIfReplayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
   return status === 'already' ? reply.header('idempotency-replayed', 'true') : reply
 }
 
-/** How long a repeated request waits for the first one. */
+/** How long a retry waits for the original request to finish. */
 const IN_PROGRESS_WAIT_MS = 2000
 const RETRY_AFTER_SECONDS = 1
 
 /**
- * The same request a second time while the first is still being answered: as a rule it waits a moment, finds the first one's
- * change, and answers the same. A balancer that repeats a request does not bother the client so. Where the first one takes
- * long, because the database does, the second is told that it is in progress. On another web server the database holds
- * it back instead.
+ * Makes a write wait while another with the same account and idempotency key is in progress on this server. Usually it
+ * then replays the first one's response, so the client does not notice a load balancer's retry. If the first one takes
+ * too long, the second gets `in_progress`. Across web servers, the database blocks the second request instead.
  */
 export function registerInProgressGuard(api: FastifyInstance): void {
   const inProgress = new Map<string, Promise<void>>()
@@ -99,7 +104,7 @@ export function registerInProgressGuard(api: FastifyInstance): void {
     inProgress.set(accountKey, finished)
   })
 
-  // Sent or failed, and whether anybody is still there to read it.
+  // `onSend` runs after success and failure alike, even if the client has disconnected.
   api.addHook('onSend', async request => {
     releases.get(request)?.()
     releases.delete(request)

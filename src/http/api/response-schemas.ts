@@ -1,6 +1,6 @@
 import Type, { type TSchema } from 'typebox'
 
-/** A schema that the document names, added to the scope by `addSchema` with this `$id`. */
+/** Refers to a shared OpenAPI schema that was registered with `addSchema` under this `$id`. */
 export const schemaRef = (id: string) => Type.Unsafe<unknown>({ $ref: `${id}#` })
 
 const stringHeader = (description: string) => ({ type: 'string', description })
@@ -76,15 +76,15 @@ const PROBLEM_CONTENT = { 'application/problem+json': { schema: { $ref: 'Problem
 interface SuccessResponse {
   status?: number
   description: string
-  /** Of its body; none where there is no body. */
+  /** The schema of the body. Omitted if the response has no body. */
   body?: TSchema
-  /** Of the body, or those that it may have; by default JSON. */
+  /** The media type of the body, or all possible ones. Defaults to JSON. */
   type?: string | readonly string[]
   hasEtag?: boolean
   headers?: Record<string, object>
 }
 
-/** Like `answers`, for a route that has an ETag and may answer 304. */
+/** Like `responseSchemas`, for a route that sends an ETag and may return 304. */
 export const conditionalResponseSchemas = (
   successes: SuccessResponse | readonly SuccessResponse[],
   ...errorStatuses: readonly number[]
@@ -97,7 +97,7 @@ export const conditionalResponseSchemas = (
     ...errorStatuses
   )
 
-/** Everything that a route may answer: what is good, what every route has, and these other statuses. */
+/** Builds a route's OpenAPI response schemas: its successes, the errors common to all routes, and `errorStatuses`. */
 export function responseSchemas(
   successes: SuccessResponse | readonly SuccessResponse[],
   ...errorStatuses: readonly number[]

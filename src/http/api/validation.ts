@@ -9,7 +9,7 @@ import type {
 import type { FieldError } from '../../shared/field-error.ts'
 import { type InvalidField, Problem } from './problem.ts'
 
-// Nothing is made to fit: a wrong type is a mistake, and what is not known is misspelt.
+// No coercion and no stripping: a wrong type is an error, and an unknown member is probably misspelt.
 const ajv = new Ajv({ allErrors: true, strict: false, coerceTypes: false, removeAdditional: false, useDefaults: true })
 
 interface RequestSchema {
@@ -19,7 +19,7 @@ interface RequestSchema {
   required?: string[]
 }
 
-/** Values of a URL are texts: those that are to be numbers, and look like it, become numbers. */
+/** Converts URL parameters to numbers where the schema expects an integer and the text is one. */
 function coerceIntegers({ properties = {} }: RequestSchema, values: Record<string, unknown>): void {
   for (const [name, { type }] of Object.entries(properties)) {
     const value = values[name]
@@ -27,9 +27,9 @@ function coerceIntegers({ properties = {} }: RequestSchema, values: Record<strin
   }
 }
 
-/** The schemas that the document shows are those that requests are held against. */
+/** Validates requests against the same schemas that the OpenAPI document shows. */
 export function registerSchemaValidation(app: FastifyInstance): void {
-  /** The schema itself, wherever a route names one that the document names, too. */
+  /** Replaces every `$ref` with the shared schema that it refers to. */
   const inlineRefs = <S>(schema: S): S => {
     if (typeof schema !== 'object' || schema === null) return schema
     if (Array.isArray(schema)) return schema.map(inlineRefs) as S
@@ -44,7 +44,7 @@ export function registerSchemaValidation(app: FastifyInstance): void {
     // The route checks a binary body itself.
     if (schema.format === 'binary') return () => true
     const isUrlPart = httpPart === 'querystring' || httpPart === 'params'
-    // Compiled at the first request: compiling all schemas would slow the start.
+    // Compiled on the first request, because compiling all schemas would slow start-up.
     let validate: ValidateFunction | undefined
     return data => {
       validate ??= ajv.compile(httpPart === 'headers' ? lowerCaseHeaderNames(schema) : schema)
@@ -56,7 +56,7 @@ export function registerSchemaValidation(app: FastifyInstance): void {
   app.setSchemaErrorFormatter(toValidationProblem)
 }
 
-/** Header names as Node has them; the document keeps the usual way to write them. */
+/** Lower-cases a schema's header names, as Node does. The OpenAPI document keeps the usual capitalisation. */
 function lowerCaseHeaderNames(schema: RequestSchema): RequestSchema {
   const { properties = {}, required = [] } = schema
   return {
@@ -71,14 +71,14 @@ function lowerCaseHeaderNames(schema: RequestSchema): RequestSchema {
 const LOCATIONS = { body: 'body', querystring: 'query', params: 'path', headers: 'header' } as const
 
 function toValidationProblem(errors: FastifySchemaValidationError[], part: string): Problem {
-  // An id that cannot be one is that of nothing.
+  // A malformed id identifies no resource.
   if (part === 'params') return new Problem('not_found')
   if (part === 'headers') return toHeaderProblem(errors)
   const location = LOCATIONS[part as keyof typeof LOCATIONS] ?? 'body'
   const fields = new Map<string, InvalidField>()
   for (const error of errors) {
     const invalidField = toInvalidField(error, location)
-    // Of several reasons the first will do.
+    // Report only the first error of each field.
     if (invalidField && !fields.has(invalidField.pointer ?? invalidField.field))
       fields.set(invalidField.pointer ?? invalidField.field, invalidField)
   }
@@ -132,7 +132,7 @@ function toFieldError(keyword: string, params: Record<string, unknown>): FieldEr
     case 'maximum':
     case 'maxItems':
       return { key: 'problem.field.most', params: { max: limit } }
-    // What its members say already.
+    // The subschemas already report these errors.
     case 'anyOf':
     case 'oneOf':
     case 'if':
@@ -145,8 +145,8 @@ function toFieldError(keyword: string, params: Record<string, unknown>): FieldEr
 const serializers = SerializerSelector()
 
 /**
- * Fastify's own serialisers, which send what an answer's schema has and nothing else, each made for its first answer: made all at
- * once, they are a third of the time that a server takes to start.
+ * Wraps Fastify's own response serialisers, which send only what the schema declares, so that each is compiled on first
+ * use. Compiling them all would take a third of the start-up time.
  */
 export const lazySerializerController: NonNullable<FastifyServerOptions['schemaController']> = {
   compilersFactory: {

@@ -7,23 +7,23 @@ import { cookieValues, deriveSigningKeys, setCookie, trustedCookieValues } from 
 
 declare module 'fastify' {
   interface FastifyReply {
-    /** A token for a form on the page being answered. */
+    /** Creates a CSRF token for a form on the page being rendered. */
     formToken(): string
   }
   interface FastifyRequest {
-    /** What the tokens of this page are made from, once there is one. */
+    /** The secret from which this page's CSRF tokens are derived. Undefined until the first token is created. */
     formSecret: string | undefined
   }
 }
 
 const CSRF_COOKIE = 'carrinho_csrf'
-/** Cookies of this name that are tried per request: each costs a hash. */
+/** The maximum number of CSRF cookies tried per request. Each costs a hash. */
 const MAX_SECRETS = 10
 
 /**
- * Form tokens: a secret in a cookie, and in each form a token made from it, from the session and with a key of the
- * server's, so that nobody makes one for another's session, whatever cookies they can plant. Signed-out visitors have
- * them too, and no row is written for them.
+ * Registers CSRF protection. A cookie holds a secret, and each form has a token derived from that secret, the session
+ * and a server key. An attacker who can plant cookies therefore still cannot forge a token for another session.
+ * Anonymous visitors get tokens too, without a database write.
  */
 export function registerCsrf(app: FastifyInstance, { config }: { config: Config }): void {
   const issuers = deriveSigningKeys('form', config.sessionSecrets).map(key =>
@@ -31,11 +31,11 @@ export function registerCsrf(app: FastifyInstance, { config }: { config: Config 
   )
   const [currentIssuer] = issuers
   if (currentIssuer === undefined) throw new Error('no signing key')
-  // Open tabs of older releases have tokens with another key, and a cookie without `__Host-`.
+  // Tabs opened under older releases have tokens from another key, and a cookie without `__Host-`.
   const legacyIssuers = config.sessionSecrets.map(secret =>
     Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
   )
-  // One text for both: the library's own way to bind a token to a user costs a second hash on each page.
+  // Concatenate the two: the library's own way of binding a token to a user costs a second hash per page.
   const bindToSession = (request: FastifyRequest, secret: string) => `${secret}.${request.sessionBinding()}`
 
   app.decorateRequest('formSecret', undefined)
@@ -64,7 +64,7 @@ export function registerCsrf(app: FastifyInstance, { config }: { config: Config 
 
   const logCrossSite = createCrossSiteLogger()
   app.addHook('preHandler', (request, _reply, done) => {
-    // A method or path that is not there does nothing, and says so instead.
+    // An unknown route changes nothing, and should return 404 or 405 instead.
     if (request.is404 || request.method === 'GET' || request.method === 'HEAD') return done()
     if (isCrossSite(request)) {
       logCrossSite(request)
@@ -86,9 +86,9 @@ function findCsrfToken(request: FastifyRequest): string | undefined {
 }
 
 /**
- * The browser says that another site's page sent this. What it says itself (`Sec-Fetch-Site`) is believed: no page can
- * forge it, and it knows ports and names that a proxy did not pass on. Without it, over plain HTTP and from old browsers,
- * the page's host has to be ours.
+ * Checks whether another site's page sent the request. `Sec-Fetch-Site` decides if present: no page can forge it, and
+ * it does not depend on a proxy forwarding the host and port. Without it (plain HTTP, old browsers), the `EventOrigin`
+ * host must be this site's.
  */
 export function isCrossSite(request: FastifyRequest): boolean {
   const site = request.headers['sec-fetch-site']
@@ -99,12 +99,12 @@ export function isCrossSite(request: FastifyRequest): boolean {
   return originHost === undefined || !getOwnHosts(request).some(name => parseHost(`http://${name}`) === originHost)
 }
 
-/** What this site is called on this request: by the proxy's word, where it is trusted, and by the request's own. */
+/** Returns this site's host names for the request: the one from a trusted proxy, and the `Host` header. */
 const getOwnHosts = (request: FastifyRequest): string[] => [request.host, request.headers.host ?? '']
 
 /**
- * Host and port, without a default one: the scheme may differ where a proxy ends TLS and does not say so, and then a
- * proxy's `:80` is the browser's nothing, or `:443`.
+ * Returns an origin's host and port, omitting 80 and 443. A proxy may terminate TLS without reporting it, and its port
+ * 80 must then match the browser's default or 443.
  */
 function parseHost(origin: string): string | undefined {
   try {
@@ -112,14 +112,17 @@ function parseHost(origin: string): string | undefined {
     if (protocol !== 'http:' && protocol !== 'https:') return undefined
     return port === '' || port === '80' || port === '443' ? hostname : `${hostname}:${port}`
   } catch {
-    return undefined // `null`, or no origin at all
+    return undefined // The origin is `null` or malformed.
   }
 }
 
 const MAX_LOGGED_ORIGINS = 100
 const truncate = (text: string | string[] | undefined) => (text === undefined ? null : String(text).slice(0, 200))
 
-/** Logs both hosts of a refused form, the first time that these two meet: so that a proxy's mistake is found, and no flood. */
+/**
+ * Creates a logger that reports each combination of hosts in rejected forms once, to expose a misconfigured proxy
+ * without flooding the log.
+ */
 function createCrossSiteLogger(): (request: FastifyRequest) => void {
   const logged = new Set<string>()
   return request => {

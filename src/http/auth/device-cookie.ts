@@ -14,7 +14,7 @@ import {
 import { getRequestLanguage } from '../request/language.ts'
 
 const DEVICE_COOKIE = 'carrinho_known'
-/** People of one household; the one who logged in longest ago is forgotten. */
+/** Enough for one household. The account with the oldest login is dropped. */
 const MAX_ACCOUNTS = 5
 const MAX_AGE_SECONDS = 400 * 86_400
 
@@ -25,8 +25,8 @@ declare module 'fastify' {
 }
 
 /**
- * A signed cookie says that this browser has logged in to an account before. It opens nothing: only failed logins of such a
- * browser are counted apart from those of strangers.
+ * Sets up the signed cookie that records which accounts a browser has logged in to. It grants no access: it only gives
+ * that browser its own counter of failed logins.
  */
 export function registerDeviceCookie(app: FastifyInstance, { config }: { config: Config }): void {
   app.decorate('deviceCookieSigner', createSigner(deriveSigningKeys('known', config.sessionSecrets)))
@@ -46,7 +46,7 @@ export function addDeviceToken(
   )
 }
 
-/** The account is no more. */
+/** Removes a deleted account from the browser's device cookie. */
 export function removeDeviceToken(request: FastifyRequest, reply: FastifyReply, accountId: number): void {
   const others = readDeviceTokens(request).filter(token => token.accountId !== accountId)
   writeDeviceCookie(request, reply, others)
@@ -66,7 +66,7 @@ export const getClientInfo = (request: FastifyRequest): ClientInfo => ({
   language: getRequestLanguage(request)
 })
 
-/** What none of our secrets signed is another site's on this host, or made up. */
+/** Ignores cookies without a valid signature, which are forged or belong to another site on this host. */
 function readDeviceTokens(request: FastifyRequest): DeviceToken[] {
   return trustedCookieValues(request, DEVICE_COOKIE).flatMap(value => {
     const [text = '', signature = ''] = value.split('~')

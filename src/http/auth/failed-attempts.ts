@@ -5,14 +5,17 @@ import { logSecurityEvent } from '../logging/security-log.ts'
 import { getRequestLanguage, getRequestTranslator } from '../request/language.ts'
 import { type FormErrors, respond } from '../response/respond.ts'
 
-/** A form that people get again. */
+/** A form to render again after a failed attempt. */
 interface RejectedForm {
-  /** A stable code for programs. */
+  /** A stable error code for JSON responses. */
   error: string
   page: (errors: FormErrors) => Promise<unknown>
 }
 
-/** There were too many attempts. `key` is a text that says so, and for how long to `{wait}`. */
+/**
+ * Rejects a form with 429 after too many attempts. `key` is the message to show, with a `{wait}` placeholder for the
+ * duration.
+ */
 export function rejectThrottled(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -24,7 +27,7 @@ export function rejectThrottled(
   return respond(request, reply, { ...form, status: 429, retryAfterSeconds: waitSeconds, message })
 }
 
-/** A form asks for the account's password, and what was typed is another one, or was not even tried. */
+/** Rejects a form whose password confirmation was wrong (400) or throttled (429), and logs the attempt. */
 export function rejectPassword(
   request: FastifyRequest,
   reply: FastifyReply,

@@ -14,44 +14,51 @@ import {
 import { setCookie, trustedCookieValues } from '../request/cookies.ts'
 import { getRequestTranslator } from '../request/language.ts'
 
-/** The list of a request: whose it is, what the person who asks may do with it, and where its addresses begin. */
+/** The list that a request addresses: its owner, the caller's role on it, and the base path of its URLs. */
 interface RequestList extends ListAccess {
   base: string
 }
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** What one has to be on the list of the route. By default a writer, and a reader for what only reads. */
+    /**
+     * The role that the caller needs on the route's list. Defaults to `reader` for GET and HEAD, and `writer`
+     * otherwise.
+     */
     requiredRole?: ListRole
     /**
-     * Returns the idempotency key of a request. A writer who has become a reader may still retry with a key that was used, and
-     * so learn that the change was saved. Only for routes whose transaction checks that the user may write.
+     * Returns the idempotency key of a request. A writer who has been demoted to reader may still retry with a key that
+     * was already used, and so learn that the change was saved. Only for routes whose transaction checks write access
+     * itself.
      */
     idempotencyKey?: (request: FastifyRequest) => string | undefined
   }
   interface FastifyRequest {
-    /** Of routes behind `listDoor`. */
+    /** Set on routes behind `requireListAccess`. */
     list: RequestList
   }
 }
 
-/** How the addresses of a scope name lists. */
+/** Defines how the URLs of a scope identify lists. */
 interface ListUrlScheme {
-  /** Undefined for a text that cannot name a list. */
+  /** Returns undefined if the text is not a valid list id. */
   parseId: (text: string) => ListId | undefined
   getBasePath: (id: ListId) => string
 }
 
-/** Where the pages of a list are: those of an account's first list have always been at /carrinho. */
+/** Returns the base path of a list's pages. An account's first list keeps its original path, /carrinho. */
 export const listBasePath = (id: ListId): string => (id === 'first' ? '/carrinho' : `/listas/${id}`)
 
 const PAGE_URL_SCHEME: ListUrlScheme = { parseId: parseId, getBasePath: listBasePath }
 
-/** The list that a program names; undefined for a text that cannot name one. */
+/** Parses a list id from an API request: a number or `first`. Returns undefined if it is invalid. */
 export const parseListId = (text: string): ListId | undefined =>
   text === 'first' ? 'first' : text === '0' ? 0 : parseId(text)
 
-/** The list that a route names; one without `:list` is about the first. @throws AppError not_found, not_allowed */
+/**
+ * Loads the list in the route's `:list` parameter, or the first list if there is none, and checks access.
+ * @throws AppError not_found, not_allowed
+ */
 export async function getRequestList(
   request: FastifyRequest,
   { parseId, getBasePath }: ListUrlScheme = PAGE_URL_SCHEME
@@ -62,7 +69,10 @@ export async function getRequestList(
   return { ...(await checkListAccess(request, id)), base: getBasePath(id) }
 }
 
-/** Checks that the account has the role on this list that the route needs. @throws AppError not_found, not_allowed */
+/**
+ * Checks that the account has the role that the route requires on this list, and returns its access.
+ * @throws AppError not_found, not_allowed
+ */
 export async function checkListAccess(request: FastifyRequest, id: ListId): Promise<ListAccess> {
   const { account, db, method, routeOptions } = request
   if (!account) throw notFoundError()
@@ -75,11 +85,11 @@ export async function checkListAccess(request: FastifyRequest, id: ListId): Prom
   throw insufficientRoleError(access.owner ?? '')
 }
 
-/** False if the list of the request was deleted. */
+/** Returns false if the request's list has been deleted. */
 export const listExists = async ({ db, list }: FastifyRequest): Promise<boolean> =>
   isFirstList(list.id) || (await memberQueries.findListId(db, list)) !== undefined
 
-/** Sets `request.list` before a handler of this scope runs. */
+/** Checks the caller's access to the list and sets `request.list` before each handler of this scope. */
 export function requireListAccess(scope: FastifyInstance, urlScheme?: ListUrlScheme): void {
   scope.decorateRequest('list')
   scope.addHook('preHandler', async request => {
@@ -87,7 +97,7 @@ export function requireListAccess(scope: FastifyInstance, urlScheme?: ListUrlSch
   })
 }
 
-/** Sets `request.list` for whoever has a guest's link to it, signed in or not. */
+/** Checks the guest link in the URL and sets `request.list`, whether or not the caller is signed in. */
 export function requireGuestAccess(
   scope: FastifyInstance,
   { findGuestAccess }: Pick<SharingService, 'findGuestAccess'>
@@ -103,7 +113,7 @@ export function requireGuestAccess(
   })
 }
 
-/** Registers the pages of a list at both of its addresses. */
+/** Registers a list's pages under both URL prefixes, /carrinho and /listas/:list, with the access check. */
 export async function registerListPageScopes(
   authenticatedScope: FastifyInstance,
   registerPages: (pages: FastifyInstance) => void | Promise<void>
@@ -119,7 +129,10 @@ export async function registerListPageScopes(
   }
 }
 
-/** What a page calls a list. One that nobody named is an account's first one, or was: others know it by its owner. */
+/**
+ * Returns the name that pages show for a list. An unnamed list is, or was, an account's first list, and other members
+ * see it under its owner's name.
+ */
 export function listDisplayName(
   request: FastifyRequest,
   { name, isFirst, owner }: Pick<ListInfo, 'name' | 'isFirst' | 'owner'>
@@ -133,7 +146,10 @@ const LAST_LIST_COOKIE = 'carrinho_list'
 const MAX_AGE_SECONDS = 400 * 86_400
 const LIST_PAGE_ROUTES = new Set(['/carrinho/', '/listas/:list/'])
 
-/** A browser remembers which list its account had open last: it opens first after the next login. It opens nothing to anybody. */
+/**
+ * Records in a cookie which list the account last viewed in this browser, so that it opens after the next login. The
+ * cookie grants no access.
+ */
 export function registerLastListCookie(authenticatedScope: FastifyInstance): void {
   authenticatedScope.addHook('onSend', (request, reply, _payload, done) => {
     const { account, method, routeOptions, params } = request
@@ -146,7 +162,7 @@ export function registerLastListCookie(authenticatedScope: FastifyInstance): voi
       const { list = 'first' } = params as { list?: string }
       const value = `${account.id}.${list}`
       const stored = trustedCookieValues(request, LAST_LIST_COOKIE)[0]
-      // Who never had another one open is led to the first one anyway.
+      // No cookie is needed for a user who has only ever viewed the first list, which is the default.
       if (stored !== value && (stored !== undefined || list !== 'first'))
         setCookie(reply, LAST_LIST_COOKIE, value, MAX_AGE_SECONDS)
     }
@@ -154,13 +170,13 @@ export function registerLastListCookie(authenticatedScope: FastifyInstance): voi
   })
 }
 
-/** The number of the list that an account had open last in this browser; undefined for its first one. */
+/** Returns the id of the list that the account last viewed in this browser, or undefined for its first list. */
 export function findLastListId(request: FastifyRequest, accountId: number): number | undefined {
   const [, owner, list] =
     /^(\d{1,10})\.([1-9]\d{0,9})$/.exec(trustedCookieValues(request, LAST_LIST_COOKIE)[0] ?? '') ?? []
   return Number(owner) === accountId ? Number(list) : undefined
 }
 
-/** Where to go after a login: the list that was open last, unless another page was wanted. */
+/** Returns the path to redirect to after login: the last viewed list, unless another page was requested. */
 export const getPostLoginPath = (request: FastifyRequest, accountId: number, requestedPath: string): string =>
   requestedPath === '/carrinho/' && findLastListId(request, accountId) !== undefined ? '/listas/ultima' : requestedPath

@@ -6,9 +6,9 @@ import { respond } from '../response/respond.ts'
 import { signOut } from './session.ts'
 
 /**
- * Has the browser forget what our scripts kept, unless the page says that taps wait in its tab, perhaps another account's. Not
- * "cookies", which would take those of other sites of the domain, the language and the message of the next page, nor "cache":
- * Chrome takes seconds for it, and no page is in it.
+ * Sends `Clear-Site-Data: "storage"`, unless the form reports unsent changes in its tab, which may be another
+ * account's. "cookies" is left out because it would also clear other sites of the domain, the language and the flash
+ * message. "cache" is left out because Chrome takes seconds to clear it, and it holds no pages.
  */
 export function clearBrowserStorage(request: FastifyRequest, reply: FastifyReply): void {
   if (rawValue(getFormBody(request), 'kept') === '') reply.header('clear-site-data', '"storage"')
@@ -17,7 +17,7 @@ export function clearBrowserStorage(request: FastifyRequest, reply: FastifyReply
 export async function logOut(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
   const { account } = request
   if (account) {
-    // What was sent is read before anything is done.
+    // Read the form first, so that an invalid body fails before the session ends.
     clearBrowserStorage(request, reply)
     await signOut(request, reply)
     logSecurityEvent(request, 'logout', { account: account.id })

@@ -7,18 +7,19 @@ import { getClientNetwork } from '../request/client-network.ts'
 const MAX_UNVERIFIED_REQUESTS = 300
 /** Requests per minute, network and verified link. An open guest page polls twelve times a minute. */
 const MAX_LINK_REQUESTS = 3000
-/** Beyond this many the least recently used one is evicted, and has to be verified again. */
+/** Beyond this many links, the least recently used one is evicted and must be verified again. */
 const MAX_VERIFIED_LINKS = 5000
 
-/** Undefined on routes without a token. */
+/** Returns undefined on routes without a token. */
 function getLinkKey({ ip, params }: FastifyRequest): string | undefined {
   const { token } = params as { token?: string }
   return token === undefined ? undefined : `${getClientNetwork(ip)} ${token}`
 }
 
 /**
- * For pages whose address opens a list to whoever has it. A link is verified for a network once a request for it from there has
- * succeeded, so these routes must respond to an unknown token with an error status.
+ * Adds rate limits and privacy headers to pages whose secret URL grants access to a list. A link counts as verified for
+ * a network once a request for it from there has succeeded, so these routes must respond to an unknown token with an
+ * error status.
  */
 export async function registerPublicLinkGuards(pages: FastifyInstance): Promise<void> {
   const verified = new Set<string>()
@@ -35,11 +36,11 @@ export async function registerPublicLinkGuards(pages: FastifyInstance): Promise<
     errorResponseBuilder: (_request, { ttl }) =>
       new AppError('rate_limited', 429, 'tooManyRequests', { retryAfterSeconds: Math.ceil(ttl / 1000) })
   })
-  // After the body is parsed, so that the error page can keep the form, and before the token is looked up.
+  // Runs after the body is parsed, so that the error page can preserve the form, and before the token is looked up.
   pages.addHook('preHandler', pages.rateLimit())
 
   pages.addHook('onSend', async (request, reply) => {
-    // No search engine, no cache, and no site that is led to from here, is to have the address or what is there.
+    // Keep the URL and the content away from search engines, caches and linked sites.
     reply.headers({ 'x-robots-tag': 'noindex', 'referrer-policy': 'same-origin', 'cache-control': 'no-store' })
     const key = getLinkKey(request)
     if (key === undefined || reply.statusCode >= 400) return

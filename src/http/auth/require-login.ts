@@ -4,12 +4,15 @@ import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 
-/** Sends whoever is signed out to log in, and afterwards back to where they wanted to go. */
+/**
+ * Redirects anonymous requests in this scope to the login page, which returns the user to the requested page
+ * afterwards.
+ */
 export function requireLogin(app: FastifyInstance): void {
-  // The body is parsed by then, so that what was typed can be taken along. The form's token is checked later.
+  // The body is parsed by now, so the user's input can be carried through the login. The CSRF token is checked later.
   app.addHook('preValidation', (request, reply, done) => {
-    // The script of a list's page sends whose page it is. If another account has logged in since, in another tab, nothing of what
-    // is tapped here may reach its list.
+    // A list page's script sends the id of the account that the page belongs to. If another account has since logged in
+    // from another tab, changes from this page must not reach that account's list.
     const expectedAccountId = request.headers['x-account'] ?? String(request.account?.id)
     if (request.account && expectedAccountId === String(request.account.id)) return done()
     sendLoginRequired(request, reply)
@@ -25,7 +28,7 @@ export function sendLoginRequired(request: FastifyRequest, reply: FastifyReply):
   return reply.status(401).header('cache-control', 'no-store').send({ error: 'unauthenticated', message })
 }
 
-/** The signed-in account of a route behind `membersOnly`. */
+/** Returns the signed-in account. Only for routes behind `requireLogin`. */
 export function getAccount(request: FastifyRequest): Account {
   const account = request.account
   if (!account) throw new Error('a route that requires login ran without an account')
@@ -33,15 +36,18 @@ export function getAccount(request: FastifyRequest): Account {
 }
 
 const FIRST_LIST_PATH = '/carrinho/'
-/** The longest address to go on to after a login. Balancers refuse long URLs, and this one is a part of another. */
+/**
+ * The maximum length of the URL to return to after login. Load balancers reject long URLs, and this one is embedded in
+ * another.
+ */
 const MAX_NEXT_URL_LENGTH = 3900
 
-/** Whether the ticks of a page come along to the login; `none`: they were too many for an address. */
+/** Whether a page's ticks are carried through the login: `boxes` if they are, `none` if they do not fit in a URL. */
 type PendingTicksState = 'boxes' | 'none'
 
 /**
- * Where to go on after the login: always a page, never an action. After a POST that is the page of its form, with what was
- * typed there, or the page that saves pending ticks.
+ * Chooses where to return after login: always a page, never an action. After a POST, that is the form's page with the
+ * user's input, or the page that saves pending ticks.
  */
 function getReturnTarget(request: FastifyRequest): { page: string; pendingTicks?: PendingTicksState } {
   if (request.method === 'GET' || request.method === 'HEAD') return { page: toSafeNextPath(request.url) }
@@ -70,7 +76,7 @@ function getReturnTarget(request: FastifyRequest): { page: string; pendingTicks?
   return { page: url, ...(ticksQuery && { pendingTicks: 'none' }) }
 }
 
-/** A query of as many pairs as fit into an address behind a page's path of this `length`. */
+/** Builds a query string from as many pairs as fit in a URL after a path of `pathLength` characters. */
 function buildBoundedQuery(pairs: readonly { name: string; value: string }[], pathLength: number): string {
   let query = ''
   for (const { name, value } of pairs) {
@@ -80,5 +86,5 @@ function buildBoundedQuery(pairs: readonly { name: string; value: string }[], pa
   return query
 }
 
-/** `next` if it leads somewhere on this site, the list otherwise. */
+/** Returns `next` if it is a path on this site, and the first list's path otherwise. */
 export const toSafeNextPath = (next: unknown): string => toSafeLocalPath(next) ?? FIRST_LIST_PATH

@@ -20,39 +20,47 @@ import {
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The page is of use also while nobody can be known to be signed in. */
+    /** The page is served even if the session cannot be read, as it would be to an anonymous visitor. */
     worksInOutage?: boolean
   }
   interface Session {
-    /** Undefined for whoever is not signed in. */
+    /** Undefined for an anonymous visitor. */
     signedIn?: { account: Account; createdAt: number; madeOn?: string }
-    /** Set at the login only. */
+    /** Set only at login. */
     device?: { userAgent: string; address: string }
   }
   interface FastifyRequest {
-    /** Who is signed in, read together with the session. */
+    /** The signed-in account, loaded with the session. */
     readonly account: Account | undefined
-    /** The error that kept the session from being read. Thrown after the body is parsed, so that its page keeps the input. */
+    /**
+     * The error that prevented reading the session. It is thrown after the body is parsed, so that the error page can
+     * preserve the input.
+     */
     outage: unknown
-    /** The validly signed session ids in the cookies. After the lookup only the live one is left. */
+    /** The validly signed session ids from the cookies. After the lookup, only the id of the active session remains. */
     verifiedSessionIds: VerifiedSessionId[]
-    /** What form tokens are bound to: this session, or none. It does not need the database. */
+    /**
+     * Returns the value that CSRF tokens are bound to: the session's hash, or `anonymous`. Needs no database access.
+     */
     sessionBinding(): string
   }
 }
 
 /** Marks the id of a session on a shared computer. The id is signed and hashed, so the mark cannot be removed. */
 const SHARED_PREFIX = 'shared--'
-/** A browser that restores its tabs restores session cookies too, so the server ends such a session as well. */
+/**
+ * A browser that restores its tabs also restores session cookies, so the server limits the lifetime of a session on a
+ * shared computer.
+ */
 const SHARED_MAX_AGE_MS = 12 * 60 * 60_000
 
 const isSharedId = (id: string): boolean => id.startsWith(SHARED_PREFIX)
 
-/** Both kinds have the 32 characters that the cookie's format requires. */
+/** Both kinds of id have the 32 characters that the cookie format requires. */
 const createSessionId = (isShared: boolean): string =>
   isShared ? SHARED_PREFIX + randomBytes(18).toString('base64url') : randomBytes(24).toString('base64url')
 
-/** Sessions in the database, found by a signed cookie. */
+/** Registers login sessions, which are stored in the database and identified by a signed cookie. */
 export async function registerSessions(
   app: FastifyInstance,
   { config, store }: { config: Config; store: Store }
@@ -73,8 +81,8 @@ export async function registerSessions(
     return this.outage && verifiedId ? hashSessionId(verifiedId.id) : 'anonymous'
   })
 
-  // The library knows one name and one value of a cookie, and takes away what it cannot read, which may be another carrinho's on
-  // this host. So it sees the first id that was proven, and is asked below for the others.
+  // The library supports only one cookie name and value, and clears a cookie that it cannot read, which may belong to
+  // another carrinho on this host. So it is given only the first verified id, and the others are loaded below.
   app.addHook('onRequest', (request, _reply, done) => {
     request.verifiedSessionIds = cookies.readVerifiedIds(request)
     request.isSharedComputer = request.verifiedSessionIds.some(({ id }) => isSharedId(id))
@@ -84,11 +92,11 @@ export async function registerSessions(
     withCurrentRequest(shouldLoad ? request : undefined, done)
   })
   await app.register(fastifySession, {
-    // It is asked for ids that were proven, and what it sets is signed and named below.
+    // No signing here: the library only receives verified ids, and the cookie that it sets is replaced below.
     secret: { sign: id => id, unsign: id => ({ valid: true, renew: false, value: id }) },
     cookieName: SESSION_COOKIE,
     cookie: { secure: 'auto' },
-    // With a route, so that a balancer that is sticky by it can read it off the cookie.
+    // Append the server's route, so that a load balancer with sticky sessions can read it from the cookie.
     idGenerator: request =>
       createSessionId(request?.isSharedComputer === true) + (config.serverRoute ? `.${config.serverRoute}` : ''),
     rolling: false,
@@ -105,7 +113,7 @@ export async function registerSessions(
       withCurrentRequest(request, () => app.decryptSession(id, request, error => (error ? reject(error) : resolve())))
     })
 
-  /** All that a browser's cookies prove are looked up: one that is over would sign its owner out beside the one that is live. */
+  /** Looks up every verified session id, so that the cookie of an ended session cannot hide an active one. */
   const findLive = async (request: FastifyRequest) => {
     const live = []
     for (const [index, verifiedId] of request.verifiedSessionIds.entries()) {
@@ -116,12 +124,12 @@ export async function registerSessions(
     }
     const hostOnly = live.filter(({ verifiedId }) => verifiedId.hasHostPrefix)
     const [first, ...others] = hostOnly.length > 0 ? hostOnly : live
-    // With sessions of several accounts, one cookie was planted and nobody can tell which: none counts.
+    // Sessions of several accounts mean that a cookie was planted. It is unknown which, so none is accepted.
     return others.some(({ accountId }) => accountId !== first?.accountId) ? undefined : first
   }
 
   app.addHook('onRequest', async request => {
-    // Else the library would clear the cookie of a session that is over, by a name that may be another carrinho's.
+    // Otherwise the library would clear an ended session's cookie, under a name that another carrinho may use.
     request.cookies = {}
     const found = await findLive(request)
     if (request.outage) return
@@ -141,7 +149,7 @@ export async function registerSessions(
     done()
   })
 
-  // Signed, and by a name that no other host can set, which the library has no option for.
+  // Replace the library's cookie with a signed one that has the `__Host-` prefix, for which the library has no option.
   app.addHook('onSend', ({ session, verifiedSessionIds }, reply, _payload, done) => {
     if (session?.signedIn && (verifiedSessionIds[0]?.needsReissue || session.isSaved())) {
       const remainingMs = session.signedIn.createdAt + config.sessionMaxAgeMs - Date.now()
@@ -152,13 +160,16 @@ export async function registerSessions(
   })
 }
 
-/** The hash of the session by which an account is signed in, behind `membersOnly`. */
+/** Returns the hash of the current session's id. Only for routes behind `requireLogin`. */
 export function getCurrentSessionHash({ account, session }: FastifyRequest): string {
   if (!account) throw new Error('a route that requires login ran without a session')
   return hashSessionId(session.sessionId)
 }
 
-/** Restores the session if `act` fails. Otherwise the library would save the new one while the answer is sent. */
+/**
+ * Runs `action` and restores the previous session if it fails. Otherwise the library would save the new session while
+ * sending the response.
+ */
 async function changeSession(request: FastifyRequest, action: () => Promise<void>): Promise<void> {
   const { session, isSharedComputer } = request
   try {
@@ -170,9 +181,9 @@ async function changeSession(request: FastifyRequest, action: () => Promise<void
 }
 
 /**
- * Signs the account in under a fresh session id. The row is written by then.
- * @param isShared whether this is a shared computer; by default the choice of the session that is replaced
- * @throws AppError when it could not be
+ * Signs the account in under a fresh session id, and resolves once the session is stored.
+ * @param isShared whether this is a shared computer; defaults to the setting of the session being replaced
+ * @throws AppError if the session could not be stored
  */
 export const signIn = (request: FastifyRequest, account: Account, isShared = request.isSharedComputer): Promise<void> =>
   changeSession(request, async () => {
@@ -190,11 +201,11 @@ export const signIn = (request: FastifyRequest, account: Account, isShared = req
 export async function signOut(request: FastifyRequest, reply: FastifyReply): Promise<void> {
   await changeSession(request, () => request.session.destroy())
   clearCookie(reply, SESSION_COOKIE)
-  // One of the first releases, which counted over TLS, too.
+  // Also clear the legacy cookie without the prefix, which is accepted over TLS too.
   if (isHttps(request) && cookieValues(request, SESSION_COOKIE).length > 0) clearUnprefixedCookie(reply, SESSION_COOKIE)
 }
 
-/** The hash under which a session is stored: who reads the database can be nobody. */
+/** Session ids are stored hashed, so a database leak exposes no usable session. */
 const hashSessionId = (id: string): string => computeDigest(id)
 
 /** An id that no session has. */
@@ -203,9 +214,10 @@ const NO_SESSION_ID = ''
 let currentRequest: FastifyRequest | undefined
 
 /**
- * Calls the session library for a request. It tells its store of an id alone, but at once: without the request the store's statements
- * would outlast its deadline, and wait for a database that another server has.
- * @param request undefined for whoever has no row: nothing is asked then
+ * Makes `request` available to the session store while calling the session library. The library passes the store only
+ * an id, but calls it synchronously. Without the request, the store's queries would outlast its deadline and wait for a
+ * database that only a peer can reach.
+ * @param request undefined if there is no stored session, in which case no query runs
  */
 function withCurrentRequest<R>(request: FastifyRequest | undefined, call: () => R): R {
   currentRequest = request
@@ -216,7 +228,10 @@ function withCurrentRequest<R>(request: FastifyRequest | undefined, call: () => 
   }
 }
 
-/** The database's sessions as the library asks for them. Who is not signed in has no row, and costs the database nothing. */
+/**
+ * Adapts the `sessions` table to the session library's store interface. Anonymous visitors have no row and cause no
+ * query.
+ */
 function createDatabaseSessionStore(
   store: Store,
   config: Config,
@@ -229,7 +244,9 @@ function createDatabaseSessionStore(
   }
   const touchAfterMs = Math.min(60 * 60_000, sessionIdleMs / 10)
 
-  /** In the background: whoever asked does not wait, and if it fails the next request tries again. */
+  /**
+   * Extends the session in the background. The request does not wait, and after a failure the next request tries again.
+   */
   const touch = (idHash: string, now: number, expiresAt: number) => {
     const job = store.createJobSession('session touch')
     job.withRetry(() => store.sessions.touch(job, idHash, now, expiresAt)).catch(onTouchError)
@@ -252,7 +269,7 @@ function createDatabaseSessionStore(
       }
       find()
         .catch(error => {
-          // Some pages still work, as for a visitor who is signed out.
+          // Some pages still work, as they would for an anonymous visitor.
           request.outage = error
           return null
         })
@@ -267,7 +284,7 @@ function createDatabaseSessionStore(
       const row = { idHash: hashSessionId(id), accountId: account.id, madeOn, ...times, ...device }
       const add = () =>
         store.sessions.add(db, row).catch(error => {
-          // Its id is random: what is there is this very session, whose answer was lost.
+          // The id is random, so a duplicate is this same session, from an insert whose response was lost.
           if (!db.isDuplicate(error)) throw error
         })
       db.withRetry(add).then(() => done(), done)

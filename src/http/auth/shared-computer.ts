@@ -1,9 +1,9 @@
 import { type AnyForm, type RawForm, rawValue } from '../../shared/form-schema.ts'
 
-/** The name of the checkbox "This is a shared computer", and of the query parameter that stands for it. */
+/** The name of the "This is a shared computer" checkbox, and of the equivalent query parameter. */
 const SHARED_FIELD = 'shared'
 
 export const isSharedComputerChecked = (fields: RawForm): boolean => rawValue(fields, SHARED_FIELD) !== ''
 
-/** Adds the checkbox to a form's definition, so that the page for resending the form after an outage keeps it. */
+/** Adds the shared-computer checkbox to a form definition, so that the resend page preserves it after an outage. */
 export const withSharedComputerField = (form: AnyForm): AnyForm => ({ ...form, hidden: [...form.hidden, SHARED_FIELD] })

@@ -3,7 +3,10 @@ import type { Config } from '../../config/config.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import { toSafeNextPath } from './require-login.ts'
 
-/** Whether somebody may have a new account: with `SIGNUP=closed` who was invited to a list, and is on the way there. */
+/**
+ * Creates the check for whether a visitor may sign up. With `SIGNUP=closed`, only a visitor whose `next` URL is a valid
+ * invitation may.
+ */
 export const createSignupPolicy =
   ({ signup }: Pick<Config, 'signup'>, { findInvitation }: Pick<SharingService, 'findInvitation'>) =>
   async ({ db }: FastifyRequest, next: unknown): Promise<boolean> => {

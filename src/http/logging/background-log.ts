@@ -1,7 +1,10 @@
 import type { FastifyInstance } from 'fastify'
 import { AppError } from '../../shared/errors.ts'
 
-/** Logs the failures of work that no request waits for. An outage (an AppError) has its own lines; anything else is a warning. */
+/**
+ * Creates an error handler for background work. It logs a throttled warning, but only a debug line for an AppError,
+ * because outages are logged elsewhere.
+ */
 export const createBackgroundFailureLogger =
   (app: FastifyInstance, message: string) =>
   (err: unknown): void =>

@@ -1,12 +1,15 @@
 import type { FastifyBaseLogger } from 'fastify'
 import type { EventOrigin, StoreEvents } from '../../store/events.ts'
 
-/** Reasons that tell of no trouble: a connection's time was up, or one came late and was not needed any more. */
+/**
+ * Discard reasons that indicate no problem: the connection reached its maximum age, or opened after it was no longer
+ * needed.
+ */
 const ROUTINE_DISCARD_REASONS = new Set(['age', 'surplus'])
 
 /**
- * Counts the store's events and logs each in one line, with the id of the request whose session met it.
- * @param log undefined until there is one
+ * Wraps the store's event counters so that events are also logged, with the request id or job that caused them.
+ * @param getLogger returns undefined until the logger exists
  */
 export function withStoreLogging(counters: StoreEvents, getLogger: () => FastifyBaseLogger | undefined): StoreEvents {
   return {
@@ -45,7 +48,7 @@ export function withStoreLogging(counters: StoreEvents, getLogger: () => Fastify
   }
 }
 
-/** As in the lines about requests. What is undefined is left out of the line. */
+/** Uses the same field name as the request log. Undefined fields are omitted from the log line. */
 function toOriginFields(origin: EventOrigin | undefined): { reqId?: string | undefined; job?: string | undefined } {
   return { reqId: origin?.requestId, job: origin?.job }
 }

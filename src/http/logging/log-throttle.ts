@@ -1,6 +1,6 @@
 import type { FastifyBaseLogger } from 'fastify'
 
-/** Kinds that are told apart within one window; what is made of a stranger's input must not fill the memory. */
+/** The maximum number of message kinds tracked per window. Kinds derived from client input must not exhaust memory. */
 const MAX_KINDS = 50
 
 declare module 'fastify' {
@@ -10,15 +10,15 @@ declare module 'fastify' {
 }
 
 export interface LogThrottle {
-  /** Writes the line by `write`, unless one of its `kind` was written just now: then it is counted. */
+  /** Calls `write`, unless a message of this `kind` was logged recently. In that case the message is only counted. */
   (kind: string, write: () => void): void
-  /** Writes what was counted so far. */
+  /** Logs the counts of the messages suppressed so far. */
   flush(): void
 }
 
 /**
- * For lines that strangers can cause as many of as they like. The first of a kind is written at once; what follows is counted
- * and told in one warning each `windowMs`, for as long as it goes on.
+ * Creates a throttle for log messages that any client can trigger at will. The first message of a kind is logged
+ * immediately. Further ones are counted, and reported in one warning per `windowMs` until they stop.
  */
 export function createLogThrottle(log: FastifyBaseLogger, windowMs = 1000): LogThrottle {
   const counts = new Map<string, number>()

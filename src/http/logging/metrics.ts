@@ -8,14 +8,14 @@ import type { StoreEvents } from '../../store/events.ts'
 
 export type Metrics = ReturnType<typeof createMetrics>
 
-/** Counters of this process, and the store's events turned into them. */
+/** Creates this process's Prometheus metrics, and the store event handlers that update them. */
 export function createMetrics(serverName: string) {
   const registry = new Registry()
   registry.setDefaultLabels({ server: serverName })
   collectDefaultMetrics({ register: registry })
   const registers = [registry]
 
-  /** Counts each time that it is called, by what it is called with. */
+  /** Creates a counter with one label, and returns a function that increments it for a label value. */
   const createLabelledCounter = (label: string, name: string, help: string) => {
     const counter = new Counter({ name, help, labelNames: [label], registers })
     return (value: string) => counter.inc({ [label]: value })
@@ -123,7 +123,7 @@ export function registerMetrics(
     }
   })
 
-  /** Counted where they are run, without a call for each. */
+  /** Adds a counter whose total is maintained elsewhere and read at scrape time, which avoids a call per event. */
   const addCollectedCounter = (name: string, help: string, read: () => number) =>
     new Counter({
       name,
@@ -166,10 +166,12 @@ export function registerMetrics(
   })
 }
 
-/** Whether an `Authorization` header carries the token; always where none is asked for. */
+/**
+ * Creates a check that an `Authorization` header carries the token. Without a configured token, every request passes.
+ */
 function createBearerCheck(token: string | undefined): (authorization: string | undefined) => boolean {
   if (token === undefined) return () => true
-  // Hashes have one length, which is what the comparison needs, and tell nothing of the token's.
+  // Compare hashes: they have the equal length that timingSafeEqual needs, and do not reveal the token's length.
   const hash = (text: string) => createHash('sha256').update(text).digest()
   const expected = hash(token)
   return (authorization = '') => {

@@ -36,25 +36,28 @@ type SecurityEvent =
   | 'token.refused'
 
 export interface SecurityLogFields {
-  /** Whose account it is about; null when there is none. What was typed for an e-mail may be a password: never that. */
+  /**
+   * The id of the account concerned, or null if there is none. Never log the e-mail field's input, which may be a
+   * password.
+   */
   account?: number | null
   waitSeconds?: number
-  /** How many. */
+  /** The number of sessions ended. */
   ended?: number
   item?: number
-  /** The id of a token, never the token. */
+  /** The id of a token, never the token itself. */
   token?: string
   scope?: string
-  /** The number of a list, and of an account on it. */
+  /** The id of a list. `member` is the account id of one of its members. */
   list?: number
   member?: number
   role?: string
   why?: string
-  /** How somebody signed in, if not by password. */
+  /** The login method, if it was not a password. */
   by?: 'openid'
 }
 
-/** Events that are cheap to cause, and so may come by the thousand. */
+/** Events that are cheap to trigger, so their log messages are throttled. */
 const THROTTLED_EVENTS = new Set<SecurityEvent>([
   'login.throttled',
   'signup.throttled',
@@ -67,7 +70,10 @@ const THROTTLED_EVENTS = new Set<SecurityEvent>([
   'token.refused'
 ])
 
-/** One line about what somebody may have to look into one day: who, from where, under which request. Never a secret. */
+/**
+ * Logs a security event with the account, the client's IP address and the request id. The fields must never contain a
+ * secret.
+ */
 export function logSecurityEvent(request: FastifyRequest, event: SecurityEvent, fields: SecurityLogFields = {}): void {
   const { ip: address, account } = request
   const entry = { event, account: account?.id ?? null, address, ...fields }

@@ -5,25 +5,28 @@ import type { AnyForm, RawForm } from '../../shared/form-schema.ts'
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The form that is sent here. */
+    /** The definition of the form that is submitted to this route. */
     form?: AnyForm
-    /** It is sent with a file, which no page can hold for another try. */
+    /** The form includes a file, which the resend page cannot preserve. */
     hasFileUpload?: boolean
-    /** The page that it is on; what is `:list` in it is that of the route. */
+    /** The path of the page that shows the form. Parameters such as `:list` are filled in from the request. */
     page?: string
   }
 }
 
-/** Names that would reach an object's prototype, were the fields ever copied into an ordinary one. */
+/** Field names that would pollute the prototype if the fields were ever copied into an ordinary object. */
 const FORBIDDEN_FIELD_NAMES = new Set(['__proto__', 'constructor', 'prototype'])
 const MAX_FIELDS = 50
 
-/** The limit for every body except uploads. */
+/** The size limit for every request body except uploads. */
 export const MAX_BODY_BYTES = 64 * 1024
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
-/** @throws AppError not_utf8 */
+/**
+ * Decodes bytes as strict UTF-8.
+ * @throws AppError not_utf8
+ */
 export function decodeUtf8(bytes: Uint8Array): string {
   try {
     return utf8.decode(bytes)
@@ -32,7 +35,10 @@ export function decodeUtf8(bytes: Uint8Array): string {
   }
 }
 
-/** `+` and `%C3%A9` as what they stand for; a `%` that escapes nothing stands for itself. @throws AppError not_utf8 */
+/**
+ * Decodes `+` and percent escapes. A `%` that starts no escape is taken literally.
+ * @throws AppError not_utf8
+ */
 function decodeEscapes(text: string): string {
   const spaced = text.replaceAll('+', ' ')
   if (!spaced.includes('%')) return spaced
@@ -44,9 +50,9 @@ function decodeEscapes(text: string): string {
 }
 
 /**
- * Names and values of a form's body or a URL's query, in an object without a prototype. A field sent twice becomes a
- * list, as which of the two was meant cannot be known. No library that is quicker refuses what is not UTF-8: they keep
- * it escaped, or put U+FFFD in its place.
+ * Parses a form body or query string into an object without a prototype. A repeated field becomes an array, because the
+ * intended value cannot be known. Faster libraries do not reject invalid UTF-8: they leave it escaped or substitute
+ * U+FFFD.
  * @throws AppError not_utf8
  */
 function parseFields(text: string): RawForm {
@@ -72,10 +78,13 @@ function parseForm(body: Uint8Array): RawForm {
   return form
 }
 
-/** A text that a JSON escape left half a character in, as `"\ud83e"`, is no more UTF-8 than a stray byte. */
+/** Rejects a lone surrogate from a JSON escape such as `"\ud83e"`, which is not valid in UTF-8. */
 const isWellFormedText = (value: unknown) => typeof value !== 'string' || !/\p{Cs}/u.test(value)
 
-/** Bodies and queries: UTF-8 or refused, whatever way it is said in; stored wrongly is worse than not stored. */
+/**
+ * Registers the parsers for form bodies, JSON bodies and query strings. They reject anything but UTF-8, because storing
+ * garbled text is worse than storing none.
+ */
 export function registerBodyParsers(app: FastifyInstance): void {
   app.removeContentTypeParser(['text/plain', 'application/json'])
   app.addContentTypeParser(
@@ -98,7 +107,7 @@ export function registerBodyParsers(app: FastifyInstance): void {
 
   registerBodyHeaderChecks(app)
 
-  // Not where Fastify parses it: an error there would reach no page.
+  // Parse the query in a hook: an error in Fastify's own query parser would not reach the error pages.
   app.addHook('preValidation', (request, _reply, done) => {
     try {
       request.query = parseQuery(request)
@@ -109,11 +118,14 @@ export function registerBodyParsers(app: FastifyInstance): void {
   })
 }
 
-/** The fields of a URL's query. @throws AppError not_utf8 */
+/**
+ * Parses the request's query string.
+ * @throws AppError not_utf8
+ */
 export function parseQuery({ url }: FastifyRequest): RawForm {
   const separator = url.indexOf('?')
   const query = separator < 0 ? '' : url.slice(separator + 1)
-  // Bytes that were not escaped arrive as one character each, in no encoding that anybody named.
+  // Unescaped non-ASCII bytes arrive as one character each, in an unknown encoding.
   if (/[^\x20-\x7e]/.test(query)) throw invalidUtf8Error()
   return parseFields(query)
 }
@@ -123,8 +135,8 @@ const isCompressed = ({ headers }: FastifyRequest): boolean =>
   !/^(identity)?$/i.test(headers['content-encoding']?.trim() ?? '')
 
 /**
- * Rewrites a content type with the two parameters that are read here, correctly quoted. Fastify refuses loose spellings such as
- * `charset=`, which programs may rely on.
+ * Rewrites a content type with only `charset` and `boundary`, correctly quoted. Fastify rejects loose spellings such as
+ * an empty `charset=`, which API clients may rely on.
  */
 function normalizeContentType(contentType: string): string {
   const [type, ...parameters] = contentType.split(';')
@@ -135,7 +147,7 @@ function normalizeContentType(contentType: string): string {
   return [type, ...recognised].join('; ')
 }
 
-/** Mends a loosely written content type, and refuses compressed bodies: nothing here unpacks them. */
+/** Registers a hook that normalises a loosely written content type and rejects compressed request bodies with 415. */
 export function registerBodyHeaderChecks(app: FastifyInstance): void {
   app.addHook('preParsing', async (request, reply, payload) => {
     const { headers } = request.raw
@@ -146,24 +158,30 @@ export function registerBodyHeaderChecks(app: FastifyInstance): void {
   })
 }
 
-/** Encodings in which plain ASCII is what it is in UTF-8. */
+/** Matches the charsets that encode ASCII in the same way as UTF-8. */
 const ASCII_COMPATIBLE = /^(latin-?1|iso-?8859-?\d{1,2}|(windows|cp)-?125\d)$/i
 const isAsciiOnly = (body: Buffer): boolean => isAscii(body) && !/%[89a-f][\da-f]/i.test(body.toString())
 
-/** A body that names another encoding than UTF-8 would be read as something that nobody wrote, unless both read it alike. */
+/**
+ * Rejects a body that declares a charset other than UTF-8, unless it decodes identically in both.
+ * @throws AppError not_utf8
+ */
 export function assertUtf8Charset(request: FastifyRequest, body: Buffer): void {
   const [, charset = 'utf-8'] = /;\s*charset\s*=\s*["']?([^\s"';]+)/i.exec(request.headers['content-type'] ?? '') ?? []
   if (/^(utf-?8|us-ascii)$/i.test(charset) || (ASCII_COMPATIBLE.test(charset) && isAsciiOnly(body))) return
   throw invalidUtf8Error()
 }
 
-/** The fields of a form or of a JSON object. @throws AppError bad_request for JSON or hidden fields of another shape */
+/**
+ * Returns the fields of a form or JSON body.
+ * @throws AppError bad_request if the body is not an object or a hidden field is not a string or number
+ */
 export function getFormBody(request: FastifyRequest): RawForm {
   const body = request.body ?? {}
   if (typeof body !== 'object' || Array.isArray(body)) throw badRequestError()
   const form = body as RawForm
   for (const value of Object.values(form)) if (!isWellFormedText(value)) throw invalidUtf8Error()
-  // Fields that people see are refused where they stand; in these nobody could mend it.
+  // Users cannot correct a hidden field, so return 400 instead of a field error.
   for (const name of request.routeOptions.config.form?.hidden ?? []) {
     const type = typeof form[name]
     if (type !== 'undefined' && type !== 'string' && type !== 'number') throw badRequestError('bad_field')

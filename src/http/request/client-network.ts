@@ -1,9 +1,9 @@
 import { isIPv4, isIPv6 } from 'node:net'
 
 /**
- * What is counted for an address: an IPv4 address as it is, of an IPv6 address the /64, as whoever has one of its
- * addresses has them all. An IPv4 address in IPv6's clothes (`::ffff:192.0.2.1`, or behind a translator
- * `64:ff9b::192.0.2.1`) is that IPv4 address: all of them share one /64.
+ * Returns the network under which an IP address is rate-limited: an IPv4 address itself, or the /64 of an IPv6 address,
+ * because one client controls a whole /64. IPv4-mapped (`::ffff:192.0.2.1`) and NAT64 (`64:ff9b::192.0.2.1`) addresses
+ * count as their IPv4 address, or they would all share one /64.
  */
 export function getClientNetwork(address: string): string {
   if (isIPv4(address)) return address
@@ -20,9 +20,9 @@ export function getClientNetwork(address: string): string {
   return `${groups.slice(0, 4).join(':')}::/64`
 }
 
-/** The eight groups, in lower case and without leading zeros. */
+/** Returns the eight groups of an IPv6 address, in lower case and without leading zeros. */
 function expandIpv6(address: string): string[] {
-  // The URL parser writes every form of an address in one, with an IPv4 ending as two groups.
+  // The URL parser normalises the address, and writes an IPv4 ending as two groups.
   const [head = '', tail] = new URL(`http://[${address}]`).hostname.slice(1, -1).split('::')
   const before = head === '' ? [] : head.split(':')
   const after = tail ? tail.split(':') : []

@@ -15,22 +15,28 @@ import { createTrustedProxyCheck } from './forwarded-headers.ts'
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** What this request does on the database. */
+    /** This request's database session. */
     db: DbSession
-    /** The code of the error that it is refused or fails with, for the log. */
+    /** The code of the error with which the request was rejected or failed, for the log. */
     errorCode: string | undefined
   }
 }
 
 const isRead = ({ method }: FastifyRequest) => method === 'GET' || method === 'HEAD'
 
-/** Leaves out the token of a link, which would let in whoever reads the log; also where no route took the request. */
+/**
+ * Returns the path without any link token, which would grant access to readers of the log. Also covers requests that
+ * matched no route.
+ */
 function getLogPath({ url, routeOptions }: FastifyRequest): string {
   if (routeOptions.url?.includes(':token')) return routeOptions.url
   return (url.split('?', 1)[0] ?? '/').replace(/\/(p|convite|recuperar|invitations)\/+[^/]+/gi, '/$1/:token')
 }
 
-/** The balancer's request id where the balancer is trusted and the id is one, a new one otherwise. */
+/**
+ * Creates Fastify's request id generator. It uses a valid `X-Request-Id` from a trusted load balancer, and a new UUID
+ * otherwise.
+ */
 export function createRequestIdGenerator(trustProxy: string[]): (raw: IncomingMessage) => string {
   const isTrusted = createTrustedProxyCheck(trustProxy)
   return raw => {
@@ -41,8 +47,8 @@ export function createRequestIdGenerator(trustProxy: string[]): (raw: IncomingMe
 }
 
 /**
- * What every answer carries: which web server, which request, which database node and how long it took. And what every
- * request carries: its session on the database.
+ * Gives every request a database session, adds the security and diagnostic response headers (web server, request id,
+ * database node and time), and writes the request log.
  */
 export function registerRequestContext(
   app: FastifyInstance,
@@ -58,8 +64,9 @@ export function registerRequestContext(
   const logsEveryRequest = config.logLevel === 'debug' || config.logLevel === 'trace'
   const strictTransport = HSTS_HEADER_VALUES[config.hsts]
   /**
-   * Those that wait here while the database is another server's only are told to go there. Where it was lost to all and comes back
-   * to one after the other, who cannot be sent there goes on waiting: it is here in a moment, too.
+   * Requests in flight. When only a peer can reach the database, they are aborted so that the load balancer retries
+   * them there. After a full outage, those that can no longer be retried keep waiting, because this server will
+   * reconnect shortly too.
    */
   const inFlight = new Map<DbSession, ServerResponse>()
   serverState.onPeerOnly((server, wasLost) => {
@@ -83,7 +90,8 @@ export function registerRequestContext(
     inFlight.set(db, reply.raw)
     reply.raw.once('close', () => {
       inFlight.delete(db)
-      // A balancer that asks another server meanwhile, or a page that was left. A write is carried through: it may be half done.
+      // Abort a read whose client has gone: the load balancer tried another server, or the user left. A write may be
+      // half done, so it continues.
       if (!reply.raw.writableFinished && isRead(request)) db.abort(clientDisconnectedError())
     })
     if (serverState.peerWithDatabase !== undefined) db.abort(retryOnPeerError(serverState.peerWithDatabase))
@@ -91,7 +99,7 @@ export function registerRequestContext(
   })
 
   app.addHook('onSend', (request, reply, _payload, done) => {
-    // Connections that balancers keep open move to the other servers before this one closes them.
+    // Make load balancers move their keep-alive connections to other servers before this one shuts down.
     if (serverState.isDraining) reply.header('connection', 'close')
     if (!request.raw.complete) drainBeforeClose(request.raw)
     const { node, roundTrips, databaseMs } = request.db
@@ -104,7 +112,7 @@ export function registerRequestContext(
 
   app.addHook('onResponse', (request, reply, done) => {
     const { node, roundTrips, databaseMs } = request.db
-    // What went well is for the balancer's log, which has the same request id.
+    // Successful requests are left to the load balancer's log, which has the same request id.
     const { statusCode: status } = reply
     if (status < 400 && !logsEveryRequest) return done()
     const write = () =>
@@ -119,7 +127,7 @@ export function registerRequestContext(
         },
         'request completed'
       )
-    // What is refused may be refused a thousand times a second.
+    // Rejections can occur a thousand times a second, so throttle them.
     if ((status >= 400 && status < 500) || status === 503 || status === 504)
       logThrottled(`${status} ${request.errorCode ?? ''}`.trim(), write)
     else write()
@@ -128,14 +136,13 @@ export function registerRequestContext(
 }
 
 /**
- * Lets clients see an answer that comes before they have sent all of their request, as that to a body which is too large. Node
- * closes such a connection at once; what the client goes on sending is then answered with a reset, by which it may lose the answer.
- * Here only our side is closed. What still comes is thrown away until the request is whole or its time is over
- * (`CLIENT_REQUEST_MS`).
+ * Lets a client read a response that is sent before its request is complete, such as 413. Node would close the
+ * connection immediately, and further data would cause a TCP reset that can discard the response. This half-closes the
+ * socket instead, and discards incoming data until the request ends or times out (`CLIENT_REQUEST_MS`).
  */
 function drainBeforeClose(request: IncomingMessage): void {
   const { socket } = request
-  // Node calls it after the last answer of a connection.
+  // Node calls this after the last response on a connection.
   socket.destroySoon = () => {
     if (request.complete) return Socket.prototype.destroySoon.call(socket)
     request.once('end', () => socket.destroy())

@@ -3,22 +3,28 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** Whether the session was started on a shared computer, where nothing may outlive the browser. Still true once it has expired. */
+    /**
+     * Whether the session was started on a shared computer, where no data may outlive the browser session. Stays true
+     * after it expires.
+     */
     isSharedComputer: boolean
   }
 }
 
-/** Browsers take a cookie of this prefix from this very host only, over TLS, for the whole site: nobody else can set it. */
+/**
+ * Browsers accept a cookie with this prefix only from this exact host, over TLS and with path `/`, so no other host can
+ * set it.
+ */
 const HOST_PREFIX = '__Host-'
 
-/** Whether the browser came by TLS, which ends at a balancer as a rule. */
+/** Checks whether the client connected over TLS, which usually ends at a load balancer. */
 export const isHttps = (request: FastifyRequest): boolean => request.protocol === 'https'
 
 const getCookieName = (request: FastifyRequest, name: string) => (isHttps(request) ? HOST_PREFIX + name : name)
 
 /**
- * Every value that was sent under exactly this name. A browser may hold several, of a parent domain, of other paths, of
- * other ports of this host, and does not say which is whose.
+ * Returns every value that the request sent under exactly this cookie name. A browser may hold several (from a parent
+ * domain, other paths or other ports) and does not identify their origin.
  */
 export function cookieValues(request: FastifyRequest, name: string): string[] {
   const header = request.headers.cookie
@@ -31,16 +37,19 @@ export function cookieValues(request: FastifyRequest, name: string): string[] {
   return values
 }
 
-/** The values under the `__Host-` name, which browsers send over TLS only. */
+/** Returns the values of the cookie's `__Host-` name, which browsers send only over TLS. */
 const hostCookieValues = (request: FastifyRequest, name: string): string[] => cookieValues(request, HOST_PREFIX + name)
 
-/** The values of a cookie that count: where there is TLS, no other host can have set them. */
+/**
+ * Returns the values of a cookie that can be trusted. Over TLS these are only the `__Host-` ones, which no other host
+ * can set.
+ */
 export const trustedCookieValues = (request: FastifyRequest, name: string): string[] =>
   isHttps(request)
     ? hostCookieValues(request, name)
     : [...hostCookieValues(request, name), ...cookieValues(request, name)]
 
-/** The names of the request's cookies that start with `prefix`, without `__Host-`. */
+/** Returns the names of the request's cookies that start with `prefix`, without `__Host-`. */
 export function findCookieNames(request: FastifyRequest, prefix: string): string[] {
   const names = (request.headers.cookie ?? '')
     .split(';')
@@ -48,13 +57,13 @@ export function findCookieNames(request: FastifyRequest, prefix: string): string
   return [...new Set(names.filter(name => name.startsWith(prefix)))]
 }
 
-/** As one name has one cookie for the whole site, so that any page can replace or clear it. */
+/** Each cookie covers the whole site, so that any page can replace or clear it. */
 const COOKIE_OPTIONS = { path: '/', httpOnly: true, sameSite: 'lax' } as const
 
 /**
- * By this host's own name for it.
- * @param value of characters that need no escaping
- * @param maxAgeSeconds until the browser is closed when left out, and always on a shared computer
+ * Sets a site-wide cookie, with the `__Host-` prefix over TLS.
+ * @param value must need no escaping
+ * @param maxAgeSeconds if omitted, and always on a shared computer, the cookie lasts until the browser closes
  */
 export function setCookie(reply: FastifyReply, name: string, value: string, maxAgeSeconds?: number): void {
   const endsWithBrowser = maxAgeSeconds === undefined || (maxAgeSeconds > 0 && reply.request.isSharedComputer)
@@ -68,12 +77,14 @@ export function setCookie(reply: FastifyReply, name: string, value: string, maxA
 
 export const clearCookie = (reply: FastifyReply, name: string): void => setCookie(reply, name, '', 0)
 
-/** The cookie by its plain name, which releases before `__Host-` set also over TLS. */
+/** Clears the cookie without the `__Host-` prefix, which older releases also set over TLS. */
 export function clearUnprefixedCookie(reply: FastifyReply, name: string): void {
   reply.setCookie(name, '', { ...COOKIE_OPTIONS, maxAge: 0 })
 }
 
-/** Takes back what was set by the plain name, by a library that knows no other. */
+/**
+ * Removes a pending `Set-Cookie` header for the unprefixed name, as set by a library that does not support the prefix.
+ */
 export function removeSetCookieHeader(reply: FastifyReply, name: string): void {
   const lines = [reply.getHeader('set-cookie') ?? []].flat().map(String)
   reply.removeHeader('set-cookie')
@@ -83,17 +94,20 @@ export function removeSetCookieHeader(reply: FastifyReply, name: string): void {
   )
 }
 
-/** What is signed. Each has a key of its own, so that nothing signed as one passes for another. */
+/** Each purpose has its own signing key, so that a signature for one is not valid for another. */
 type SigningPurpose = 'session' | 'form' | 'flash' | 'known' | 'openid'
 
-/** For each secret a key: the first signs, all verify. */
+/** Derives one signing key per secret for this purpose. The first key signs, and all keys verify. */
 export const deriveSigningKeys = (purpose: SigningPurpose, secrets: string[]): Buffer[] =>
   secrets.map(secret => Buffer.from(hkdfSync('sha256', secret, '', `carrinho ${purpose}`, 32)))
 
 export interface Signer {
-  /** 43 characters that go into a cookie or a URL as they are. */
+  /** Returns a 43-character signature that is safe in cookies and URLs. */
   sign(text: string): string
-  /** Which key signed it, 0 for today's; undefined when none of them did. */
+  /**
+   * Returns the index of the key that made the signature (0 is the current key), or undefined if the signature is
+   * invalid.
+   */
   findSigningKey(text: string, signature: string): number | undefined
 }
 
@@ -117,30 +131,36 @@ export function createSigner(keys: (string | Buffer)[]): Signer {
 
 export const SESSION_COOKIE = 'carrinho_session'
 
-/** What a cookie proves. Whether that session is live, the database tells. */
+/** A session id from a cookie with a valid signature. The session itself may have ended: only the database knows. */
 export interface VerifiedSessionId {
   id: string
-  /** By a cookie that no other host can have set. */
+  /** Whether it came in a `__Host-` cookie, which no other host can have set. */
   hasHostPrefix: boolean
-  /** The browser is to get a new cookie, before the secret or the name of this one counts no more. */
+  /** Whether the cookie uses an old secret or an old name, and must be replaced before that stops being accepted. */
   needsReissue: boolean
 }
 
-/** Apache's `stickysession` takes what follows the first dot for the route, so an id `abc.web1` is sent as `abc~signature.web1`. */
+/**
+ * Apache's `stickysession` reads the route from after the first dot, so the id `abc.web1` is sent as
+ * `abc~signature.web1`.
+ */
 const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
-/** Session cookies that are looked up per request: each costs a query. */
+/** The maximum number of session cookies looked up per request. Each costs a query. */
 const MAX_SESSION_COOKIES = 4
 
-/** Session ids, signed into cookies and read from them. */
+/** Creates the functions that sign a session id into a cookie value and read verified ids from a request. */
 export function createSessionCookieCodec(secrets: string[]) {
   const keys = deriveSigningKeys('session', secrets)
-  // The first releases signed with the secrets themselves: who signed in there, and was away since, still is signed in.
+  // Legacy releases signed with the secrets directly. Accepting those keeps users signed in who have not visited since.
   const { sign, findSigningKey } = createSigner([...keys, ...secrets])
 
   return {
     encode: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
 
-    /** Each session once, as a browser may have a cookie of the first releases beside today's; the protected ones first. */
+    /**
+     * Returns each validly signed id once, those from `__Host-` cookies first. A browser may hold a legacy cookie
+     * beside the current one.
+     */
     readVerifiedIds(request: FastifyRequest): VerifiedSessionId[] {
       const isTls = isHttps(request)
       const verifiedIds = new Map<string, VerifiedSessionId>()
@@ -150,7 +170,7 @@ export function createSessionCookieCodec(secrets: string[]) {
         const keyIndex = id === '' ? undefined : findSigningKey(id, signature)
         if (keyIndex === undefined || verifiedIds.has(id)) return
         const isUnprefixedOverTls = isTls && !hasHostPrefix
-        // Another host of the domain may have planted it, so that only those of the first releases count.
+        // Another host of the domain may have planted this cookie, so accept it only with a legacy signature.
         if (isUnprefixedOverTls && keyIndex < keys.length) return
         verifiedIds.set(id, { id, hasHostPrefix, needsReissue: isUnprefixedOverTls || keyIndex % keys.length > 0 })
       }

@@ -5,7 +5,7 @@ import type { Config } from '../../config/config.ts'
 
 type ProxyTrustCheck = (address: string) => boolean
 
-/** Whether an address is that of a balancer in TRUST_PROXY. */
+/** Creates a check for whether an IP address belongs to a load balancer listed in TRUST_PROXY. */
 export function createTrustedProxyCheck(trustProxy: string[]): ProxyTrustCheck {
   if (trustProxy.length === 0) return () => false
   const isTrusted = proxyAddr.compile(trustProxy)
@@ -13,9 +13,9 @@ export function createTrustedProxyCheck(trustProxy: string[]): ProxyTrustCheck {
 }
 
 /**
- * What trusted balancers say of the client, in whichever of the usual ways, put into the one that Fastify reads: of lists
- * the entry that counts, of `Forwarded` the same, of addresses no ports. From then on `request.ip`, `.host` and
- * `.protocol` are the client's.
+ * Normalises the `X-Forwarded-*` or `Forwarded` headers from trusted load balancers into the form that Fastify reads:
+ * one protocol, one host, and IP addresses without ports. Afterwards `request.ip`, `.host` and `.protocol` describe the
+ * client.
  */
 export function registerForwardedHeaders(app: FastifyInstance, { config }: { config: Config }): void {
   if (config.trustProxy.length === 0) return
@@ -29,11 +29,13 @@ export function registerForwardedHeaders(app: FastifyInstance, { config }: { con
 function normalizeForwardedHeaders(headers: IncomingHttpHeaders, isTrusted: ProxyTrustCheck): void {
   const hops = readForwardedFor(headers) ?? readForwarded(headers)
   if (!hops) return
-  // The one before the last wrote the last entry; an entry counts while whoever wrote it is trusted, nearest first.
+  // Each entry was written by the next proxy in the chain. Walk back from the nearest, for as long as the writer is
+  // trusted.
   const { addresses } = hops
   let farthest = Math.max(addresses.length - 1, 0)
   while (farthest > 0 && isTrusted(addresses[farthest] ?? '')) farthest -= 1
-  // A list with an entry for each address is read like theirs. Otherwise only its first tells what the browser used.
+  // A list with one entry per address is indexed like the addresses. Otherwise only its first entry shows what the
+  // browser used.
   const pick = (list: string[]) => (list.length === addresses.length ? list[farthest] : list[0])
 
   const protocol = pick(hops.protocols)?.toLowerCase()
@@ -47,7 +49,7 @@ function normalizeForwardedHeaders(headers: IncomingHttpHeaders, isTrusted: Prox
 }
 
 interface Hops {
-  /** Of clients, the farthest first, as each proxy saw them. */
+  /** The client IP address that each proxy saw, farthest first. */
   addresses: string[]
   protocols: string[]
   hosts: string[]
@@ -64,10 +66,16 @@ function readForwardedFor(headers: IncomingHttpHeaders): Hops | undefined {
   return Object.values(hops).some(list => list.length > 0) ? hops : undefined
 }
 
-/** Proxies add to its end; what a client put before may have any length, and takes its square to be read. */
+/**
+ * Only the end of the header, where proxies append, is parsed. A client can prepend any amount, and parsing takes
+ * quadratic time.
+ */
 const MAX_FORWARDED_LENGTH = 2000
 
-/** RFC 7239. Only where there is no `X-Forwarded-*`: a proxy that writes those hands on what a client put in here. */
+/**
+ * Parses `Forwarded` (RFC 7239). Used only without `X-Forwarded-*`, because a proxy that writes those passes a client's
+ * `Forwarded` through.
+ */
 function readForwarded({ forwarded }: IncomingHttpHeaders): Hops | undefined {
   if (!forwarded) return undefined
   const hops: Hops = { addresses: [], protocols: [], hosts: [], ports: [] }
@@ -94,7 +102,7 @@ const splitHeader = (header: string | string[] | undefined): string[] =>
     .map(entry => entry.trim())
     .filter(Boolean)
 
-/** Some proxies add the client's port, which is another on each connection. */
+/** Removes quotes, brackets and the client's port, which some proxies add and which differs for each connection. */
 function stripPort(text: string): string {
   const bare = text.replace(/^"(.*)"$/, '$1')
   const bracketed = /^\[([^\]]*)\](?::\d+)?$/.exec(bare)

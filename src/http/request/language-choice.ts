@@ -11,7 +11,7 @@ const YEAR_SECONDS = 365 * 24 * 60 * 60
 
 const languageForm = defineForm(Type.Object({}), { hidden: ['lang', 'next'] })
 
-/** What cannot be a language changes nothing. */
+/** Stores the user's language in a cookie. Ignores a value that is not a supported language. */
 export function setLanguageCookie(reply: FastifyReply, lang: unknown): void {
   if (isLanguage(lang)) setCookie(reply, LANGUAGE_COOKIE, lang, YEAR_SECONDS)
 }

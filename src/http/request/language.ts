@@ -10,10 +10,10 @@ import { cookieValues, trustedCookieValues } from './cookies.ts'
 
 export const LANGUAGE_COOKIE = 'carrinho_lang'
 
-/** Cached, as a page asks for its language about five times. */
+/** Cached, because rendering a page needs the language about five times. */
 const languageCache = new WeakMap<FastifyRequest, Language>()
 
-/** What was chosen on the page, or else what the browser asks for. */
+/** Returns the language from the user's cookie, or else the best match for `Accept-Language`. */
 export function getRequestLanguage(request: FastifyRequest): Language {
   const language = languageCache.get(request) ?? detectLanguage(request)
   languageCache.set(request, language)
@@ -21,7 +21,7 @@ export function getRequestLanguage(request: FastifyRequest): Language {
 }
 
 function detectLanguage(request: FastifyRequest): Language {
-  // By its plain name also over TLS: one of before, or planted by another host, changes nothing but the language.
+  // Accept the unprefixed cookie over TLS too: a legacy or planted one can change only the language.
   const chosen = [...trustedCookieValues(request, LANGUAGE_COOKIE), ...cookieValues(request, LANGUAGE_COOKIE)].find(
     isLanguage
   )
@@ -31,11 +31,11 @@ function detectLanguage(request: FastifyRequest): Language {
 export const getRequestTranslator = (request: FastifyRequest): Translate =>
   getTranslatorForLanguage(getRequestLanguage(request))
 
-/** Whether JSON was sent. What people write in a page comes as a form, also from its scripts. */
+/** Checks whether the request body is JSON. Pages submit user input as forms, even from their scripts. */
 export const hasJsonBody = ({ headers }: FastifyRequest): boolean =>
   (headers['content-type'] ?? '').startsWith('application/json')
 
-/** Whether a program asked, not a person: it gets JSON, also for errors. */
+/** Checks whether the client expects JSON rather than HTML, for errors too. */
 export function wantsJson(request: FastifyRequest): boolean {
   const accept = request.headers.accept
   if (accept?.includes('application/json')) return !accept.includes('text/html')

@@ -4,18 +4,19 @@ const DUMMY_ORIGIN = 'http://here.invalid'
 const MAX_PATH_LENGTH = 4000
 
 /**
- * A path from outside as a browser will read it, if it stays on this site; undefined otherwise. The result is looked at
- * again, as taking `.` and `..` out of a harmless path can leave one that begins with two slashes: another host.
+ * Normalises an untrusted path as a browser would, and returns undefined if it would leave this site. The result is
+ * checked again, because removing `.` and `..` can produce a path that starts with two slashes, which means another
+ * host.
  */
 export function toSafeLocalPath(input: unknown): string | undefined {
   if (typeof input !== 'string' || input.length > MAX_PATH_LENGTH || !input.startsWith('/')) return undefined
-  // Browsers drop tabs and line breaks and read a backslash as a slash before they look at a URL.
+  // Browsers drop tabs and line breaks, and treat a backslash as a slash, before they parse a URL.
   if (/[\p{Cc}\\]/u.test(input)) return undefined
   const path = resolvePath(input)
   return path !== undefined && !path.startsWith('//') && resolvePath(path) === path ? path : undefined
 }
 
-/** The path of the page that has this route's form, with the request's parameters filled in. */
+/** Returns the path of the page that shows this route's form, with the request's parameters filled in. */
 export const findFormPagePath = ({ routeOptions, params }: FastifyRequest): string | undefined =>
   routeOptions.config.page?.replace(/:(\w+)/g, (_, name) =>
     encodeURIComponent(String((params as Record<string, unknown>)[name] ?? ''))

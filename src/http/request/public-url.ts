@@ -2,8 +2,9 @@ import type { FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 
 /**
- * Where people reach this site, for links that leave it: PUBLIC_URL, or what the browser says of the page whose form it sent.
- * `Host` is never asked, which anybody can write. Empty where neither is known: the link is a path then.
+ * Returns the site's base URL for links that are used outside it: PUBLIC_URL, or else the request's `EventOrigin`.
+ * `Host` is never used, because any client can forge it. Returns an empty string if neither is known, which makes the
+ * link a path.
  */
 export function getPublicUrl({ publicUrl }: Pick<Config, 'publicUrl'>, { headers }: FastifyRequest): string {
   if (publicUrl !== undefined) return publicUrl

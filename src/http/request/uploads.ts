@@ -7,7 +7,10 @@ import { isCrossSite } from '../auth/csrf.ts'
 import { sendLoginRequired } from '../auth/require-login.ts'
 import { MAX_BODY_BYTES } from './body-parser.ts'
 
-/** A file in a form; its bytes, or why they were not kept. Its name is what somebody says, and names no file here. */
+/**
+ * An uploaded file: its bytes, or the reason why they were discarded. `name` comes from the client. Never use it as a
+ * path.
+ */
 export interface Upload {
   bytes?: Buffer
   name?: string
@@ -15,25 +18,26 @@ export interface Upload {
 }
 
 interface UploadLimits {
-  /** Of one file. */
   maxFileBytes: number
-  /** Of all files that are held in memory at a time. */
+  /** The maximum total size of the uploads held in memory at once. */
   maxTotalBytes: number
-  /** Files of one account at a time. */
+  /** The maximum number of concurrent uploads per account. */
   maxPerAccount: number
 }
 
-/** Room in memory for files that arrive, whichever way they come. */
+/** Limits the memory used by uploads in progress, across all routes that share it. */
 export type UploadLimiter = ReturnType<typeof createUploadLimiter>
 
 export function createUploadLimiter({ maxFileBytes, maxTotalBytes, maxPerAccount }: UploadLimits) {
   let reservedBytes = 0
   const uploadsByAccount = new Map<number, number>()
   return {
-    /** Of one file. */
     maxFileBytes,
 
-    /** Room for one more file in a body of so many bytes, until this answer is sent; false where there is none. */
+    /**
+     * Reserves memory for one upload until its response closes. Returns false if the total or per-account limit is
+     * reached.
+     */
     tryReserve(accountId: number, bodyBytes: number, response: ServerResponse): boolean {
       const activeUploads = uploadsByAccount.get(accountId) ?? 0
       const size = Math.min(bodyBytes, maxFileBytes)
@@ -51,16 +55,18 @@ export function createUploadLimiter({ maxFileBytes, maxTotalBytes, maxPerAccount
   }
 }
 
-/** Hidden fields: keys and tokens. */
+/** Enough for the hidden fields, such as idempotency keys and tokens. */
 const MAX_FIELDS = 10
 const MAX_FIELD_BYTES = 500
-/** Of a form, all but the file. */
+/** The size allowed for a multipart form, apart from its file. */
 const MAX_FORM_BYTES = 32 * 1024
 
-/** Each chunk costs memory beside its bytes, so a file sent byte by byte would take gigabytes. 32 MB are about 25,000 packets. */
+/**
+ * Each chunk has a memory overhead, so a file sent byte by byte would take gigabytes. 32 MB is about 25,000 packets.
+ */
 const MAX_CHUNKS = 200_000
 
-/** Returns a function that is given each chunk of a body, and says whether the body has become too large. */
+/** Creates a function that is called with each chunk of a body, and returns true once the body is too large. */
 function createSizeCheck(maxBytes: number): (chunk: Buffer) => boolean {
   let [bytes, chunks] = [0, 0]
   return chunk => {
@@ -73,18 +79,18 @@ function createSizeCheck(maxBytes: number): (chunk: Buffer) => boolean {
 export const isUpload = (value: unknown): value is Upload =>
   typeof value === 'object' && value !== null && ('bytes' in value || 'refused' in value)
 
-/** Whether a file was chosen: browsers send an empty one where none was. */
+/** Checks whether the user chose a file. Browsers send an empty one if none was chosen. */
 export const isNonEmptyUpload = (value: unknown): value is Upload & { bytes: Buffer } =>
   isUpload(value) && value.bytes !== undefined && value.bytes.length > 0
 
-/** In the address of the page of such a form: what was sent from there did not come along. */
+/** The query parameter that signals to an upload page that the submitted file was lost and must be chosen again. */
 export const UPLOAD_LOST_PARAM = 'escolher'
 
 /**
- * Forms with one file, on the routes of this scope alone. Who may not send one is refused before it is read: strangers, and
- * other sites' pages. Form tokens are looked at as everywhere, with nothing done before. A form that is too large fails with
- * `too_large`: by its `Content-Length` before it is read, otherwise as soon as it is. `textBytes`: so long may a text be that comes
- * in place of the file; where there is no room for the form it fails with `busy`.
+ * Accepts multipart forms with one file on this scope's routes. Anonymous and cross-site requests are rejected before
+ * the body is read, and CSRF tokens are checked as usual before the handler. An oversized form fails with `too_large`,
+ * by its `Content-Length` if possible, or else as soon as it exceeds the limit. `maxTextBytes` allows a text of that
+ * size instead of the file; such a form fails with `busy` if no memory can be reserved.
  */
 export function registerMultipartUploads(
   app: FastifyInstance,
@@ -94,9 +100,10 @@ export function registerMultipartUploads(
   app.addHook('onRequest', async (request, reply) => {
     if (request.method !== 'POST') return
     if (isCrossSite(request)) throw crossSiteRequestError()
-    // A text that is as short as those of other forms is read, and goes along to the login as they do.
+    // A body within the ordinary form limit is read, so that its text is carried through the login like any other
+    // form's.
     if (maxTextBytes > 0 && getContentLength(request) <= MAX_BODY_BYTES) return
-    // During an outage the session is unknown: the error page follows once the form is read.
+    // During an outage the session is unknown. The error page follows once the form is read.
     if (!request.account && !request.outage) return sendLoginRequired(request, reply)
   })
 
@@ -136,7 +143,7 @@ export function registerMultipartUploads(
         payload.resume()
         request.db.resetDeadline()
         if (!error) return done(null, form)
-        // The client may go on sending for a while, and this is kept as long.
+        // Free the memory now: the client may continue sending for a while, which keeps this closure alive.
         chunks.length = 0
         for (const name in form) delete form[name]
         done(error)
@@ -152,7 +159,7 @@ export function registerMultipartUploads(
         else form[name] = value
       })
       busboy.on('file', (name, file, fileName) => {
-        // Without a listener a form that is cut off in its file would end the process.
+        // Without a listener, a form that is truncated inside its file would crash the process.
         file.on('error', () => finish(badRequestError()))
         if (name === undefined || name in form) {
           file.resume()
@@ -175,7 +182,7 @@ export function registerMultipartUploads(
       for (const event of ['filesLimit', 'fieldsLimit', 'partsLimit'] as const) {
         busboy.on(event, () => finish(badRequestError('bad_field')))
       }
-      // Cut off half-way, or no form at all.
+      // The form is truncated or malformed.
       busboy.on('error', () => finish(badRequestError()))
       busboy.on('finish', () => finish(null))
       payload.pipe(busboy)
@@ -184,8 +191,8 @@ export function registerMultipartUploads(
 }
 
 /**
- * Bodies that are one file and nothing else, on the routes of this scope alone, which take no others. `types`: what they may be said
- * to be; what they are is looked at by who takes them.
+ * Accepts a single file as the whole request body on this scope's routes, and no other kind of body. `contentTypes`
+ * matches the declared type; the handler must check the actual format.
  */
 export function registerRawUploads(app: FastifyInstance, uploadLimiter: UploadLimiter, contentTypes: RegExp): void {
   const tryReserve = createReserver(app, uploadLimiter)
@@ -213,12 +220,12 @@ export function registerRawUploads(app: FastifyInstance, uploadLimiter: UploadLi
   })
 }
 
-/** How long the body is, as the client says beforehand; NaN where it does not. */
+/** Returns the body size that the client declared, or NaN if it declared none. */
 const getContentLength = ({ headers }: FastifyRequest): number => Number(headers['content-length'])
 
 const tooLarge = () => new AppError('too_large', 413, 'tooLarge')
 
-/** Room for a request's file, until it is answered. */
+/** Creates a function that reserves memory for a request's upload until its response closes. */
 function createReserver(app: FastifyInstance, uploadLimiter: UploadLimiter): (request: FastifyRequest) => boolean {
   const responses = new WeakMap<FastifyRequest, ServerResponse>()
   app.addHook('preParsing', (request, reply, payload, done) => {

@@ -11,15 +11,18 @@ function getCounterKey(request: FastifyRequest): string {
   const { list, routeOptions }: Partial<FastifyRequest> = request
   // Per owner, or more links would multiply the limit. Guests must not use up the owner's own allowance.
   if (list?.guestLink !== undefined) return `guests ${list.ownerId}`
-  // Per session, so that a stolen session or token cannot keep the user from revoking it.
+  // Per session, so that a stolen session or token cannot prevent the user from revoking it.
   if (routeOptions?.url?.startsWith('/conta/')) return `session ${getCurrentSessionHash(request)}`
   return `account ${getAccount(request).id}`
 }
 
-/** Each web server counts in its own memory: counters in the database would double the writes. */
+/**
+ * Creates the per-minute write counter. Each web server counts in its own memory, because counters in the database
+ * would double the writes.
+ */
 export async function createWriteCounter(app: FastifyInstance, maxPerMinute: number): Promise<WriteCounter> {
   let counter!: ReturnType<FastifyInstance['createRateLimit']>
-  // In a scope of its own, or other scopes would inherit this limiter's decorators instead of getting their own.
+  // Use a separate scope, or other scopes would inherit this limiter's decorators instead of getting their own.
   await app.register(async scope => {
     await scope.register(rateLimit, { global: false })
     counter = scope.createRateLimit({ max: maxPerMinute, timeWindow: 60_000, keyGenerator: getCounterKey })
@@ -31,7 +34,10 @@ export async function createWriteCounter(app: FastifyInstance, maxPerMinute: num
   }
 }
 
-/** For pages of signed-in users or guests. Runs after the body is parsed, so that the error page can keep the form. */
+/**
+ * Rate-limits writes on pages for signed-in users or guests. Runs after the body is parsed, so that the error page can
+ * preserve the form.
+ */
 export function registerWriteLimit(pages: FastifyInstance, countWrite: WriteCounter): void {
   pages.addHook('preHandler', async request => {
     const retryAfterSeconds = await countWrite(request)

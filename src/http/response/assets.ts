@@ -5,7 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import { resolveReleasePath } from '../../shared/release.ts'
 import { matchesIfNoneMatch } from './etags.ts'
 
-/** The build puts the hashed assets beside the programs that it makes of src/. */
+/** The build puts the hashed assets next to the compiled server code. */
 const STATIC_FOLDER = resolveReleasePath('dist/static')
 
 const CONTENT_TYPES: Record<string, string> = {
@@ -15,7 +15,7 @@ const CONTENT_TYPES: Record<string, string> = {
   '.svg': 'image/svg+xml; charset=utf-8',
   '.webmanifest': 'application/manifest+json; charset=utf-8'
 }
-/** What the build compressed, by the end of its name; the best first. */
+/** The file suffixes of the precompressed assets, best encoding first. */
 const ENCODING_SUFFIXES = { br: '.br', gzip: '.gz' } as const
 type Encoding = keyof typeof ENCODING_SUFFIXES
 
@@ -46,18 +46,17 @@ function readAsset(name: string, fileNames: ReadonlySet<string>): Asset {
 }
 
 /**
- * `/static/`: this release's assets for a year. During a rolling deployment a page of another release may ask here for its
- * own: it is answered with this release's of that name, which nobody is to keep, rather than with nothing.
- *
- * They are a few hundred KB, and sent from memory: the folder may be on a storage that stands still, and what waits for it
- * would be in the way of everything else that reads files or hashes passwords.
+ * Serves this release's assets under `/static/`, cacheable for a year. During a rolling deployment, a page from another
+ * release may request its own asset here. It gets this release's version, marked `no-store`, rather than a 404.
+ * The assets total a few hundred KB and are served from memory, because reads from a hanging disk would block other
+ * file reads and password hashing.
  */
 export async function registerStaticAssets(app: FastifyInstance, names: AssetNames): Promise<void> {
   const fileNames = new Set(readdirSync(STATIC_FOLDER))
   const assetsByName = new Map([...names.values()].map(name => [name, readAsset(name, fileNames)]))
   const negotiator = new Negotiator({ supportedValues: Object.keys(ENCODING_SUFFIXES) })
 
-  // Its address is the same in all releases, and above all pages, as it works for them.
+  // The service worker needs a stable URL at the root, so that its scope covers every page.
   app.get('/worker.js', (_request, reply) =>
     reply
       .header('cache-control', 'no-cache')
@@ -73,7 +72,7 @@ export async function registerStaticAssets(app: FastifyInstance, names: AssetNam
     if (name === undefined || asset === undefined) return reply.callNotFound()
     const encoding = negotiator.negotiate(request.headers['accept-encoding'] ?? '')
     const content = encoding === null ? undefined : asset.encoded.get(encoding)
-    // With a dash it would be what a proxy appended, which makes no difference to `isKnown`.
+    // Join with a dot: `matchesIfNoneMatch` would strip a suffix after a dash as one that a proxy appended.
     const etag = `"${name}${content ? `.${encoding}` : ''}"`
     reply.headers({
       'cache-control': name === requested ? 'public, max-age=31536000, immutable' : 'no-store',

@@ -1,13 +1,19 @@
 import { detectEmailTypo, type EmailTypo } from '../../accounts/email-typos.ts'
 import { type FieldErrors, type RawForm, rawValue } from '../../shared/form-schema.ts'
 
-/** A form with the email that was chosen, where there was a question: the button of each answer has one. */
+/**
+ * Replaces the form's e-mail address with the one that the user chose at the typo prompt. Each button of the prompt
+ * submits an address as `sure`.
+ */
 export function withConfirmedEmail(form: RawForm): RawForm {
   const email = rawValue(form, 'sure')
   return email === '' ? form : { ...form, email }
 }
 
-/** Programs, and pages of earlier releases, do not send `ask`: nobody there could answer. */
+/**
+ * Detects a typo only if the form has the `ask` field. API clients and pages of older releases omit it, and could not
+ * show the prompt.
+ */
 export const findEmailTypoToConfirm = (form: RawForm, email: string): EmailTypo | undefined =>
   rawValue(form, 'ask') === '' ? undefined : detectEmailTypo(email)
 

@@ -17,7 +17,7 @@ import { getRequestTranslator, wantsJson } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import { isNonEmptyUpload } from '../request/uploads.ts'
 
-/** Whatever went wrong, as an error meant for the person at the other end. */
+/** Converts any thrown error to an `AppError` that can be shown to the client. */
 export function toAppError(error: unknown): AppError {
   if (error instanceof AppError) return error
   const { statusCode = 500 } = error as Partial<FastifyError>
@@ -28,14 +28,17 @@ export function toAppError(error: unknown): AppError {
   return new AppError('internal', 500, 'internal', { cause: error })
 }
 
-/** Logs the server's own failures. Those of an outage are counted instead of logged one by one. */
+/**
+ * Creates a function that converts an error to an `AppError` and logs it if it is a server error. Outage errors are
+ * logged with throttling.
+ */
 export function createFailureLogger(logThrottled: LogThrottle): (raw: unknown, request: FastifyRequest) => AppError {
   return (raw, request) => {
     const error = toAppError(raw)
     request.errorCode = error.code
     const write = () => request.log.error({ err: error.cause ?? raw, code: error.code }, 'request failed')
     if (error.statusCode === 503 || error.statusCode === 504) {
-      // Without a cause nothing failed: there was too much to do.
+      // An error without a cause means overload, not a failure.
       if (error.cause !== undefined) logThrottled(error.code, write)
     } else if (error.statusCode >= 500) write()
     return error
@@ -60,12 +63,15 @@ export function registerErrorPages(app: FastifyInstance, { logThrottled }: { log
 
 const isListRoute = ({ routeOptions }: FastifyRequest) => /^\/(listas\/:list|carrinho)/.test(routeOptions.url ?? '')
 
-/** Says what is missing. That may be the list itself, deleted or no longer shared while a tab had it open. */
+/**
+ * Chooses the not-found error for a list's page. The list itself may have been deleted or unshared while a tab had it
+ * open.
+ */
 async function explainNotFound(request: FastifyRequest): Promise<AppError> {
-  // `list` is not set if the URL names none.
+  // `list` is unset if the URL identifies no list.
   const { list }: Partial<FastifyRequest> = request
   if (!list || list.isForeign) return listNotAccessibleError()
-  // The status is right even if this query fails.
+  // The status is correct even if this query fails.
   const exists = await listExists(request).catch(() => true)
   if (!exists) return list.role === 'owner' ? ownListNotFoundError() : listNotAccessibleError()
   return request.routeOptions.url?.includes('/artigo/:item') ? itemNotFoundError() : notFoundError()
@@ -81,12 +87,12 @@ function getAllowedMethods(app: FastifyInstance, request: FastifyRequest): strin
 async function sendError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
   const t = getRequestTranslator(request)
   reply.status(error.statusCode).headers(error.headers)
-  // An asset that is not there comes here from outside the site, where there are no pages.
+  // A missing asset arrives here from outside the page scope, where `reply.page` does not exist.
   if (typeof reply.page !== 'function') return sendPlainError(error, request, reply)
   if (error.retryAfterSeconds !== undefined) reply.header('retry-after', error.retryAfterSeconds)
   if (wantsJson(request)) {
     reply.header('cache-control', 'no-store')
-    // Scripts send again with a fresh token, as people do with the page below.
+    // Scripts retry with a fresh token, just as users do with the resend page below.
     const freshToken = error.code === 'csrf' && !isCrossSite(request) ? { csrfToken: reply.formToken() } : {}
     return reply.send({ error: error.code, message: t(error.text, error.params), requestId: request.id, ...freshToken })
   }
@@ -115,16 +121,16 @@ async function sendError(error: AppError, request: FastifyRequest, reply: Fastif
   })
 }
 
-/** No page can hold a file for another try: it has to be chosen again, where that was done. */
+/** Returns the page of an upload form. The resend page cannot hold a file, so the user must choose it again there. */
 const findUploadPage = ({ statusCode }: AppError, request: FastifyRequest): string | undefined =>
   request.routeOptions.config.hasFileUpload && statusCode !== 404 && !isCrossSite(request)
     ? findFormPagePath(request)
     : undefined
 
-/** Where there is nothing to make a page with: the same words, and a way back. */
+/** Sends an error without using templates: minimal HTML with a link to the home page, or JSON. */
 export function sendPlainError(error: AppError, request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const t = getRequestTranslator(request)
-  // An asset that is not there may be there once this server is of the release whose page names it.
+  // Do not cache: a missing asset may exist once this server runs the release that refers to it.
   reply.code(error.statusCode).headers(error.headers).header('cache-control', 'no-store')
   if (!request.headers.accept?.includes('text/html')) {
     return reply.send({ error: error.code, message: t(error.text), requestId: request.id })
@@ -138,23 +144,23 @@ export function sendPlainError(error: AppError, request: FastifyRequest, reply: 
 
 interface ResendForm {
   action: string
-  /** How it is encoded, as the route reads it. */
+  /** The encoding that the route expects. */
   enctype: string
   fields: FormField[]
-  /** Of the form's fields, by their names. */
+  /** The submitted values of the visible fields, by name. */
   values: Record<string, string>
-  /** What the page had filled in by itself. */
+  /** The hidden fields of the original page. */
   hidden: { name: string; value: string }[]
 }
 
 /**
- * What was typed, to be sent again with one press: after an expired form, at a rate limit, or while the database is away. Null
- * where another site may have written it, undefined where sending again is no answer.
+ * Builds a form that resubmits the user's input with one click after an expired CSRF token, a rate limit or an outage.
+ * Returns null if another site may have sent the input, and undefined if resending would not help.
  */
 function buildResendForm(error: AppError, request: FastifyRequest): ResendForm | null | undefined {
   if (error.code !== 'csrf' && ![429, 503, 504].includes(error.statusCode)) return undefined
   const { form, hasFileUpload } = request.routeOptions.config
-  // What was typed in the place of a file can be held, the file cannot.
+  // Text that was entered instead of a file can be resent, but a file cannot.
   if (hasFileUpload && !(form && request.body && !Object.values(request.body).some(isNonEmptyUpload))) return undefined
   if (isCrossSite(request)) return null
   if (typeof request.body !== 'object' || request.body === null) return null

@@ -9,17 +9,22 @@ import { MAX_SHOPS } from '../../lists/shops/service.ts'
 import { Problem, type ProblemCode } from '../api/problem.ts'
 
 export interface ErrorMapEntry {
-  /** What the API answers; problem.ts has its status and texts. None where it cannot come to this. */
+  /**
+   * The API's problem code, whose status and texts are in problem.ts. Omitted if the API cannot produce this reason.
+   */
   problem?: ProblemCode
-  /** What pages answer programs, with the status 409. */
+  /** The error code that page routes send in a JSON response, with status 409. */
   error?: string
-  /** What pages tell people. */
+  /** The key of the message that pages show to users. */
   key?: MessageKey
   /** Values for the placeholders in both texts. */
   params?: MessageParams
 }
 
-/** Why a rule did nothing: what pages and the API say of it. A reason without an `error` is a page that does not exist. */
+/**
+ * Maps each reason why a service rejects an operation to its API problem code and its page error. For a reason without
+ * `error`, pages return 404.
+ */
 export const ERROR_MAP = {
   noList: { problem: 'not_found' },
   notThere: { problem: 'not_found' },
@@ -96,11 +101,14 @@ export const ERROR_MAP = {
 
 export type RejectionReason = keyof typeof ERROR_MAP
 
-/** Values for the placeholders in a problem's texts. */
+/** Returns the values for the placeholders in a problem code's texts, such as a limit. */
 export const getProblemParams = (code: ProblemCode): MessageParams =>
   Object.values<ErrorMapEntry>(ERROR_MAP).find(({ problem }) => problem === code)?.params ?? {}
 
-/** What the API answers. @param current how it is now, for who did not know */
+/**
+ * Builds the API problem for a service's rejection.
+ * @param current the resource's current state, for a client whose copy was stale
+ */
 export function problemForReason(reason: RejectionReason, current?: object): Problem {
   const { problem, params }: ErrorMapEntry = ERROR_MAP[reason]
   if (problem === undefined) throw new Error(`${reason} has no API problem code`)

@@ -8,22 +8,34 @@ import { getRequestTranslator, wantsJson } from '../request/language.ts'
 import { ERROR_MAP, type ErrorMapEntry, type RejectionReason } from './error-map.ts'
 import { type FormErrors, respond } from './respond.ts'
 
-/** What the buttons and forms of pages have in common. */
+/** Helpers shared by the handlers of page buttons and forms. */
 
-/** The key of one action. A page has a single key, so the key of an action is made of that and of what the action does. */
+/**
+ * Derives an action's idempotency key from the page's single key and the action's parameters. Returns undefined if the
+ * form has no key.
+ */
 export const formIdempotencyKey = (fields: RawForm, ...actionParts: (string | number)[]): string | undefined => {
   const operation = rawValue(fields, 'operation')
   return operation === '' ? undefined : computeDigest(operation, ...actionParts)
 }
 
-/** Only the browser's outbox names its account. Two of its tabs may send the same request, in any order with later ones. */
+/**
+ * Detects a request from the browser's outbox, the only sender of `X-Account`. Two tabs may send the same request, in
+ * any order with later ones.
+ */
 export const isFromOutbox = ({ headers }: FastifyRequest): boolean => headers['x-account'] !== undefined
 
-/** The key of a request that has one of its own, as those of the outbox do. */
+/**
+ * Returns the `operation` field unchanged, for requests that have their own idempotency key, such as those from the
+ * outbox.
+ */
 export const getRequestIdempotencyKey = (request: FastifyRequest): string | undefined =>
   rawValue(getFormBody(request), 'operation') || undefined
 
-/** Looks up the code and text of a refusal; `own` replaces the text. @throws AppError not_found */
+/**
+ * Looks up the error code and message for a rejection. `overrideKey` replaces the message.
+ * @throws AppError not_found if the reason has no page message
+ */
 function describeRejection(
   reason: RejectionReason,
   overrideKey: MessageKey | undefined
@@ -33,7 +45,10 @@ function describeRejection(
   return { error, key: overrideKey ?? key, ...(params && { params }) }
 }
 
-/** A button did nothing: people read why on the page `goTo`, programs get a 409. @throws AppError not_found */
+/**
+ * Rejects a button's action: redirects a browser to `redirectTo` with an error message, or sends 409 as JSON.
+ * @throws AppError not_found if the reason has no page message
+ */
 export function rejectAction(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -50,13 +65,16 @@ export function rejectAction(
 
 interface RejectFormOptions {
   page: (errors: FormErrors) => Promise<unknown>
-  /** The field that the reason is shown at, by its name; without one it is said of the whole form. */
+  /** The name of the field at which the error is shown. Without it, the error applies to the whole form. */
   field?: string
   key?: MessageKey
   json?: object
 }
 
-/** A form did nothing: people get it again with the reason, programs a 409. @throws AppError not_found */
+/**
+ * Rejects a form with status 409: renders it again with the error, or sends the error as JSON.
+ * @throws AppError not_found if the reason has no page message
+ */
 export function rejectForm(
   request: FastifyRequest,
   reply: FastifyReply,

@@ -4,23 +4,29 @@ import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import { createTrustedProxyCheck } from '../request/forwarded-headers.ts'
 
-/** A balancer that gives a silent server up after `timeout server` hears from this one well before that. */
+/** Well below the `timeout server` after which a load balancer drops an unresponsive server. */
 const INTERIM_INTERVAL_MS = 500
 const CHECK_INTERVAL_MS = 250
 
-/** A balancer sends it with the value `102` to ask for signs of life. nginx, Caddy and some programs take them for the answer. */
+/**
+ * A load balancer opts in to interim responses by sending this header with the value `102`. nginx, Caddy and some
+ * clients would treat them as the final response.
+ */
 const INTERIM_HEADER = 'x-carrinho-interim'
 
 const interimSent = new WeakSet<ServerResponse>()
 
-/** Whether a `102` was sent for it already: no balancer sends that request to another server any more. */
+/**
+ * Checks whether `102 Processing` has been sent for this response. After that, a load balancer cannot retry the request
+ * on another server.
+ */
 export const hasSentInterim = (response: ServerResponse): boolean => interimSent.has(response)
 
 /**
- * While a request takes long, because its database is failing over, a balancer that asks for it is sent `102 Processing` twice a
- * second. A frozen server sends nothing: so a balancer can wait for a server that waits for its database, and still give up
- * one that is dead within two seconds. Nor does one that cannot tell yet whether it alone has lost the database: once a 102
- * was passed on, balancers no longer send the request elsewhere. Only for trusted balancers: old clients of HTTP/1.0 know no 1xx.
+ * Sends `102 Processing` twice a second while a request is slow, for example during a database failover. A frozen
+ * server sends nothing, so a load balancer can wait for a live server and still drop a dead one within two seconds.
+ * Nothing is sent while it is unknown whether only this server has lost the database, because a 102 prevents a retry
+ * elsewhere. Only trusted load balancers that opt in get them: HTTP/1.0 clients do not support 1xx.
  */
 export function registerInterimResponses(
   app: FastifyInstance,
@@ -28,7 +34,7 @@ export function registerInterimResponses(
 ): void {
   if (config.trustProxy.length === 0) return
   const isBalancer = createTrustedProxyCheck(config.trustProxy)
-  /** Those that are being answered, and when each is next due for a sign. */
+  /** The responses in progress, each with the time at which its next interim response is due. */
   const pending = new Map<ServerResponse, number>()
 
   app.addHook('onRequest', (request, reply, done) => {
@@ -41,7 +47,7 @@ export function registerInterimResponses(
     }
     done()
   })
-  // After a 102 the balancer cannot retry, and would replace a 504 with its own error page.
+  // After a 102 the load balancer cannot retry, and would replace a 504 with its own error page.
   app.addHook('onSend', (_request, reply, payload, done) => {
     if (reply.statusCode === 504 && hasSentInterim(reply.raw)) reply.status(503)
     done(null, payload)

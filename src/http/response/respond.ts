@@ -12,47 +12,50 @@ import {
 } from '../request/cookies.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
 
-/** What is wrong with a form, in the reader's language. */
+/** A form's validation errors, translated into the user's language. */
 export interface FormErrors {
-  /** By the fields' names. */
+  /** Messages by field name. */
   errors: Record<string, string>
   formError: string | null
 }
 
 export const NO_ERRORS: FormErrors = { errors: {}, formError: null }
 
-/** There is something to see. Without `json` programs get the page. */
+/** A page to show. Without `json`, JSON clients get the page too. */
 interface PageOutcome {
   page: () => Promise<unknown>
   json?: () => unknown
 }
 
-/** Something was done: people go on to a page. Without `json` programs do, too. */
+/** A successful action, after which browsers are redirected. Without `json`, JSON clients are redirected too. */
 interface RedirectOutcome {
   redirectTo: string
   flash?: Flash
-  /** The answer to programs, and its status where that is not 200. */
+  /** The body of the JSON response. Its `status` defaults to 200. */
   json?: object
   status?: number
 }
 
-/** Nothing was done: people get the form again, and are told why. */
+/** A rejected action. Browsers get the form again with the errors. */
 interface RejectedOutcome {
   status: number
-  /** A stable code for programs. */
+  /** A stable error code for JSON responses. */
   error: string
   errors?: FieldErrors
-  /** What is wrong with the form as a whole. */
+  /** An error that applies to the whole form. */
   message?: string | undefined
   retryAfterSeconds?: number
-  /** What programs get beside it. */
+  /** Extra members for the JSON response. */
   json?: object
   page: (errors: FormErrors) => Promise<unknown>
 }
 
 type RouteOutcome = PageOutcome | RedirectOutcome | RejectedOutcome
 
-/** Answers a request: HTML for people, JSON for programs. A handler returns what this returns. */
+/**
+ * Sends a handler's outcome as HTML, a redirect or JSON, depending on what the client accepts. The handler must return
+ * the result.
+ */
 export function respond(request: FastifyRequest, reply: FastifyReply, outcome: RouteOutcome): unknown {
   const isJson = wantsJson(request)
   if ('error' in outcome) return sendRejection(request, reply, outcome, isJson)
@@ -80,7 +83,7 @@ function sendRejection(
   const fields = translateErrors(request, errors)
   if (!isJson) return page({ errors: fields, formError: message })
   reply.header('cache-control', 'no-store')
-  // Programs send again with a fresh token, as people do with the form that they get.
+  // Include a fresh CSRF token for the retry, as the re-rendered form would.
   return reply.send({
     error,
     message: message ?? Object.values(fields)[0] ?? '',
@@ -90,7 +93,7 @@ function sendRejection(
   })
 }
 
-/** Field errors in the reader's language, as the templates and JSON answers carry them. */
+/** Translates field errors into the user's language, for templates and JSON responses. */
 function translateErrors(request: FastifyRequest, errors: FieldErrors): Record<string, string> {
   const t = getRequestTranslator(request)
   const texts: Record<string, string> = {}
@@ -107,7 +110,10 @@ declare module 'fastify' {
   }
 }
 
-/** A button beside a message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a token and a key. */
+/**
+ * A button beside a flash message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a CSRF
+ * token and an idempotency key.
+ */
 export interface FlashAction extends MessageDescriptor {
   path: string
   name: string
@@ -116,18 +122,18 @@ export interface FlashAction extends MessageDescriptor {
 
 export interface Flash extends MessageDescriptor {
   kind: 'success' | 'info' | 'error'
-  /** The change that was made, and where it can be taken back. */
+  /** The version of the change that was made, and the path that undoes it. */
   undo?: { path: string; version: number }
-  /** What else one may want to do now; scripts get it as `action` in the answer. */
+  /** A follow-up action to offer. JSON responses carry it as `action`. */
   action?: FlashAction
 }
 
-/** Messages for the next page, in a signed cookie: any web server may be the one that shows it. */
+/** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */
 export function registerFlashMessages(app: FastifyInstance, { config }: { config: Config }): void {
   app.decorate('flashSigner', createSigner(deriveSigningKeys('flash', config.sessionSecrets)))
 }
 
-/** A message's button as pages and scripts have it. */
+/** Converts a flash message's button to the translated form that templates and scripts use. */
 export const translateFlashAction = (t: Translate, action: FlashAction) => {
   const { path, name, value } = action
   return { text: translateMessage(t, action), path, name, value }
@@ -138,14 +144,17 @@ export function setFlash(reply: FastifyReply, flash: Flash): void {
   setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, FLASH_MAX_AGE_SECONDS)
 }
 
-/** The message, once. One that none of our secrets signed is another site's on this host, and stays. */
+/**
+ * Returns the pending flash message and clears its cookie. A cookie without a valid signature belongs to another site
+ * on this host, and is left alone.
+ */
 export function takeFlash(request: FastifyRequest, reply: FastifyReply): Flash | undefined {
   for (const value of trustedCookieValues(request, FLASH_COOKIE)) {
     const [text = '', signature = ''] = value.split('.')
     if (request.server.flashSigner.findSigningKey(text, signature) === undefined) continue
     clearCookie(reply, FLASH_COOKIE)
     const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as Flash
-    // An older release may have signed it, and known other messages.
+    // An older release may have signed it, with message keys that no longer exist.
     const messages = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
     return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined
   }

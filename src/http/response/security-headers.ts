@@ -1,8 +1,8 @@
 import type { Config } from '../../config/config.ts'
 
 /**
- * On every answer: everything a page uses comes from here, nothing runs inline, nobody frames it, and no page asks for the
- * camera or the like. Constants, so a table of them and no library: @fastify/helmet makes them anew for each answer.
+ * Headers for every response: same-origin resources only, no inline scripts, no framing, and no access to the camera or
+ * similar devices. A constant table is used because @fastify/helmet rebuilds the headers for each response.
  */
 export const SECURITY_HEADERS = {
   'content-security-policy':
@@ -11,7 +11,7 @@ export const SECURITY_HEADERS = {
   'cross-origin-resource-policy': 'same-origin',
   'permissions-policy':
     'accelerometer=(), camera=(), display-capture=(), geolocation=(), gyroscope=(), magnetometer=(), microphone=(), midi=(), payment=(), usb=()',
-  // Not no-referrer: with that, browsers send `Origin: null` with the site's own forms.
+  // Not no-referrer, which makes browsers send `Origin: null` with the site's own forms.
   'referrer-policy': 'same-origin',
   'x-content-type-options': 'nosniff',
   'x-frame-options': 'DENY'
@@ -19,7 +19,7 @@ export const SECURITY_HEADERS = {
 
 const YEAR_SECONDS = 365 * 24 * 60 * 60
 
-/** For answers over TLS: what a browser shall remember of it. */
+/** The `Strict-Transport-Security` header for each HSTS setting. It is sent only over TLS. */
 export const HSTS_HEADER_VALUES: Record<Config['hsts'], string | undefined> = {
   off: undefined,
   on: `max-age=${YEAR_SECONDS}`,

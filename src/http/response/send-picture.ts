@@ -1,11 +1,11 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
-/** Whatever it is, it runs nothing and is nothing but a picture. */
+/** These headers make a browser treat the content only as a picture and never execute it. */
 const PICTURE_HEADERS = {
   'content-type': 'image/jpeg',
   'content-security-policy': "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox",
   'content-disposition': 'inline; filename="carrinho.jpg"',
-  // Revalidated each time, so that a former member loses access. A matching ETag saves reading the file.
+  // Revalidated on every use, so that a former member loses access. A matching ETag avoids reading the file.
   'cache-control': 'private, no-cache',
   'accept-ranges': 'bytes'
 }
@@ -13,8 +13,8 @@ const PICTURE_HEADERS = {
 export const formatPictureEtag = (hash: string): string => `"${hash}"`
 
 /**
- * A picture that its owner asked for, or the part of it that is wanted. Where it has nothing of that, `tooFar` may throw; it
- * is told the Content-Range.
+ * Sends a JPEG, or the requested byte range of it. For an unsatisfiable range it sends 416, unless
+ * `onUnsatisfiableRange` throws. That callback receives the `Content-Range` value.
  */
 export function sendJpeg(
   request: FastifyRequest,
@@ -39,7 +39,7 @@ export function sendJpeg(
   return reply.send(toBuffer(content.subarray(byteRange.from, byteRange.to + 1)))
 }
 
-/** Answers 304: the browser has this picture already. */
+/** Sends 304 for a picture that the browser has already cached. */
 export const sendPictureNotModified = (reply: FastifyReply, hash: string): FastifyReply => {
   const { 'content-type': _, ...headers } = PICTURE_HEADERS
   return reply
@@ -50,7 +50,10 @@ export const sendPictureNotModified = (reply: FastifyReply, hash: string): Fasti
 
 const toBuffer = ({ buffer, byteOffset, length }: Uint8Array) => Buffer.from(buffer, byteOffset, length)
 
-/** One range, both ends included; `none`: it has nothing of that. Undefined, for several or for what is none: send it whole. */
+/**
+ * Parses a single byte range, with both ends inclusive. Returns `none` if it is unsatisfiable, and undefined for
+ * several ranges or an invalid header, which means sending the whole file.
+ */
 function parseRange(header: string, size: number): { from: number; to: number } | 'none' | undefined {
   const [, first, last] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(header.trim()) ?? []
   if (first === undefined || last === undefined || (first === '' && last === '')) return undefined

@@ -17,7 +17,7 @@ const getStatus = (code: string | undefined): 400 | 408 | 431 => {
 const ERROR_BODIES = {
   400: { error: 'bad_request' },
   408: { error: 'too_slow' },
-  // Whoever sees this in a browser can do something about it, and nobody else can.
+  // Only the browser's user can fix this, so the response explains how.
   431: {
     error: 'headers_too_large',
     message: 'The headers of this request are too large. In a browser: delete the cookies of this host.'
@@ -30,14 +30,17 @@ interface SocketErrorDeps {
   logThrottled: LogThrottle
 }
 
-/** What Node refuses before there is a request: one that came too slowly, is too large in its headers, or is no HTTP. */
+/**
+ * Responds to a request that Node rejects before routing: one that is too slow, has oversized headers, or is not valid
+ * HTTP.
+ */
 export function handleSocketError(
   error: ClientError,
   socket: Socket,
   { serverName, log, logThrottled }: SocketErrorDeps
 ): void {
   if (error.code === 'ECONNRESET' || socket.destroyed) return
-  // Browsers open connections ahead, and would take an answer for that of the request they send next.
+  // Browsers open connections in advance, and would treat a response here as the response to their next request.
   if (socket.bytesRead === 0) {
     socket.destroy()
     return
@@ -45,7 +48,7 @@ export function handleSocketError(
   const status = getStatus(error.code)
   const fields = { status, code: error.code, address: socket.remoteAddress }
   logThrottled(`${status} ${error.code}`, () => log.info(fields, 'rejected request at the socket level'))
-  // After the head of another answer it would be taken for a part of that.
+  // Once another response's headers are sent, this response would be read as part of it.
   const pendingResponse = (socket as Socket & { _httpMessage?: OutgoingMessage })._httpMessage
   if (!socket.writable || pendingResponse?.headersSent) {
     socket.destroy()

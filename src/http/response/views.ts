@@ -24,7 +24,10 @@ import { type Flash, takeFlash, translateFlashAction } from './respond.ts'
 
 declare module 'fastify' {
   interface FastifyReply {
-    /** A page of views/ as HTML, with what every page needs beside `data`; to be returned from a handler. */
+    /**
+     * Renders a template from views/ with `data` and the variables that every page needs. The handler must return the
+     * result.
+     */
     page(name: PageName, data?: Record<string, unknown>): Promise<string>
   }
 }
@@ -71,7 +74,6 @@ export type PageName =
   | 'site/index'
   | 'site/server'
 
-/** How templates are written. */
 export const NUNJUCKS_OPTIONS = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
 
 export const VIEWS_FOLDER = resolveReleasePath('views')
@@ -98,17 +100,17 @@ export async function registerViews(
           if (hashed === undefined) throw new Error(`no such asset: ${name}`)
           return `/static/${hashed}`
         })
-        // None is read later, when the storage of the release's folder may stand still. Each is compiled when a page is first
-        // made of it: all of them would be much of a server's start, and whether they compile is for the tests.
+        // Load all templates now, because the release directory's storage may hang later. Each is compiled on first
+        // use: compiling all of them would slow start-up, and the tests check that they compile.
         for (const file of listTemplates()) env.getTemplate(file)
       }
     }
   })
 
-  // The login starts on the host that the provider returns to, as its cookie is kept for that host.
+  // The login starts on the host that the provider redirects back to, because its cookie is stored for that host.
   const openId = config.openId ? { name: config.openId.name, url: `${config.openId.siteUrl}/login/openid` } : null
 
-  // A browser asks for it before it has read any of the page.
+  // Lets the browser request the stylesheet before it parses the page.
   const preload = `</static/${assetNames.get('main.css')}>; rel=preload; as=style`
 
   app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
@@ -141,7 +143,7 @@ export async function registerViews(
   })
 }
 
-/** A message with its buttons; that for undoing is the last one. */
+/** Translates a flash message and its buttons for the template. The undo button comes last. */
 function toFlashView(flash: Flash, t: Translate) {
   const { kind, undo, action } = flash
   const actions = [
@@ -165,10 +167,10 @@ const languageChoices = perLanguage(current =>
   SUPPORTED_LANGUAGES.map(code => ({ code, name: languageNames[code], current: code === current }))
 )
 
-/** Where the page being answered can be asked for again; the answer to a POST has its form's page. */
+/** Returns a path at which the current page can be requested again with GET. For a POST, that is its form's page. */
 function getPagePath(request: FastifyRequest): string {
   const { method, url, server, routeOptions } = request
-  // A route's own path leads there; only what was added to it has to be looked at.
+  // A URL that equals the route's own path is safe. Any other must be validated.
   if (method === 'GET') return url === routeOptions.url ? url : (toSafeLocalPath(url) ?? '/')
   const page = findFormPagePath(request)
   if (page !== undefined) return page

@@ -10,26 +10,27 @@ import { createHistoryLimiter, HistoryLimitReached } from './history-limit.ts'
 import { type LockedList, listWriter } from './list-writer.ts'
 
 export interface ChangeRequest {
-  /** The account that makes the change, which need not be the owner of the list. The key is this account's. */
+  /** The account that requests the change, which need not own the list. The idempotency key belongs to this account. */
   actorId: number
   /** The idempotency key, at most 43 characters. */
   key: string
-  /** A digest of all that was asked, 43 characters. */
+  /** A digest of the request's parameters, 43 characters. */
   digest: string
   at: number
 }
 
-/** A change as it was made. */
+/** A change that has been written to the change log. */
 export interface RecordedChange {
   listId: number
-  /** Its number on that list. */
+  /** The list's version after the change. */
   version: number
   detail: ChangeDetail
 }
 
 /**
- * `done`: this request made the change. `already`: the same request made it earlier. `reused`: the key was used for another
- * request. `noList`: there is no such list. In the last two cases nothing was done.
+ * The outcome of a change request. `done`: this request applied the change. `already`: an identical earlier request
+ * applied it. `reused`: the idempotency key was used for a different request. `noList`: the list does not exist. In the
+ * last two cases nothing changed.
  */
 export type ChangeOutcome<Rejection extends { status: string } = never> =
   | ({ status: 'done' | 'already' } & RecordedChange)
@@ -37,30 +38,39 @@ export type ChangeOutcome<Rejection extends { status: string } = never> =
   | { status: 'noList' }
   | Rejection
 
-/** What a rule did, to be recorded as a change. */
+/** Describes what an operation did to a list, before it is written to the change log. */
 export interface ChangeDraft {
   kind: ChangeKind
   detail: ChangeDetail
-  /** The additions as they were asked for, before any was merged into an existing item. */
+  /** The additions as requested, before any was merged into an existing item. */
   added?: readonly ItemContent[]
-  /** Neither counted nor refused by the daily limit of history: an undo of anything but an undo, or an inheritance. */
+  /**
+   * Exempts the change from the daily history limit. Set for an undo of anything but an undo, and for inheriting a list
+   * from a deleted account.
+   */
   isExempt?: boolean
 }
 
-/** A change that was made to a list. `detail.pair` names the other list of a move. */
+/** A committed change, as passed to change listeners. For a move, `detail.pair` identifies the other list. */
 export interface ListChangeEvent extends RecordedChange, Required<Omit<ChangeDraft, 'isExempt'>> {
-  /** The account that made it. */
+  /** The account that requested the change. */
   actorId: number
 }
 
-/** Called after a change is committed. It must return at once, as the request is still waiting. */
+/** Called after a change is committed. A listener must return immediately, because the request is still waiting. */
 type ChangeListener = (change: ListChangeEvent) => void
 
-/** Keys that browsers make fit their column. A program may send a longer one, of which the digest is stored. */
+/**
+ * Returns an idempotency key in the form that is stored. Browsers' keys fit the column; a longer key from an API client
+ * is hashed.
+ */
 const toStoredKey = (operation: string): string =>
   /^[\w-]{1,42}$/.test(operation) ? operation : computeDigest(operation)
 
-/** A request for a change. Without a key it gets a new one; `all` is what it asks for, of which a digest is stored. */
+/**
+ * Creates a change request with a digest of `digestParts`, the request's parameters. Generates an idempotency key if
+ * none is given.
+ */
 export const createChangeRequest = (
   actorId: number,
   key: string | undefined,
@@ -80,24 +90,30 @@ export interface Precondition {
 export const isStale = ({ ifVersions }: Precondition, version: number): boolean =>
   ifVersions !== undefined && !ifVersions.includes(version)
 
-/** The versions as `askedBy` takes them. Where any version will do, there is nothing to add to the digest. */
+/** Returns the precondition's versions as digest input for `createChangeRequest`; empty if any version is accepted. */
 export const preconditionDigestParts = ({ ifVersions }: Precondition): string[] =>
   ifVersions === undefined ? [] : [ifVersions.join()]
 
 /**
- * The word for an action in the digest of a request. Pages and the API have words of their own, and have to
- * keep them: while servers change to another release, a request may reach an old one and its repetition a new one.
+ * Overrides the action's name in a request's idempotency digest. Pages and the API use different verbs, which must not
+ * change: during a rolling upgrade, a request may reach an old server and its retry a new one.
  */
 export interface DigestVerb {
   verb?: string
 }
 
-/** Done, by this request or an earlier one; `version` names the change, to take it back. */
+/**
+ * The result of a change that this request or an identical earlier one applied. `version` identifies the change for an
+ * undo.
+ */
 export type ChangeApplied<Extra = object> = { status: 'done' | 'already'; listId: number; version: number } & Extra
-/** Nothing was done, and the key is free. */
+/** The result of a request that changed nothing and did not consume its idempotency key. */
 export type ChangeRejected = { status: 'reused' } | { status: 'noList' }
 
-/** Turns an outcome into a rule's result: the change's version with `more`, or the refusal as it is. */
+/**
+ * Converts a change outcome into a service result: the list id and version plus the fields from `getExtra`, or the
+ * rejection unchanged.
+ */
 export function toChangeResult<R extends { status: string }, Extra = object>(
   outcome: ChangeOutcome<R>,
   getExtra: (change: RecordedChange) => Extra = () => ({}) as Extra
@@ -109,7 +125,7 @@ export function toChangeResult<R extends { status: string }, Extra = object>(
 
 const REUSED = { status: 'reused' } as const
 const MAX_APPLY_ATTEMPTS = 5
-/** Found out in a transaction: the key is there already. */
+/** Rolls back a transaction that finds its idempotency key already recorded. */
 class KeyAlreadyUsed extends Rollback {}
 
 const CHANGE_COLUMNS = {
@@ -134,21 +150,26 @@ const findByKey = async (db: Db, accountId: number, key: string) => {
   return found
 }
 
-/** Whether this account has made a change with this idempotency key. */
+/** Returns whether the account has already recorded a change with this idempotency key. */
 export const isIdempotencyKeyUsed = async (db: Db, accountId: number, key: string): Promise<boolean> =>
   (await findByKey(db, accountId, toStoredKey(key))) !== undefined
 
-/** `changes`: every write on a list, numbered, once for each key. @param historyLimitBytes how much an account may write in a day */
+/**
+ * Creates the queries for the change log, `changes`, which records every write to a list with a version, once per
+ * idempotency key.
+ * @param historyLimitBytes how many bytes of history an account may write per day
+ */
 export function changeQueries(historyLimitBytes: number) {
   const countUsage = createHistoryLimiter(historyLimitBytes)
 
-  /** Runs `make` at most once for a key, however often the request or its transaction is repeated. */
+  /** Commits `apply` at most once per idempotency key, however often the request or its transaction is retried. */
   const applyOnce = async <R extends { status: string }>(
     db: DbSession,
     { actorId, key, digest }: ChangeRequest,
     apply: () => Promise<RecordedChange>
   ): Promise<ChangeOutcome<R>> => {
-    // A duplicate other than the key, such as an id that Galera gave out twice (see listRows.open), is worth another try.
+    // Retry on any duplicate other than the idempotency key, such as an id that Galera assigned twice (see
+    // listWriter.lock).
     const applyWithRetry = async (attemptsLeft = MAX_APPLY_ATTEMPTS): Promise<RecordedChange> => {
       try {
         return await apply()
@@ -170,16 +191,19 @@ export function changeQueries(historyLimitBytes: number) {
           return error.outcome as ChangeOutcome<R>
         }
         if (existing.digest !== digest) return REUSED
-        // Found after a try of our own whose answer was lost: this request did it.
+        // If an earlier attempt of this request lost its response, then this request applied the change.
         return { status: maybeDone ? 'done' : 'already', ...toRecordedChange(existing) }
       }
     })
-    // This answer rests on another request's commit, which must be as durable as our own before we report it.
+    // This outcome depends on another request's commit, which must be as durable as our own before we report it.
     if (outcome.status !== 'done') await db.awaitDurability()
     return outcome
   }
 
-  /** The outcome of an earlier request with this key, if any. `digest` is called only then, as it may be costly. */
+  /**
+   * Returns the outcome of an earlier request with this idempotency key, if any. `getDigest` is called only then, as it
+   * may be costly.
+   */
   const findEarlierOutcome = async (
     db: DbSession,
     { actorId, key }: Pick<ChangeRequest, 'actorId' | 'key'>,
@@ -192,7 +216,7 @@ export function changeQueries(historyLimitBytes: number) {
     return { status: 'already', ...toRecordedChange(existing) }
   }
 
-  /** Writes down what was done to a list, in its transaction. */
+  /** Writes a change to the change log, in the transaction that applied it. */
   const recordChange = async (
     db: DbSession,
     tx: Db,
@@ -229,8 +253,8 @@ export function changeQueries(historyLimitBytes: number) {
   }
 
   /**
-   * Changes lists in one transaction: `unit` does it, and writes each change down with `write`. It may throw CalledOff with an
-   * outcome of its own: then nothing was done, and the key stays unused.
+   * Changes one or more lists in a transaction. `work` applies the changes and logs each with `recordChange`. If it
+   * throws `Rollback` with its own outcome, nothing changes and the idempotency key stays unused.
    */
   const applyToLists = async <Rejection extends { status: string } = never>(
     db: DbSession,
@@ -263,7 +287,7 @@ export function changeQueries(historyLimitBytes: number) {
     findEarlierOutcome,
     applyToLists,
 
-    /** `compose` for one list, which is locked before `unit` runs. */
+    /** Runs `applyToLists` for a single list, which is locked before `work` runs. */
     applyToList: <Rejection extends { status: string } = never>(
       db: DbSession,
       changeRequest: ChangeRequest,
@@ -276,8 +300,8 @@ export function changeQueries(historyLimitBytes: number) {
       }),
 
     /**
-     * Calls `listener` once after each change; a repeated request makes none.
-     * @param report gets what the listener throws, as the change is made all the same
+     * Registers a listener that is called once after each change, but not for a retried request.
+     * @param onError receives errors that the listener throws; the change stays committed
      */
     listen(listener: ChangeListener, onError: (error: unknown) => void = () => {}): void {
       listeners.push({ listener, onError })

@@ -4,12 +4,12 @@ import type { ItemRef } from '../ids.ts'
 /** An item's fields, without its id, list and version. */
 export type ItemContent = Pick<typeof items.$inferSelect, keyof typeof ITEM_CONTENT_COLUMNS> & { thousandths: number }
 
-/** What a change did to one item: only what changed of it. */
+/** The effect of a change on one item. `before` and `after` hold only the fields that changed. */
 export interface ItemChange {
   id: number
-  /** Null: it was not there. */
+  /** Null if the change added the item. */
   before: Partial<ItemContent> | null
-  /** Null: it is no longer there. */
+  /** Null if the change removed the item. */
   after: Partial<ItemContent> | null
 }
 
@@ -20,28 +20,34 @@ export interface ListContent {
   removedAt: number | null
 }
 
-/** What a change did, as `changes.detail` keeps it. */
+/** The description of a change, stored as JSON in `changes.detail`. Its property names must not change. */
 export interface ChangeDetail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
-  /** A change of role; null means not on the list. For the name @see historyStore.fillMemberNames */
+  /**
+   * A change of a member's role; null means not a member. The name is filled in on reading. @see
+   * historyQueries.fillMemberNames
+   */
   member?: { id: number; name: string; before: ListRole | null; after: ListRole | null }
-  /** An undo has `undoes` for one version, `since` for everything after a version, and both for a run of ticks. */
+  /**
+   * Identifies what an undo reverted: `undoes` alone for one version, `since` alone for everything after a version, and
+   * both for a run of ticks.
+   */
   undoes?: number
   since?: number
   /** Set on a redo: an undo of an undo. */
   again?: true
-  /** Of a move: the same change on the other list. */
+  /** For a move, the matching change on the other list. */
   pair?: { listId: number; version: number }
-  /** For each addition, the index in `items` of the item that it became. Absent if each became its own. */
+  /** For each addition, the index in `items` of the item that it became. Absent if each became a separate item. */
   each?: number[]
-  /** The additions whose item was on the list already, and kept its quantity. A retry reports them again. */
+  /** The additions whose item was already on the list and kept its quantity. A retry reports them again. */
   present?: PresentItem[]
-  /** Of a copy: the list that it was copied from. */
+  /** For a copy, the id of the source list. */
   from?: number
-  /** The ids of all lists of an import, on the change that made the last one. */
+  /** The ids of all lists of an import, set on the change that created the last list. */
   imported?: number[]
-  /** Fields that an edit left alone, because somebody else had changed them. */
+  /** Fields that an edit left unchanged, because another user had changed them. */
   conflicts?: EditConflict[]
 }
 
@@ -58,7 +64,7 @@ export interface EditConflict {
   yours: string | number | boolean
 }
 
-/** What release 0.2.0 kept of an item. */
+/** The detail that release 0.2.0 stored for an added or removed item. */
 interface LegacyItemDetail {
   type: string
   quantity: number
@@ -72,7 +78,7 @@ interface StoredChange {
   detail: string | null
 }
 
-/** A change's `detail`, also where another release wrote it. */
+/** Parses the stored `detail` of a change, including the formats that older releases wrote. */
 export function parseChangeDetail({ kind, itemId, detail }: StoredChange): ChangeDetail {
   if (detail === null) return { items: [] }
   const parsed = JSON.parse(detail) as ChangeDetail | LegacyItemDetail
@@ -99,23 +105,28 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   return { ...parsed, items: parsed.items.map(item => ({ ...item, id: item.id ?? itemId })) }
 }
 
-/** The detail of a change of role. Older releases expect a name, so it has an empty one. */
+/**
+ * Builds the detail for a change of a member's role. The name is empty, and only present because older releases expect
+ * it.
+ */
 export const buildMemberChangeDetail = (id: number, before: ListRole | null, after: ListRole | null): ChangeDetail => ({
   items: [],
   member: { id, name: '', before, after }
 })
 
-/** Whether the item really changed. A change also lists items that were as requested already. */
+/** Returns whether the item really changed. A change also lists items that were already in the requested state. */
 export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   before === null ||
   after === null ||
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
-/** Turns changes round, so that doing them undoes the given ones. */
+/**
+ * Swaps `before` and `after`, so that applying the result undoes the given changes. Drops entries that changed nothing.
+ */
 export const invertItemChanges = (items: readonly ItemChange[]): ItemChange[] =>
   items.filter(isEffectiveChange).map(({ id, before, after }) => ({ id, before: after, after: before }))
 
-/** Sets `items` back to what they were before a change. */
+/** Reverts `items` in place to their state before a change. */
 export function revertChanges(items: Map<number, ItemContent>, changed: readonly ItemChange[]): void {
   for (const { id, before, after } of changed) {
     const current = items.get(id)
@@ -125,7 +136,7 @@ export function revertChanges(items: Map<number, ItemContent>, changed: readonly
   }
 }
 
-/** What differs between two; undefined where nothing does. */
+/** Returns the old and new values of the fields that differ, or undefined if none does. */
 export function diffItemContent(
   before: Partial<ItemContent>,
   after: Partial<ItemContent>
@@ -140,17 +151,17 @@ export function diffItemContent(
 const collectItemRefs = ({ items }: ChangeDetail): Set<ItemRef | null | undefined> =>
   new Set(items.flatMap(({ id, before, after }) => [id, before?.uid ?? after?.uid]))
 
-/** Those of `refs` that a change found. */
+/** Returns the item ids or uids among `refs` that appear in a change's detail. */
 export function filterFoundRefs<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
   const found = collectItemRefs(detail)
   return refs.filter(ref => found.has(ref))
 }
 
-/** Those of `refs` that a change did not find. */
+/** Returns the item ids or uids among `refs` that do not appear in a change's detail. */
 export function filterMissingRefs<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
   const found = collectItemRefs(detail)
   return refs.filter(ref => !found.has(ref))
 }
 
-/** The one item that a change is about. */
+/** Returns the item id of a change that concerns a single item. */
 export const getChangedItemId = ({ detail }: { detail: ChangeDetail }): number => (detail.items[0] as ItemChange).id

@@ -7,17 +7,25 @@ import { GUEST_ACTOR_ID } from '../access.ts'
 
 export const HISTORY_USAGE_WINDOW_MS = 24 * 60 * 60_000
 
-/** What a change takes up besides its detail: the other columns and the indexes. */
+/** The storage that a change needs in addition to its detail: the other columns and the indexes. */
 const ROW_OVERHEAD_BYTES = 250
-/** A server records and checks an account's usage after this many bytes, so that an ordinary write costs no statement. */
+/**
+ * A server records and checks an account's usage only after this many bytes, so that an ordinary write needs no extra
+ * statement.
+ */
 const FLUSH_THRESHOLD_BYTES = 128 * 1024
-/** Accounts whose unrecorded bytes a server remembers. Beyond that it forgets those that wrote least recently. */
+/**
+ * How many accounts' unrecorded bytes a server tracks. Beyond that, it evicts the accounts that wrote least recently.
+ */
 const MAX_TRACKED_ACCOUNTS = 20_000
 
-/** These stop at the limit. Edits, ticks and deletions go on up to twice as much, so that a list stays usable. */
+/**
+ * The kinds of change that stop at the limit. Edits, ticks and deletions are allowed up to twice the limit, so that a
+ * list stays usable.
+ */
 const GROWING_KINDS: readonly ChangeKind[] = ['add', 'copy', 'move', 'make', 'picture', 'undo']
 
-/** The account has written as much history as it may in a day. */
+/** Thrown when an account has reached its daily limit of history bytes. */
 export class HistoryLimitReached extends Rollback {
   readonly retryAfterSeconds: number
 
@@ -29,7 +37,7 @@ export class HistoryLimitReached extends Rollback {
 
 interface HistoryWrite {
   actorId: number
-  /** The owner of the list. The guests of all lists of an owner share one allowance, apart from the owner's. */
+  /** The list's owner. The guests of all of an owner's lists share one quota, separate from the owner's. */
   ownerId: number
   kind: ChangeKind
   /** The size of the change's detail. */
@@ -38,8 +46,9 @@ interface HistoryWrite {
 }
 
 /**
- * Returns a function that counts a change, in its transaction, against the daily limit of whoever makes it. It throws
- * HistoryLimitReached if earlier changes have used the limit up, so a single change is never too large. A limit of 0 is none.
+ * Creates a function that counts a change, in its transaction, against its author's daily history limit. The function
+ * throws HistoryLimitReached only if earlier changes have used up the limit, so a single change is never too large. A
+ * limit of 0 disables it.
  */
 export function createHistoryLimiter(limitBytes: number): (tx: Db, write: HistoryWrite) => Promise<void> {
   const unrecorded = new Map<string, number>()

@@ -8,12 +8,12 @@ import { resolveThousandths, toLegacyQuantity } from '../items/quantity.ts'
 import { dropConflictingUids } from '../items/uids.ts'
 import { type ItemChange, type ItemContent, isEffectiveChange, type ListContent } from './diff.ts'
 
-/** An item as it is read from a list. */
+/** An item read from a list, with its id and version. */
 export interface Item extends ItemContent {
   id: number
-  /** The number of the change that last touched it. */
+  /** The version of the change that last modified the item. */
   version: number
-  /** The quantity rounded up, as the guide's table stores it. */
+  /** The quantity rounded up to a whole number, as the legacy column stores it. */
   quantity: number
 }
 
@@ -30,7 +30,7 @@ export const toItem = (row: Pick<typeof items.$inferSelect, keyof typeof itemCol
   thousandths: resolveThousandths(row)
 })
 
-/** The fields of an item that a change records. */
+/** Picks the fields of an item that a change records. */
 export const toItemContent = ({
   uid,
   type,
@@ -47,7 +47,7 @@ export const indexContentsById = (listItems: readonly Item[]): Map<number, ItemC
 
 export type ListRow = typeof lists.$inferSelect
 
-/** Stands in for an account's first list, which gets its row with its first change. */
+/** Builds a placeholder row for an account's first list, which gets its real row with its first change. */
 export const placeholderFirstList = (accountId: number): ListRow => ({
   id: 0,
   ownerId: accountId,
@@ -60,15 +60,15 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
   isTemplate: 0
 })
 
-/** The fields of a list that a change records. */
+/** Picks the fields of a list that a change records. */
 export const toListContent = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListContent => ({
   ...{ name, putAwayAt, removedAt },
   isTemplate: isTemplate === 1
 })
 
-/** A list in a transaction which has raised its version, so that nobody else changes it meanwhile. */
+/** A list that the current transaction has locked by incrementing its version. */
 export interface LockedList extends ListRow {
-  /** The `listId` of its items: 0 for a first list, else the list's id. */
+  /** The `listId` of the list's items: 0 for a first list, otherwise the list's id. */
   itemListId: number
 }
 
@@ -78,7 +78,7 @@ export const withItemListId = (list: ListRow): LockedList => ({
 })
 
 const MAX_FIRST_LIST_ATTEMPTS = 5
-/** Rows in one INSERT: few enough to stay well within a statement's deadline. */
+/** The number of rows per INSERT, small enough to stay well within the statement timeout. */
 const INSERT_BATCH_SIZE = 500
 
 const toListColumns = ({ ownerId, itemListId }: LockedList) => ({ accountId: ownerId, listId: itemListId })
@@ -107,15 +107,16 @@ async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<v
   for (const chunk of splitIntoChunks(rows, INSERT_BATCH_SIZE)) await tx.insert(items).values(chunk)
 }
 
-/** Conditions that together select these items of a list, one for each statement. */
+/** Builds conditions that together select these items of a list, one per statement. */
 const chunkConditions = (list: LockedList, ids: readonly number[]): (SQL | undefined)[] =>
   splitIntoChunks(ids).map(chunk => and(inArray(items.id, padToPowerOfTwo(chunk)), isOnList(list)))
 
-/** What a change does to the rows of a list and its items, in its transaction. */
+/** Queries that lock a list and read or write its rows and items, within a change's transaction. */
 export const listWriter = {
   /**
-   * Locks the lists by raising their versions. All are locked before any is read, so that the reads see every earlier change.
-   * @throws CalledOff if a list does not exist, or the actor may not write on it
+   * Locks the lists by incrementing their versions. All are locked before any is read, so that the reads see every
+   * earlier change.
+   * @throws `Rollback` if a list does not exist, or the actor may not write to it
    */
   async lock(tx: Db, refs: readonly ListRef[], at: number): Promise<LockedList[]> {
     const numericId = ({ id }: ListRef) => (isFirstList(id) ? 0 : id)
@@ -124,11 +125,12 @@ export const listWriter = {
       const isWritable = and(matchesList(ref), canWriteList(tx, ref))
       return (await tx.update(lists).set(incremented).where(isWritable)).affectedRows > 0
     }
-    // In one order, so that two who need the same lists do not wait for each other.
+    // Lock in a fixed order, so that two transactions that need the same lists cannot deadlock.
     for (const ref of refs.toSorted((a, b) => a.ownerId - b.ownerId || numericId(a) - numericId(b))) {
       let isLocked = await incrementVersion(ref)
-      // When Galera's membership changes a node may give out a number that is taken, and an INSERT of what is new only does
-      // not say so. The next number is free. https://mariadb.com/kb/en/galera-cluster-system-variables/#wsrep_drupal_282555_workaround
+      // When Galera's membership changes, a node may assign an id that is already taken, and an INSERT that ignores
+      // duplicates does not report it. The next id is free.
+      // https://mariadb.com/kb/en/galera-cluster-system-variables/#wsrep_drupal_282555_workaround
       for (let attempt = 0; !isLocked && isFirstList(ref.id) && attempt < MAX_FIRST_LIST_ATTEMPTS; attempt++) {
         await insertFirstList(tx, ref.ownerId, at)
         isLocked = await incrementVersion(ref)
@@ -137,7 +139,7 @@ export const listWriter = {
     }
     const locked: LockedList[] = []
     for (const ref of refs) {
-      // It is there, as its version has just been raised.
+      // The row exists, because its version has just been incremented.
       const [found] = (await tx.select().from(lists).where(matchesList(ref))) as [ListRow]
       locked.push(withItemListId(found))
     }
@@ -145,8 +147,8 @@ export const listWriter = {
   },
 
   /**
-   * Locks a list without changing it, and returns its id. A first list that was never written to gets one now.
-   * @throws CalledOff where there is no such list
+   * Locks a list without changing it, and returns its id. Creates the row of a first list that has none yet.
+   * @throws `Rollback` if the list does not exist
    */
   async lockWithoutChange(tx: Db, ref: ListRef, at: number): Promise<number> {
     for (let attempt = 0; attempt <= MAX_FIRST_LIST_ATTEMPTS; attempt++) {
@@ -159,8 +161,9 @@ export const listWriter = {
   },
 
   /**
-   * Gives the list and its items to another account. A first list becomes an ordinary one, and its former owner starts a new first
-   * list. Its versions go on after a gap, so that a client that follows `first` takes none of them for the old list's.
+   * Transfers a list and its items to another account. A first list becomes an ordinary one, and its former owner gets
+   * a new first list. That list's versions continue after a gap, so that a client that follows `first` cannot mistake
+   * them for the old list's.
    */
   async transferOwnership(tx: Db, list: LockedList, ownerId: number, at: number): Promise<void> {
     await tx.update(items).set({ accountId: ownerId, listId: list.id }).where(isOnList(list))
@@ -197,8 +200,8 @@ export const listWriter = {
   },
 
   /**
-   * Returns the new ids, rising in the order given. It finds them by the list's version, so call it before this change writes
-   * other items.
+   * Inserts items and returns their ids, ascending in the given order. The ids are found by the list's version, so call
+   * this before the change writes other items.
    */
   async add(tx: Db, list: LockedList, contents: readonly ItemContent[]): Promise<number[]> {
     const rows = contents.map(content => ({ ...toStoredColumns(list, content), ...toListColumns(list) }))
@@ -211,7 +214,10 @@ export const listWriter = {
     return added.map(({ id }) => id)
   },
 
-  /** Adds removed items again, under their old ids. Skips those that are on some list by now, and returns whether none was. */
+  /**
+   * Reinserts removed items under their old ids, skipping ids that are already on some list. Returns true if none was
+   * skipped.
+   */
   async restore(tx: Db, list: LockedList, restored: readonly Pick<ItemChange, 'id' | 'after'>[]): Promise<boolean> {
     const taken = new Set<number>()
     for (const ids of splitIntoChunks(restored.map(({ id }) => id))) {
@@ -259,7 +265,7 @@ export const listWriter = {
     return changed
   },
 
-  /** Removes items, and returns the entries that record it. */
+  /** Removes items, and returns the detail entries that record the removal. */
   async removeAll(tx: Db, list: LockedList, found: readonly Item[]): Promise<ItemChange[]> {
     const ids = found.map(({ id }) => id)
     await listWriter.remove(tx, list, ids)
@@ -270,7 +276,10 @@ export const listWriter = {
     for (const condition of chunkConditions(list, ids)) await tx.delete(items).where(condition)
   },
 
-  /** Moves items to another list. Returns the entries that record their arrival, under the uids that `uidOf` asks for if they are free. */
+  /**
+   * Moves items to another list, and returns the detail entries that record their arrival. Each item gets the uid from
+   * `getUid` if that is free.
+   */
   async move(
     tx: Db,
     from: LockedList,
@@ -287,7 +296,7 @@ export const listWriter = {
     const destination = { ...toListColumns(to), version: to.version }
     const idsByUid = new Map<string | null | undefined, number[]>()
     for (const [index, { id, after }] of arrived.entries()) {
-      // Undefined leaves the column as it is.
+      // Undefined leaves the column unchanged.
       const uid = after?.uid === moved[index]?.uid ? undefined : after?.uid
       if (!idsByUid.has(uid)) idsByUid.set(uid, [])
       idsByUid.get(uid)?.push(id)
@@ -302,7 +311,7 @@ export const listWriter = {
     return arrived
   },
 
-  /** What is undefined stays as it is. */
+  /** Updates a list's own fields. Undefined fields stay unchanged. */
   async updateList(
     tx: Db,
     { id }: ListRow,

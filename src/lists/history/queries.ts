@@ -6,7 +6,7 @@ import { type ListRef, matchesList } from '../access.ts'
 import { type ChangeDetail, parseChangeDetail } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 
-/** The most changes in a batch, however small they are. */
+/** The maximum number of changes in a batch, however small they are. */
 const BATCH_ROWS = 500
 
 const CHANGE_COLUMNS = {
@@ -20,7 +20,7 @@ const CHANGE_COLUMNS = {
   at: changes.at
 }
 
-/** A change as it is read. */
+/** A change read from the change log, with its detail parsed. */
 export interface HistoryChange {
   listId: number
   version: number
@@ -29,16 +29,16 @@ export interface HistoryChange {
   at: number
   undoneBy: number | null
   detail: ChangeDetail
-  /** The approximate size of `detail` as it is stored. */
+  /** The approximate stored size of `detail`. */
   size: number
 }
 
-/** A change with its author's name; null for a guest or a deleted account. */
+/** A change with its author's name in `who`, which is null for a guest or a deleted account. */
 export interface ChangeWithAuthor extends HistoryChange {
   who: string | null
 }
 
-/** A range of versions, without its two ends. */
+/** A range of versions that excludes both ends. */
 interface VersionRange {
   after: number
   before: number
@@ -46,14 +46,14 @@ interface VersionRange {
 const isBetween = (listId: number, { after, before }: VersionRange) =>
   and(eq(changes.listId, listId), gt(changes.version, after), lt(changes.version, before))
 
-/** Where a search of the history gives up. The change that crosses `maxSize` is still returned. */
+/** The limits at which a history search stops. The change that exceeds `maxSize` is still returned. */
 export interface HistorySearchLimits {
   maxRows?: number
   maxSize?: number
 }
 
 interface HistorySearch extends VersionRange, HistorySearchLimits {
-  /** Leaves out the changes that are about another item alone. */
+  /** Skips changes that concern only one other item. */
   itemId?: number
 }
 
@@ -76,7 +76,10 @@ async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): P
   return { rows: found.map(({ change, who }) => ({ ...toChange(change), who })), hasMore }
 }
 
-/** Reads `changes`. One change can have megabytes, so every read is bounded by bytes as well as by rows. */
+/**
+ * Queries for a list's history in `changes`. One change can take megabytes, so every read is bounded by bytes as well
+ * as by rows.
+ */
 export const historyQueries = {
   async find(db: Db, listId: number, version: number): Promise<HistoryChange | undefined> {
     const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
@@ -84,13 +87,13 @@ export const historyQueries = {
     return row && toChange(row)
   },
 
-  /** Whether a change is still stored. The oldest are pruned first, so all later ones are stored, too. */
+  /** Returns whether a change is still stored. The oldest are pruned first, so all later ones are then stored too. */
   async exists(db: Db, listId: number, version: number): Promise<boolean> {
     const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
     return (await db.select({ version: changes.version }).from(changes).where(matchesVersion)).length > 0
   },
 
-  /** Yields the changes in a range, the latest first, and holds one batch at a time. */
+  /** Yields the changes in a range, latest first, with only one batch in memory at a time. */
   async *iterateBackwards(
     db: Db,
     listId: number,
@@ -112,18 +115,24 @@ export const historyQueries = {
     }
   },
 
-  /** A list's changes below a version, the latest first: up to `limit`, and fewer if they are large. Empty for an unknown list. */
+  /**
+   * Returns a list's changes before a version, latest first: up to `limit`, or fewer if they are large. Empty for an
+   * unknown list.
+   */
   findPage(
     db: Db,
     list: ListRef,
     { before, limit }: { before: number; limit: number }
   ): Promise<RowBatch<ChangeWithAuthor>> {
-    // The list's number as a value of its own, so that its changes are read by their key, the latest first, and no others.
+    // A scalar subquery for the list id lets the database read only this list's changes, in key order.
     const listId = db.select({ id: lists.id }).from(lists).where(matchesList(list))
     return readBatch(db, and(eq(changes.listId, listId), lt(changes.version, before)), limit)
   },
 
-  /** Sets the names of the members that these changes are about. A deleted account has an empty name, whatever is stored. */
+  /**
+   * Fills in the names of the members that these changes concern. A deleted account gets an empty name, whatever is
+   * stored.
+   */
   async fillMemberNames(db: Db, details: readonly Pick<ChangeDetail, 'member'>[]): Promise<void> {
     const members = details.flatMap(({ member }) => member ?? [])
     if (members.length === 0) return
@@ -137,8 +146,9 @@ export const historyQueries = {
   },
 
   /**
-   * Makes a batch of an account's changes on other people's lists anonymous, as deleting them would leave gaps in the history. They
-   * get the negated id, which no account can have. Returns the key after which to go on, or undefined at the end.
+   * Anonymises a batch of an account's changes on other users' lists, because deleting them would leave gaps in the
+   * history. They get the negated account id, which no account can have. Returns the key to continue after, or
+   * undefined at the end.
    */
   async anonymize(db: Db, accountId: number, afterKey = ''): Promise<string | undefined> {
     const isRemaining = and(eq(changes.accountId, accountId), gt(changes.key, afterKey))
@@ -160,7 +170,7 @@ export const historyQueries = {
     return hasMore ? last.key : undefined
   },
 
-  /** Marks the changes in a range as undone by the current one, unless they were undone before. */
+  /** Marks the changes in a range as undone by the current change, unless they are already undone. */
   async markUndone(tx: Db, { id, version }: LockedList, range: VersionRange, except?: ChangeKind[]): Promise<void> {
     await tx
       .update(changes)
@@ -168,7 +178,7 @@ export const historyQueries = {
       .where(and(isBetween(id, range), isNull(changes.undoneBy), except && notInArray(changes.kind, except)))
   },
 
-  /** Clears the marks that the undo `by` set. */
+  /** Clears the marks that the undo with version `undoVersion` set. */
   async markRedone(tx: Db, { id }: LockedList, undoVersion: number, range: VersionRange): Promise<void> {
     await tx
       .update(changes)

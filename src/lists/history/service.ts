@@ -11,33 +11,33 @@ import { canUndo, findOtherAuthorName, undoOperations } from './undo.ts'
 export { UNDO_WINDOW_MS } from './undo.ts'
 
 const PAGE_SIZE = 50
-/** How far back the history is searched for what happened to an item. */
+/** How far back the history is searched for the changes of an item. */
 const ITEM_SEARCH_LIMITS: HistorySearchLimits = { maxRows: 1000, maxSize: 8 * 1024 * 1024 }
-/** For a program that missed more than this, the whole list is less to read. */
+/** An API client that has missed more than this gets the whole list, which is cheaper to read. */
 const SYNC_LIMITS = { maxRows: 2000, maxSize: 8 * 1024 * 1024 } satisfies HistorySearchLimits
 
 export interface HistoryEntry extends ChangeWithAuthor {
   canUndo: boolean
 }
 
-/** How an item left a list. */
+/** Describes the change that removed items from a list. */
 export interface ItemRemoval {
   version: number
-  /** The name of the first item. */
+  /** The name of the first removed item. */
   type: string
-  /** The items were moved to another list. */
+  /** Set if the items were moved to another list. */
   isMove: boolean
-  /** Who removed them, unless that is the person asking. */
+  /** The name of the user who removed the items, unless that is the caller. */
   who: string | undefined
 }
 
-/** Who wrote what of an item, by name; undefined where nobody knows any more. */
+/** The names of the users who added and edited an item. A name is undefined if it is no longer known. */
 interface ItemAuthors {
-  /** Who put it on the list. */
+  /** The user who added the item. */
   added: string | undefined
-  /** Who edited it last, unless the same person added it. Ticks do not count. */
+  /** The user who last edited the item, unless that user also added it. Ticks are not edits. */
   edited: string | undefined
-  /** For each field, who changed it last, unless that is the person asking. */
+  /** For each field, the user who last changed it, unless that is the caller. */
   others: Partial<Record<string, string>>
 }
 
@@ -48,7 +48,7 @@ export type HistoryService = ReturnType<typeof createHistoryService>
 export function createHistoryService(store: Store) {
   const { history, items, members } = store
 
-  /** Yields the changes of a list before a version, the latest first, as far back as changes are searched. */
+  /** Yields a list's changes before a version, latest first, within ITEM_SEARCH_LIMITS. */
   async function* search(
     db: DbSession,
     list: ListAccess,
@@ -61,7 +61,10 @@ export function createHistoryService(store: Store) {
   return {
     ...undoOperations(store),
 
-    /** What happened to a list, the latest first, a page at a time. A page of large changes has fewer than `limit`. */
+    /**
+     * Returns a page of a list's history, latest first, and in `older` the cursor for the next page. A page of large
+     * changes has fewer than `limit` entries.
+     */
     async getPage(
       db: DbSession,
       list: ListAccess,
@@ -93,7 +96,7 @@ export function createHistoryService(store: Store) {
       return undefined
     },
 
-    /** Finds who wrote an item, as far back as changes are searched. */
+    /** Finds the users who added and edited an item, within ITEM_SEARCH_LIMITS. */
     async findItemAuthors(db: DbSession, list: ListAccess, { id, version }: Item): Promise<ItemAuthors> {
       const others: ItemAuthors['others'] = {}
       const attributedFields = new Set<string>()
@@ -103,7 +106,7 @@ export function createHistoryService(store: Store) {
         const item = change.detail.items.find(entry => entry.id === id)
         if (!item || item.after === null) continue
         const author = { accountId: change.accountId, who: change.who }
-        // The earliest addition counts: restoring a deleted item does not make somebody its author.
+        // The earliest addition wins: restoring a deleted item does not change its author.
         if (item.before === null) added = author
         else {
           const fields = Object.keys(diffItemContent(item.before, item.after)?.after ?? {})
@@ -120,8 +123,8 @@ export function createHistoryService(store: Store) {
     },
 
     /**
-     * Works out what was on the list after a change, from what is on it now and the changes since. Undefined where there is no
-     * such list or change, or some of the changes since were deleted for their age.
+     * Reconstructs a list's items at a version, from its current items and the later changes. Returns undefined if the
+     * list or version does not exist, or some of the later changes have been pruned.
      */
     async findSnapshot(
       db: DbSession,
@@ -139,7 +142,7 @@ export function createHistoryService(store: Store) {
         revertChanges(snapshot, change.detail.items)
         reached = change.version - 1
       }
-      // After a restore the next change has a much higher version.
+      // After a backup is restored, the next change has a much higher version.
       if (reached !== version && !(await history.exists(db, current.list.id, version))) return undefined
       return {
         version,
@@ -150,8 +153,9 @@ export function createHistoryService(store: Store) {
     },
 
     /**
-     * Works out what these items were after a change, whatever happened to them since. Items that were not on the list then are
-     * left out. `now` has the items as they are, if they were read already.
+     * Reconstructs these items at a version, whatever happened to them later. Items that were not on the list then are
+     * omitted.
+     * @param currentItems the items in their current state, if the caller has already read them
      */
     async getItemsAtVersion(
       db: DbSession,
@@ -173,7 +177,8 @@ export function createHistoryService(store: Store) {
       })) {
         revertChanges(contents, relevantChanges(change))
       }
-      // An item's version is the number of the latest change that touched it. This change may have left it as it was.
+      // An item's version is that of the latest change that modified it, which may be earlier than the requested
+      // version.
       const versions = new Map(found.filter(item => item.version <= version).map(item => [item.id, item.version]))
       for await (const change of history.iterateBackwards(db, listId, { after: 0, before: version + 1 })) {
         for (const { id } of relevantChanges(change)) if (!versions.has(id)) versions.set(id, change.version)
@@ -188,8 +193,8 @@ export function createHistoryService(store: Store) {
     },
 
     /**
-     * Tells a program that has the list as of version `since` what changed since. With `full` these are all items of the list, as
-     * that version is too old or never existed.
+     * Returns what changed after version `since`, for an API client that is synchronising. If that version is too old
+     * or never existed, `full` is set and `items` is the whole list.
      */
     async findChangesSince(
       db: DbSession,
@@ -203,7 +208,7 @@ export function createHistoryService(store: Store) {
       const { version, id } = changed.list
       const count = version - since
       if (count === 0) return { version, full: false, items: [], removed: [] }
-      /** The ids that items had in the API before these changes, or between them. An id may have passed to another item. */
+      /** The API ids that items had before or between these changes. An id may have passed to another item. */
       const formerRefs = new Map<ItemRef, { id: number; uid: string | null }>()
       let readCount = 0
       if (count > 0 && count <= SYNC_LIMITS.maxRows) {
@@ -219,7 +224,7 @@ export function createHistoryService(store: Store) {
           }
         }
       }
-      // A missing change was pruned, lost in a restore, or too far back.
+      // A missing change was pruned, was lost when a backup was restored, or is beyond SYNC_LIMITS.
       if (readCount < count || count < 0) {
         const all = await items.findListWithItems(db, list)
         return all && { version: all.list.version, full: true, items: all.items, removed: [] }

@@ -5,13 +5,13 @@ import { type Item, type LockedList, listWriter, toItemContent } from '../change
 import { dropConflictingUids } from '../items/uids.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
 
-/** What an undo does to the items of open lists. Each function returns the entries that record it. */
+/** Applies an undo to the items of locked lists. Each function returns the detail entries that record it. */
 
 const overtakenError = (): Rollback => new Rollback({ status: 'overtaken' })
 
 /**
- * Whether the fields that a change set still have its values. Of a tick the moment does not count, as clocks differ. Nor does the
- * uid, which an item loses where another has it.
+ * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
+ * differ. So is the uid, which an item loses if another item has it.
  */
 const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boolean =>
   Object.entries(after).every(([field, value]) =>
@@ -21,9 +21,10 @@ const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boole
   )
 
 /**
- * Makes these changes to a list.
- * @param isElsewhere whether an item to bring back was moved to another list, where it keeps its id. It gets a new one here.
- * @throws CalledOff when an item is no longer as its change says it was
+ * Applies item changes to a locked list.
+ * @param wasMovedAway returns whether an item to restore was moved to another list, where it keeps its id. It gets a
+ * new id here.
+ * @throws `Rollback` if an item no longer matches its change's `before`
  */
 export async function applyItemChanges(
   tx: Db,
@@ -60,14 +61,17 @@ export async function applyItemChanges(
   return changes.map(change => ({ ...change, id: newIdsByOldId.get(change.id) ?? change.id }))
 }
 
-/** One list's part in a move between two. */
+/** The source or target side of a move between two lists. */
 export interface MoveSide {
   list: LockedList
   /** The entries that recorded the move on this list. */
   items: readonly ItemChange[]
 }
 
-/** Moves items back to the list that they left. @throws CalledOff when one is no longer as it was moved */
+/**
+ * Moves items back to their source list.
+ * @throws `Rollback` if an item has changed since the move
+ */
 export async function revertMove(
   tx: Db,
   { source, target }: Record<'source' | 'target', MoveSide>,

@@ -17,65 +17,75 @@ import { indexContentsById, type LockedList, listWriter, toListContent } from '.
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { applyItemChanges, revertMove } from './undo-items.ts'
 
-/** How long a change can be taken back. */
+/** How long a change can be undone. */
 export const UNDO_WINDOW_MS = 30 * 24 * 60 * 60_000
 
 /**
- * Why a change was not undone. `notThere`: this person has no such change to undo. `undone`: it was undone before.
- * `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`: going back to a version would
- * undo half of a move between two lists. There being too many items is no reason: undoing may exceed MAX_ITEMS.
+ * The reasons why an undo is rejected. `notThere`: there is no such change that the caller may undo. `undone`: it was
+ * already undone. `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`:
+ * reverting to a version would undo only one side of a move between two lists. The item limit is not a reason: an undo
+ * may exceed MAX_ITEMS.
  */
 type UndoRejection = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' }
 
-/** `who`: the author of the undone change, if that is somebody else. */
+/** The result of an undo. `who` names the author of the undone change, unless that is the caller. */
 type UndoOutcome =
   | ChangeApplied<{ kind: ChangeKind; items: ItemChange[]; who?: string | undefined }>
   | ChangeRejected
   | UndoRejection
 
-/** The name of a change's author, unless that is the person asking. */
+/** Returns the name of a change's author, or undefined if that is the caller or is unknown. */
 export const findOtherAuthorName = (
   { actorId }: ListAccess,
   { accountId, who }: ChangeWithAuthor
 ): string | undefined => (accountId === actorId ? undefined : (who ?? undefined))
 
-/** The most ticks undone together; no page of the history shows more. */
+/** The maximum number of tick changes that can be undone together. No history page shows more. */
 export const MAX_UNDO_TICKS = 100
 
 type MovePair = NonNullable<ChangeDetail['pair']>
 
 const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejection>({ status })
 
-/** These changes of the list itself can be undone although they touch no item. */
+/** The kinds of change to a list's settings, which can be undone although they affect no item. */
 const LIST_SETTING_KINDS: readonly ChangeKind[] = ['rename', 'template', 'away', 'back']
-/** Going back to a version concerns the items alone: these changes stay in force. */
+/** The kinds of change that stay in effect when a list is reverted to a version, which affects only its items. */
 const NON_ITEM_KINDS: ChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
 
-/** Only the owner may change the list itself, so only the owner may undo that. */
+/**
+ * Returns whether a change has an effect that this role may undo. Only the owner may change the list itself, so only
+ * the owner may undo that.
+ */
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
     : detail.items.some(isEffectiveChange)
 
-/** Whether an undo may be tried. It still fails if the same items were changed since. */
+/** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
 export const canUndo = (change: HistoryChange, role: ListRole): boolean =>
   change.undoneBy === null && change.at >= Date.now() - UNDO_WINDOW_MS && isUndoable(change, role)
 
-/** What an undo keeps of the change that it takes back. */
+/** Builds the fields of an undo's detail that refer to the undone change. */
 const buildUndoDetail = ({ version, detail }: HistoryChange) => ({
   undoes: version,
   ...(detail.undoes !== undefined && !detail.again && { again: true as const })
 })
 
-/** Rules that undo changes of a list. */
+/** Creates the operations that undo changes of a list. */
 export function undoOperations({ accounts, changes, history, items, members }: Store) {
-  /** The other list of a move, if it still exists and the account may write on it. An undo never reads or changes any other. */
+  /**
+   * Returns the other list of a move, if it still exists and the account may write to it. An undo never reads or
+   * changes any other list.
+   */
   const findWritable = async (db: Db, accountId: number, listId: number): Promise<ListAccess | undefined> => {
     const access = await members.resolveAccess(db, accountId, listId)
     return hasRole(access.role, 'writer') && (await items.findList(db, access)) ? access : undefined
   }
 
-  /** The other list of a move that is to be undone on both. Its half must not have been undone alone, by somebody else. */
+  /**
+   * Returns the other list if a move is to be undone on both. Returns undefined if another user has already undone that
+   * side alone.
+   */
   const findPairedList = async (db: Db, accountId: number, pair: MovePair): Promise<ListAccess | undefined> => {
     const access = await findWritable(db, accountId, pair.listId)
     const undoneBy = access && (await history.find(db, pair.listId, pair.version))?.undoneBy
@@ -83,7 +93,7 @@ export function undoOperations({ accounts, changes, history, items, members }: S
     return undo?.detail.undoes === pair.version && !undo.detail.pair ? undefined : access
   }
 
-  /** Undoes what a change did to the list itself, such as to its name. */
+  /** Reverts a change to the list's own settings, such as its name. */
   const revertListSettings = async (
     tx: Db,
     list: LockedList,
@@ -95,7 +105,10 @@ export function undoOperations({ accounts, changes, history, items, members }: S
     await listWriter.updateList(tx, list, before)
   }
 
-  /** Marks a change as undone. If it was an undo itself, what that had undone is in force again, and loses its mark. */
+  /**
+   * Marks a change as undone. If it was itself an undo, the changes that it undid are in effect again and lose their
+   * mark.
+   */
   const markUndone = async (tx: Db, list: LockedList, { version, detail }: HistoryChange) => {
     await history.markUndone(tx, list, { after: version - 1, before: version + 1 })
     if (detail.undoes !== undefined) {
@@ -105,7 +118,10 @@ export function undoOperations({ accounts, changes, history, items, members }: S
       await history.markRedone(tx, list, version, { after: detail.since, before: version })
   }
 
-  /** @throws CalledOff for one that cannot be undone any more */
+  /**
+   * Checks that a change can still be undone.
+   * @throws `Rollback` if it is already undone or too old
+   */
   const assertUndoable = ({ undoneBy, at }: HistoryChange, now: number): void => {
     if (undoneBy !== null) throw undoError('undone')
     if (at < now - UNDO_WINDOW_MS) throw undoError('tooOld')
@@ -116,7 +132,7 @@ export function undoOperations({ accounts, changes, history, items, members }: S
     await markUndone(tx, list, change)
   }
 
-  /** What an undo needs to know of a change before its transaction, without the items, which may be many. */
+  /** Reads what an undo needs before its transaction. The change's items, which may be many, are not returned. */
   const summarize = async (db: Db, list: ListAccess, version: number) => {
     const [change] = (await history.findPage(db, list, { before: version + 1, limit: 1 })).rows
     if (change?.version !== version) return undefined
@@ -125,12 +141,13 @@ export function undoOperations({ accounts, changes, history, items, members }: S
 
   return {
     /**
-     * Undoes one change. That is a change, too, and can be undone. A move is undone on both lists if the actor may write on both.
-     * Otherwise this list alone becomes as it was: the items that left it are created again from its own history.
+     * Undoes one change. The undo is itself a change and can be undone. A move is undone on both lists if the actor may
+     * write to both. Otherwise only this list is reverted, and the items that left it are recreated from its own
+     * history.
      */
     async undo(db: DbSession, listAccess: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo', listAccess.id, version)
-      // Both lists of a move are locked together, and only the change knows the other one.
+      // Both lists of a move are locked together, and only the change identifies the other list.
       const summary = await summarize(db, listAccess, version)
       const otherRef = summary?.pair && (await findPairedList(db, listAccess.actorId, summary.pair))
       const outcome = await changes.applyToLists<UndoRejection>(db, changeRequest, async (tx, recordChange) => {
@@ -190,7 +207,10 @@ export function undoOperations({ accounts, changes, history, items, members }: S
       }))
     },
 
-    /** Undoes the ticks from change `first` to change `last`, as one change. Refused where anything else is among them. */
+    /**
+     * Undoes the ticks from version `first` to version `last` as one change. Rejected if the range contains any other
+     * kind of change.
+     */
     async undoTicks(
       db: DbSession,
       listAccess: ListAccess,
@@ -202,7 +222,7 @@ export function undoOperations({ accounts, changes, history, items, members }: S
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
         if (last >= list.version || last - first >= MAX_UNDO_TICKS) throw undoError('notThere')
         const range = { after: first - 1, before: last + 1 }
-        // By item, so that the memory needed does not grow with the number of changes.
+        // Keyed by item, so that memory use does not grow with the number of changes.
         const byItem = new Map<number, ItemChange>()
         for await (const change of history.iterateBackwards(tx, list.id, range)) {
           if (!change.detail.list && !change.detail.items.some(isEffectiveChange)) continue
@@ -226,8 +246,8 @@ export function undoOperations({ accounts, changes, history, items, members }: S
     },
 
     /**
-     * Undoes all changes after `version`, as one change. Refused where an item was moved since, to or from another list that
-     * the actor may write on: it would be on both lists afterwards, or on none, and that move can be undone first.
+     * Undoes all changes after `version` as one change. Rejected if an item has since been moved to or from another
+     * list that the actor may write to: it would end up on both lists or on neither, and that move can be undone first.
      */
     async undoSince(db: DbSession, listAccess: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, version)
@@ -250,7 +270,7 @@ export function undoOperations({ accounts, changes, history, items, members }: S
           for (const { id } of detail.items)
             if (!moved.has(id)) moved.set(id, undoneBy === null ? detail.pair.listId : undefined)
         }
-        // After a restore the next change has a much higher version.
+        // After a backup is restored, the next change has a much higher version.
         const isComplete = oldest?.version === version + 1 || (await history.exists(tx, list.id, version))
         if (!oldest) throw undoError(isComplete ? 'notThere' : 'tooOld')
         if (!isComplete || oldest.at < changeRequest.at - UNDO_WINDOW_MS) throw undoError('tooOld')

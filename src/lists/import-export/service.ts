@@ -17,15 +17,22 @@ import type { ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
 
-/** The version of a newly imported list: one change makes it, and a second, which can be undone, adds its items. */
+/**
+ * Returns the version of a newly imported list. One change creates the list, and a second, which can be undone, adds
+ * any items.
+ */
 export const getImportedListVersion = ({ items }: ListData): number => (items.length > 0 ? 2 : 1)
 
-/** Makes lists that somebody had elsewhere, all of them or none. */
+/** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: Store, { remove }: Pick<ListService, 'remove'>) {
   const { lists, changes, history } = store
 
   return {
-    /** `lists`: the numbers of the new lists, in the order given. The change is the one that made the last of them. @param given at least one */
+    /**
+     * Creates the lists with their items, and returns their ids in `lists`, in the given order. The returned change is
+     * the one that created the last list.
+     * @param importedLists must not be empty
+     */
     async importLists(
       db: DbSession,
       accountId: number,
@@ -72,14 +79,17 @@ export function createImportService(store: Store, { remove }: Pick<ListService, 
       return toChangeResult(outcome, ({ detail }) => ({ lists: detail.imported ?? [] }))
     },
 
-    /** Removes the lists that came with this change; for 30 days each can be restored. Undefined: there is no such change. */
+    /**
+     * Deletes the lists that this change imported and returns their ids. Each can be restored for 30 days. Returns
+     * undefined if there is no such import.
+     */
     async undoImport(
       db: DbSession,
       accountId: number,
       { listId, version }: { listId: number; version: number },
       key: string
     ): Promise<number[] | undefined> {
-      // A repeated request finds the list removed already.
+      // Include deleted lists, because a retry finds the list already deleted.
       if (!(await lists.findIncludingRemoved(db, accountId, listId))) return undefined
       const change = await history.find(db, listId, version)
       const listIds = change?.detail.imported

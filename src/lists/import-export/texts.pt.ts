@@ -1,4 +1,4 @@
-/** What is said of a file of lists, and what its columns are called. */
+/** Messages about imported files, and the column names of exported files. */
 export const file = {
   'file.column.name': 'Artigo',
   'file.column.quantity': 'Quantidade',

@@ -1,61 +1,69 @@
 import type { FieldError } from '../../shared/field-error.ts'
 
-/** What files of lists hold, whatever their format. */
+/** Format-independent types and limits for importing and exporting lists. */
 
-/** An item as files have it. */
+/**
+ * An item in an imported or exported file. The property names and their order are part of the import's idempotency
+ * digest.
+ */
 export interface ItemData {
   type: string
   thousandths: number
   unit: string
-  /** Empty: it can be bought anywhere. */
+  /** Empty if the item can be bought anywhere. */
   shop: string
   note: string
   done: boolean
 }
 
 export interface ListData {
-  /** Empty where the file does not say it. */
+  /** Empty if the file does not name the list. */
   name: string
   isTemplate: boolean
   items: ItemData[]
 }
 
-/** What whoever brings a file should look at: a line that was left out, or one that may mean something else. */
+/** A line of an imported file that the user should review, because it was skipped or is ambiguous. */
 export interface ImportRemark {
-  /** As an editor or a spreadsheet numbers it; undefined where it concerns the whole file, or one without lines. */
+  /**
+   * The line number as an editor or spreadsheet shows it. Undefined for a remark on the whole file, or for a format
+   * without lines.
+   */
   line?: number
-  /** What stands there, shortened. */
+  /** The line's text, truncated. */
   text: string
   why: FieldError
 }
 
-/** How a point and a comma are read where the file's other rows do not tell. */
+/** The decimal separator to assume for an ambiguous number, if the file's other rows do not show it. */
 export type DecimalSeparator = 'point' | 'comma'
 
 export interface ImportOptions {
-  /** What a person chose, who was asked because of `ReadFile.decimal`. */
+  /** The separator that the user chose after being prompted because of `ParsedFile.decimal`. */
   decimal?: DecimalSeparator
-  /** Shops that are known. A heading that is none of them only says where in a shop to look. */
+  /** The account's known shops. A heading that matches none of them is treated as a section within a shop. */
   shops?: readonly string[]
 }
 
 export interface ParsedFile {
   lists: ListData[]
-  /** Lines of which nothing came into a list. */
+  /** Lines that were skipped entirely. */
   unread: ImportRemark[]
-  /** Lines that were read in one of several ways. */
+  /** Ambiguous lines, which were imported with one of several possible meanings. */
   doubts: ImportRemark[]
-  /** The decimal sign that was assumed. Set only if the other one would give other quantities. */
+  /** The decimal separator that was assumed. Set only if the other one would give different quantities. */
   decimal?: DecimalSeparator
 }
 
-/** Nothing can be made of it: `why` tells what was seen, and what would do. */
+/**
+ * The result for a file that cannot be imported. `why` is a message that explains what was found and what is accepted.
+ */
 export interface ParseFailure {
   why: FieldError
 }
 
-/** Bytes of a file, and characters of a text. */
+/** The size limit of an import in megabytes, applied to the bytes of a file and the characters of a text. */
 export const MAX_IMPORT_MB = 5
 export const MAX_IMPORT_SIZE = MAX_IMPORT_MB * 1024 * 1024
-/** The most lines in a file, notes and empty rows included. */
+/** The maximum number of lines in an imported file, including notes and empty rows. */
 export const MAX_IMPORT_LINES = 100_000

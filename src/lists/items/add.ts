@@ -20,27 +20,32 @@ import { findItemIdsByUid } from './uids.ts'
 
 export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop' | 'note'> &
   Partial<Pick<ItemContent, 'uid'>> & {
-    /** It is in the basket already. */
+    /** Adds the item already ticked. */
     done?: boolean
-    /** The line as a person wrote it. All of it may turn out to be a name. @see knownNames */
+    /**
+     * The line as the user entered it. The whole line may turn out to be a known item name. @see
+     * createKnownNameResolver
+     */
     written?: string
   }
 
-/** The item to add for a parsed line. */
+/** Converts a parsed quick-entry line into an item to add. */
 export const toNewItem = ({ name, thousandths, unit, shop, note, done }: ParsedLine): NewItem => ({
   ...{ type: name, thousandths, unit, shop, note, done }
 })
 
-/** What an addition came to: a new item, or more of one that was there. */
+/** The effect of an add request on one item: the item was created, or an addition was merged into it. */
 export type AddedItem = ItemChange & {
   merged: boolean
-  /** The shop of an item that was on the list before. Only the request that added to it knows it, not a repeated one. */
+  /**
+   * The shop of the existing item that an addition was merged into. Set only for the original request, not for a retry.
+   */
   shop?: string
 }
 
 /**
- * Makes the digest that release 0.2.0 made of the same form. While servers change to another release one after the other, a
- * form may reach an old server and its repetition a new one. Undefined for additions that 0.2.0 had no form for.
+ * Computes the idempotency digest that release 0.2.0 computed for the same form. During a rolling upgrade, a form may
+ * reach an old server and its retry a new one. Returns undefined for additions that 0.2.0 had no form for.
  */
 function legacyAddDigest(added: readonly NewItem[]): string | undefined {
   const [item] = added
@@ -49,45 +54,51 @@ function legacyAddDigest(added: readonly NewItem[]): string | undefined {
   return legacyItemForm.digest({ type, quantity: thousandths / 1000, shop, note })
 }
 
-/** An addition that is on the list already, and whose quantity was therefore left alone. */
+/** A requested item that is already on the list, so its quantity was left unchanged. */
 export interface DuplicateItem extends PresentItem {
   requested: ItemContent
 }
 
-/** The items that additions became, each once. `each` has for each addition its place in `items`; −1: it changed none. */
+/**
+ * The result of adding items. `items` has each created or merged item once. `each` maps each addition to its index in
+ * `items`, or to −1 if it changed nothing. `again` has the additions that were already on the list.
+ */
 export interface AddItemsResult {
   items: AddedItem[]
   each: number[]
   again?: readonly DuplicateItem[]
-  /** The additions, completed with the account's known names and shops. A repeated request may complete them differently. */
+  /** The additions, completed with the account's known names and shops. A retry may complete them differently. */
   resolved?: readonly ItemContent[]
 }
 
 interface AddOptions {
   key?: string | undefined
-  /** An item that the list has already, by name, unit and shop, becomes more, and is to buy again if it was ticked off. */
+  /**
+   * Merges an addition into an existing item with the same name, unit and shop: its quantity grows, and it is unticked
+   * if it was ticked.
+   */
   merge?: boolean
 }
 
 interface AddEnteredOptions extends AddOptions {
   /**
-   * Typed by a person: an item that is on the list already is reported in `again`, not increased, and one without a shop gets its
-   * last shop.
+   * Set for text that a user entered. An item that is already on the list is then reported in `again` instead of being
+   * increased, and an item without a shop gets the shop where it was last bought.
    */
   isWritten?: boolean
-  /** The shop for additions that name none; empty leaves them without one. */
+  /** The default shop for additions that name none. An empty string leaves them without a shop. */
   shop?: string | undefined
-  /** Items to remove in the same change: they were another reading of the same text. */
+  /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
   insteadOf?: readonly number[]
   /**
-   * Records an empty change if everything is on the list already. Otherwise the key stays free, and a late duplicate of the
-   * request would take an item out of the basket that the user has ticked since.
+   * Records an empty change if everything is already on the list. Otherwise the idempotency key stays unused, and a
+   * late duplicate of the request would untick an item that the user has ticked since.
    */
   alwaysUsesKey?: boolean
 }
 
 type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }
-/** All of it is to buy already, and nothing was done. */
+/** Every requested item is already on the list and unticked, so nothing changed. */
 type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[] }
 
 export function addItemOperations({ changes, suggestions }: Store) {
@@ -167,7 +178,8 @@ export function addItemOperations({ changes, suggestions }: Store) {
     if ('detail' in outcome && outcome.detail.items.length === 0 && outcome.detail.present) {
       return { status: 'again', again: toDuplicates(outcome.detail.present) }
     }
-    // A repeated request ran on the list that the first one left, before its key was found. What it saw there is no result.
+    // A retry runs against the list as the first request left it, before its key is found. The shops that it saw there
+    // are not part of the result.
     return toChangeResult(outcome, change => ({
       ...toAddItemsResult(change, outcome.status === 'done' ? shops : undefined),
       ...((isWritten || resolved !== contents) && { resolved }),
@@ -176,16 +188,19 @@ export function addItemOperations({ changes, suggestions }: Store) {
   }
 
   return {
-    /** Adds items as one change, all of them or none. */
+    /** Adds items atomically, as one change. */
     addItems: (db: DbSession, list: ListAccess, added: readonly NewItem[], options: AddOptions = {}) =>
       add(db, list, added, options) as Promise<ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection>,
 
-    /** `addItems` with the options for text that a person typed. */
+    /** Adds items like `addItems`, with extra options for text that a user entered. */
     addEnteredItems: add
   }
 }
 
-/** What a change added. @param shops where the items are bought that it added to */
+/**
+ * Builds the result of an add request from its recorded change.
+ * @param shops the shops of the items that additions were merged into, by item id
+ */
 export const toAddItemsResult = (
   { detail }: { detail: ChangeDetail },
   shops?: ReadonlyMap<number, string>
@@ -200,27 +215,35 @@ export const toAddItemsResult = (
   return { items, each: detail.each ?? items.map((_, index) => index) }
 }
 
-/** @param has the number of items on the list, if it is known @throws CalledOff when `count` more are too many for a list */
+/**
+ * Checks that a list can hold `count` more items.
+ * @param currentCount the number of items on the list, if already known
+ * @throws `Rollback` with status `full` if the list would exceed MAX_ITEMS
+ */
 export async function assertCapacity(tx: Db, list: LockedList, count: number, currentCount?: number): Promise<void> {
   if (count > 0 && (currentCount ?? (await listWriter.count(tx, list))) + count > MAX_ITEMS)
     throw new Rollback({ status: 'full' })
 }
 
 interface MergeHooks {
-  /** Called with each item that was there before and became more. */
+  /** Called for each existing item that a merge changed. */
   onMerged?: (id: number, content: ItemContent) => void
   /**
-   * Called for each addition that is on the list already, whose quantity then stays. Without this callback quantities are added
-   * up.
+   * Called for each addition that is already on the list, whose quantity then stays unchanged. Without this callback,
+   * quantities are summed.
    */
   onDuplicate?: (index: number, item: Item) => void
-  /** Returns what is added in the end. A name on the list may show that a number in front of it belongs to it. */
+  /**
+   * Returns the final contents to add, given the existing items. An existing name may show that a leading number is
+   * part of the name.
+   */
   resolveContents?: (existing: readonly Pick<ItemContent, 'type' | 'unit'>[]) => Promise<readonly ItemContent[]>
 }
 
 /**
- * Adds these to a list. Returns the items that changed, each once. `each` has for each addition its place among them, −1 where it
- * changed none; it is left out where every addition became an item of its own.
+ * Adds items to a locked list, optionally merging them into existing ones. Returns each changed item once. `each` maps
+ * each addition to its index among them, or to −1 if it changed nothing; it is omitted if every addition became a
+ * separate item.
  */
 export async function addOrMergeItems(
   tx: Db,
@@ -237,7 +260,7 @@ export async function addOrMergeItems(
   if (!plan) throw new Rollback({ status: 'outOfBounds' })
   for (const index of plan.duplicates) onDuplicate?.(index, plan.changed[plan.each?.[index] ?? -1]?.item as Item)
   await assertCapacity(tx, list, plan.newItems.length, shouldMerge ? existing.length : undefined)
-  // Lists have the newest first. What people write stands there as it was written: the first line has the highest number.
+  // Lists show the newest item first. To keep entered lines in their order, the first line gets the highest id.
   const toInsert = onDuplicate ? plan.newItems.toReversed() : plan.newItems
   const insertedIds = await listWriter.add(tx, list, toInsert)
   const ids = new Map(toInsert.map((content, index) => [content, insertedIds[index] as number]))

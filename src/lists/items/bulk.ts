@@ -17,12 +17,12 @@ import { type Item, listWriter } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import type { StaleItem } from './edit.ts'
 
-/** Nothing was done, as these of the items asked for are not on the list. */
+/** The rejection when requested items are not on the list; `missing` names them. Nothing was changed. */
 export interface ItemsNotFound {
   status: 'notThere'
   missing: readonly ItemRef[]
 }
-/** There was nothing to do. No change is made, and the key stays free. */
+/** The result of a request that had nothing to do. No change is recorded, and the idempotency key stays unused. */
 export interface NothingToDo {
   status: 'nothing'
 }
@@ -30,10 +30,13 @@ export interface StrictOption {
   strict?: boolean
 }
 
-/** What is done to any number of items at once, as one change. */
+/** Creates the operations that tick, remove or clear any number of items as one change. */
 export function bulkItemOperations({ changes }: Store) {
   return {
-    /** Ticks off `done`, and unticks `open`. An item that is so already stays so: two people may tick the same. */
+    /**
+     * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users
+     * may tick the same item.
+     */
     async tick(
       db: DbSession,
       list: ListAccess,
@@ -49,7 +52,7 @@ export function bulkItemOperations({ changes }: Store) {
       return toChangeResult(outcome, ({ detail }) => ({ missing: filterMissingRefs(ids, detail) }))
     },
 
-    /** Takes items off a list. The change keeps their content, so that undoing it can put them back. */
+    /** Removes items from a list. The change stores their content, so that an undo can restore them. */
     async removeItems<R extends ItemRef>(
       db: DbSession,
       list: ListAccess,
@@ -81,9 +84,9 @@ export function bulkItemOperations({ changes }: Store) {
     },
 
     /**
-     * Takes ticked items off the list. An item that somebody changed since it was seen stays. If all were changed, no change is
-     * made: the same request can never do anything later, as no item gets an old version back. With `strict` a change is made
-     * as long as one of the items is there, and otherwise the answer is `notThere`.
+     * Removes ticked items, except those that are no longer at the expected version. If none qualifies, no change is
+     * recorded: a retry could never succeed, because an item never returns to an old version. With `strict`, a change
+     * is recorded as long as one of the items exists, and otherwise the status is `notThere`.
      */
     async clear<R extends ItemRef>(
       db: DbSession,
@@ -142,12 +145,12 @@ export function bulkItemOperations({ changes }: Store) {
   }
 }
 
-/** Drops duplicates: a request may name one item by both its id and its uid. */
+/** Drops duplicate items, which occur when a request names an item by both its id and its uid. */
 export const dedupeItems = (found: Iterable<Item>): Item[] => [
   ...new Map(Array.from(found, item => [item.id, item])).values()
 ]
 
-/** The entry in a change for an item that it left as it was, so that a repeated request knows the item was there. */
+/** Builds the detail entry for an item that a change left unmodified, so that a retry knows that the item existed. */
 const toUnchangedEntry = ({ id, uid }: Item): ItemChange => ({
   id,
   before: uid === null ? {} : { uid },

@@ -21,7 +21,10 @@ import type { ItemRef } from '../ids.ts'
 import { isValidQuantity } from './quantity.ts'
 import type { FoundItem } from './queries.ts'
 
-/** A field's new value, and the value that the person saw when changing it. */
+/**
+ * A field's new value, and in `seen` the value that the user saw when editing. The property names are part of the
+ * idempotency digest.
+ */
 interface FieldEdit<V> {
   seen?: V | undefined
   value: V
@@ -36,14 +39,14 @@ export interface ItemEdits {
 }
 
 export type ItemNotFound = { status: 'notThere' }
-/** It is not at the version asked for. */
+/** The rejection when an item is not at the version that the precondition requires. */
 export type StaleItem = { status: 'stale'; item: Item }
 type OutOfBounds = { status: 'outOfBounds' }
 type ConflictRejection = { status: 'conflict'; conflicts: EditConflict[] }
 
 /**
- * Returns a function that changes one item. It looks the item up inside the transaction, so that a repeated request is answered by
- * its key even if the item is gone.
+ * Creates a function that applies a change to one item. The item is looked up inside the transaction, so that a retry
+ * is resolved by its idempotency key even if the item has been removed.
  */
 export const createItemChanger =
   ({ changes }: Pick<Store, 'changes'>) =>
@@ -62,12 +65,12 @@ export const createItemChanger =
       return apply(tx, locked, item)
     })
 
-/** What is done to one item. It is named by its number, or by the name that a program gave it. */
+/** Creates the operations that change a single item, identified by its id or uid. */
 export function singleItemOperations({ items, changes }: Store) {
   const changeItem = createItemChanger({ changes })
 
   return {
-    /** Adds `delta` thousandths to a quantity, or takes them away. */
+    /** Adds `delta` thousandths, which may be negative, to an item's quantity. */
     async adjust(
       db: DbSession,
       list: ListAccess,
@@ -91,8 +94,8 @@ export function singleItemOperations({ items, changes }: Store) {
     },
 
     /**
-     * Sets fields of an item. A field with `seen` is set only if it still has that value, so that nobody overwrites what somebody
-     * else wrote meanwhile without knowing. Two people may change two fields of one item.
+     * Sets fields of an item. A field with `seen` is set only if it still has that value, which prevents lost updates.
+     * Two users may concurrently edit different fields of one item.
      */
     async edit(
       db: DbSession,
@@ -151,10 +154,13 @@ export function singleItemOperations({ items, changes }: Store) {
   }
 }
 
-/** Why an item was not changed. */
+/** The reasons why an edit of an item is rejected. */
 export type EditRejection = ItemNotFound | OutOfBounds | StaleItem
 
-/** Applies the edits. `conflicts` has the fields that somebody else has set meanwhile, which stay as they are. */
+/**
+ * Applies edits to an item's content. Fields that another user has changed in the meantime keep their value and are
+ * listed in `conflicts`.
+ */
 function applyEdits(
   before: ItemContent,
   fields: ItemEdits,

@@ -8,7 +8,9 @@ import { mergeKey } from './merge.ts'
 /** The width of the column for folded names. */
 const MAX_FOLDED_LENGTH = 140
 
-/** The name that a spelling of it is remembered by; words are told apart by spaces alone. */
+/**
+ * Normalises an item name into the key under which its suggestion is stored: folded, with single spaces between words.
+ */
 export const foldItemName = (name: string): string =>
   [
     ...foldText(name)
@@ -20,15 +22,16 @@ export const foldItemName = (name: string): string =>
 
 interface EnteredItems {
   contents: readonly ItemContent[]
-  /** The text that each content was read from; empty where there was none. */
+  /** The text that each item was parsed from; empty if there was none. */
   texts: readonly string[]
-  /** Whether what has no shop gets that in which the account bought it last. */
+  /** Gives an item without a shop the shop where the account last bought it. */
   fillsShops: boolean
 }
 
 /**
- * Completes what was written by what the account knows. A number in front of a name or behind it is part of a name that is
- * known: `19 Crimes` is a wine, not 19 of something. What is on the list already keeps its own shop.
+ * Creates a function that completes entered items from the account's known names and shops. A leading or trailing
+ * number stays in the name if that name is known: `19 Crimes` is a wine, not 19 of something. An item that is already
+ * on the list keeps its shop.
  */
 export const createKnownNameResolver =
   ({ suggestions }: Pick<Store, 'suggestions'>) =>
@@ -41,7 +44,7 @@ export const createKnownNameResolver =
     const names = new Set(existing.map(({ type }) => foldText(type)))
     const isOnList = (name: string) => names.has(foldText(name))
     const existingKeys = new Set(existing.map(mergeKey))
-    // What is on the list already was read. Only other names are looked up.
+    // The names on the list are already loaded, so only other names are looked up.
     const namesToLookUp = contents.flatMap((content, index) => {
       const alternatives = findNumberedNameReadings(texts[index] ?? '').map(({ name }) => name)
       const isKnown = isOnList(content.type) || alternatives.some(isOnList)

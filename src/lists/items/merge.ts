@@ -5,45 +5,50 @@ import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
 import { shopsKey } from '../shops/shop-names.ts'
 import { inflectUnit, isValidQuantity, unitKey } from './quantity.ts'
 
-/** What an item on the list was, and what it becomes. */
+/** An existing item and its content after the merge. */
 interface MergedItem<I> {
   item: I
   content: ItemContent
 }
 
-/** Undefined where a sum is more than the largest quantity. */
+/** The result of planning a merge; undefined if a sum exceeds the maximum quantity. */
 type MergePlan<I> =
   | {
       changed: MergedItem<I>[]
       newItems: ItemContent[]
-      /** For each addition its place in `changed` or, counted on from there, in `news`. */
+      /** For each addition, its index in `changed` followed by `newItems`. */
       each: number[]
-      /** The additions that were not counted, as they are to buy already. */
+      /**
+       * The indexes of the additions whose quantity was ignored, because the item is already on the list and unticked.
+       */
       duplicates: number[]
     }
   | undefined
 
 interface MergeRow {
   content: ItemContent
-  /** A line of this addition was ticked. */
+  /** Set if a ticked addition in this request went into the row. */
   wasTicked: boolean
-  /** It was to buy before this addition. */
+  /** Set if the item was on the list and unticked before this request. */
   wasOpen: boolean
 }
 
-/** Items with the same key may be merged, if their shops allow it. */
+/** Builds a key from an item's name and unit. Items with the same key may be merged, if their shops allow it. */
 export const mergeKey = ({ type, unit }: Pick<ItemContent, 'type' | 'unit'>): string =>
   `${foldText(type)}\n${unitKey(unit)}`
 const itemShopsKey = ({ shop }: ItemContent): string => shopsKey(shop)
 
-/** Joins two notes, unless `there` has `added` as whole lines. Undefined where the result is too long for a note. */
+/**
+ * Joins two notes, unless `existing` already contains `added` as whole lines. Returns undefined if the result is too
+ * long for a note.
+ */
 function mergeNotes(existing: string, added: string): string | undefined {
   if (added === '' || `\n${existing}\n`.includes(`\n${added}\n`)) return existing
   const merged = existing === '' ? added : `${existing}\n${added}`
   return isLongerThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
 }
 
-/** Joins the pictures of two items; undefined where they are too many for one item. */
+/** Joins the pictures of two items. Returns undefined if they are too many for one item. */
 function mergePictures(existing: string | null, added: string | null): string | null | undefined {
   if (added === null) return existing
   const merged = [...new Set([...parsePictureHashes(existing), ...parsePictureHashes(added)])]
@@ -51,9 +56,9 @@ function mergePictures(existing: string | null, added: string | null): string | 
 }
 
 /**
- * Whether `added` is more of an item with the same name and unit: both have the same shop, or one of them has none. What is
- * added as ticked off, being in the basket, is not added to an item that is still to buy. Items whose notes or pictures do not
- * fit into one stay apart.
+ * Returns whether `added` can be merged into an item with the same name and unit. Both must have the same shop, or one
+ * of them none. A ticked addition is never merged into an unticked item, and the combined notes and pictures must fit
+ * one item.
  */
 const canMerge = (existing: ItemContent, added: ItemContent): boolean =>
   (itemShopsKey(existing) === '' || itemShopsKey(added) === '' || itemShopsKey(existing) === itemShopsKey(added)) &&
@@ -61,7 +66,7 @@ const canMerge = (existing: ItemContent, added: ItemContent): boolean =>
   mergePictures(existing.pictures, added.pictures) !== undefined &&
   (added.doneAt === null || existing.doneAt !== null)
 
-/** How well they fit: the same shop counts most, then whether both are ticked off or neither is. */
+/** Scores a merge candidate. The same shop weighs most, then the same ticked state. */
 const matchScore = (existing: ItemContent, added: ItemContent): number =>
   (itemShopsKey(existing) === itemShopsKey(added) ? 2 : 0) +
   ((existing.doneAt === null) === (added.doneAt === null) ? 1 : 0)
@@ -81,8 +86,9 @@ function mergeContents(existing: ItemContent, added: ItemContent): ItemContent {
 }
 
 /**
- * Adds items to those that are there. An item goes to the one that fits best; of equals to the first.
- * @param countsAgain whether what is to buy already becomes more; otherwise it gets the shop and the note of the addition alone
+ * Plans how additions merge into the existing items. Each goes into the best match, or the first of equal matches.
+ * @param sumsDuplicates whether an unticked item's quantity is increased; otherwise it only takes the addition's shop
+ * and note
  */
 export function planMerge<I extends ItemContent>(
   existing: readonly I[],
@@ -108,7 +114,7 @@ export function planMerge<I extends ItemContent>(
   for (const [index, content] of added.entries()) {
     const isTicked = content.doneAt !== null
     const rows = getRows(content)
-    // A pasted text may have a thing twice, ticked and not ticked. The second line must not untick the first.
+    // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
     const candidates = rows.filter(row => canMerge(row.content, content) && (isTicked || !row.wasTicked))
     const [best] = candidates.sort((a, b) => matchScore(b.content, content) - matchScore(a.content, content))
     if (best) {

@@ -19,12 +19,12 @@ import { dedupeItems, type ItemsNotFound, type NothingToDo, type StrictOption } 
 type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
 type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
 
-/** Rules that move or copy items between lists that an account may use. */
+/** Creates the operations that move or copy items between lists that an account can access. */
 export function moveCopyOperations({ items, changes, members }: Store) {
   return {
     /**
-     * Moves items to another list that the actor may write on. An item whose uid is in use there loses it. With `strict` that is
-     * refused, and all of the items are moved or none.
+     * Moves items to another list that the actor may write to. An item loses its uid if that is in use there. With
+     * `strict`, a uid conflict is rejected, and either all items are moved or none.
      */
     async move<R extends ItemRef>(
       db: DbSession,
@@ -67,7 +67,10 @@ export function moveCopyOperations({ items, changes, members }: Store) {
       return toChangeResult(outcome, ({ detail }) => ({ missing: filterMissingRefs(refs, detail), to: detail.pair }))
     },
 
-    /** Copies items to another list, unticked. With `strict`: all of them or none. `nothing`: none of them is there. */
+    /**
+     * Copies items to another list, unticked. With `strict`, copies all or none. Returns `nothing` if none of the items
+     * exists.
+     */
     async copy(
       db: DbSession,
       list: ListAccess,
@@ -84,8 +87,9 @@ export function moveCopyOperations({ items, changes, members }: Store) {
     },
 
     /**
-     * Copies all items of `from`, often a template, to a list, unticked. `nothing`: `from` is empty. With `strict` that is a change,
-     * too: the same request, sent again when `from` has items, then has the same answer.
+     * Copies all items of `from`, often a template, to a list, unticked. Returns `nothing` if `from` is empty. With
+     * `strict`, an empty change is recorded instead, so that a retry gets the same result even if `from` has items by
+     * then.
      */
     async fill(
       db: DbSession,
@@ -102,7 +106,10 @@ export function moveCopyOperations({ items, changes, members }: Store) {
     }
   }
 
-  /** Finds the items that were asked for, each once. @throws CalledOff with `strict`, when one is missing */
+  /**
+   * Finds the requested items, without duplicates.
+   * @throws `Rollback` if `strict` is set and an item is missing
+   */
   async function findRequestedItems(
     tx: Db,
     list: LockedList,
@@ -123,7 +130,7 @@ export function moveCopyOperations({ items, changes, members }: Store) {
     { merge, strict }: { merge: boolean; strict: boolean },
     readItems: (tx: Db, from: LockedList) => Promise<readonly Item[]>
   ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDo | R> {
-    // The list that is copied from does not change, so reading it need not wait for those who write there.
+    // The source list does not change, so reading it need not wait for its writers.
     const from = await items.findList(db, source)
     const outcome = await changes.applyToList<CopyRejection | NothingToDo | R>(
       db,

@@ -2,14 +2,14 @@ import { type FieldResult, failField } from '../../shared/field-error.ts'
 import { foldText, isFarLongerThan, isLongerThan, stripInvisible } from '../../shared/text.ts'
 
 /**
- * Quantities are whole thousandths: exact on every database, in JSON and when two of them are added. For web servers and
- * browsers alike, the oldest included.
+ * Quantities are integer thousandths, so they are exact on every database, in JSON and in sums. This module runs on the
+ * server and in all supported browsers, including the oldest.
  */
 
 export const QUANTITY_SCALE = 1000
 export const MAX_QUANTITY = 9999
 export const MAX_UNIT_LENGTH = 12
-/** The most characters in a written quantity, such as `9999,999` or `1 ½`. */
+/** The maximum number of characters in an entered quantity, such as `9999,999` or `1 ½`. */
 const MAX_QUANTITY_LENGTH = 24
 
 const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
@@ -27,7 +27,10 @@ const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
   '⅒': 100
 }
 
-/** A number as people write it, for a larger pattern; what it says is `thousandthsOf`. */
+/**
+ * Regular expression source for a quantity as users write it, to embed in larger patterns. `parseThousandths` parses
+ * the match.
+ */
 export const NUMBER_PATTERN = String.raw`(?:\d{1,4} ?)?[${Object.keys(VULGAR_FRACTIONS).join('')}]|(?:\d{1,4} )?\d{1,2}[/⁄]\d{1,2}|\d*[.,]\d{1,3}|\d+`
 
 const DECIMAL = /^0*(\d{0,4})(?:[.,](\d{1,3}))?$/
@@ -35,8 +38,9 @@ const FRACTION = /^(?:(\d{1,4}) )?(\d{1,2})[/⁄](\d{1,2})$/
 const MIXED_FRACTION = /^(\d{1,4})? ?(\D)$/
 
 /**
- * `1,5`, `1.5`, `½`, `1 ½`, `3/4`: thousandths, if it is more than nothing, at most MAX_QUANTITY and exact. One comma or
- * point is the decimal one: there are no separators of thousands.
+ * Parses a quantity such as `1,5`, `1.5`, `½`, `1 ½` or `3/4` into thousandths. Returns undefined unless it is
+ * positive, exact and at most MAX_QUANTITY. A comma or point is always the decimal separator, never a thousands
+ * separator.
  */
 export function parseThousandths(text: string): number | undefined {
   if (text === '') return undefined
@@ -44,12 +48,12 @@ export function parseThousandths(text: string): number | undefined {
   return thousandths !== undefined && isValidQuantity(thousandths) ? thousandths : undefined
 }
 
-/** A number whose point or comma may separate either thousands or decimals. */
+/** Returns whether a number's point or comma could be either a thousands or a decimal separator, as in `1.500`. */
 export const isAmbiguousNumber = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text)
 
 /**
- * `thousandthsOf` for free text, where the unit decides: `1.500 kg` is one and a half, `1.500 g` is fifteen hundred. With other
- * units such a number is ambiguous and gives undefined, unless a zero leads: `01,500`.
+ * Parses a quantity in free text, where the unit resolves ambiguity: `1.500 kg` is one and a half, `1.500 g` is fifteen
+ * hundred. With other units such a number gives undefined, unless it has a leading zero: `01,500`.
  */
 export function parseThousandthsForUnit(text: string, unit: string | undefined): number | undefined {
   if (!isAmbiguousNumber(text) || unit === 'kg' || unit === 'l') return parseThousandths(text)
@@ -71,7 +75,7 @@ function parseNumber(text: string): number | undefined {
   return fractional === undefined ? undefined : Number(leading) * QUANTITY_SCALE + fractional
 }
 
-/** A quantity as a form or JSON has it, in thousandths. */
+/** Parses and validates a quantity from a form or JSON value, in thousandths. */
 export function parseQuantityField(raw: unknown): FieldResult<number> {
   if (Array.isArray(raw)) return failField('field.repeated')
   const text = typeof raw === 'number' ? String(raw) : raw
@@ -85,7 +89,7 @@ export function parseQuantityField(raw: unknown): FieldResult<number> {
 
 const DECIMAL_SEPARATORS = { pt: ',', en: '.', es: ',' } as const
 
-/** As it is read back, without zeros that say nothing: `1,5`. */
+/** Formats thousandths with the language's decimal separator and without trailing zeros: `1,5`. */
 export function formatQuantity(thousandths: number, language: keyof typeof DECIMAL_SEPARATORS): string {
   const rest = thousandths % QUANTITY_SCALE
   const integer = String((thousandths - rest) / QUANTITY_SCALE)
@@ -94,18 +98,21 @@ export function formatQuantity(thousandths: number, language: keyof typeof DECIM
     : integer + DECIMAL_SEPARATORS[language] + String(rest).padStart(3, '0').replace(/0+$/, '')
 }
 
-/** `1,5 kg`, `2 latas`, or `3` of what has no unit. */
+/** Formats a quantity with its unit, if it has one: `1,5 kg`, `2 latas` or `3`. */
 export const formatAmount = (thousandths: number, unit: string, language: keyof typeof DECIMAL_SEPARATORS): string =>
   formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
 
-/** The amount beside a name: none for one of what has no unit. */
+/** Formats the amount shown next to an item's name. Returns an empty string for a quantity of 1 without a unit. */
 export const formatAmountLabel = (
   thousandths: number,
   unit: string,
   language: keyof typeof DECIMAL_SEPARATORS
 ): string => (thousandths === QUANTITY_SCALE && unit === '' ? '' : formatAmount(thousandths, unit, language))
 
-/** `formatAmount` for a line, where `thousandthsInLine` reads it as it was. */
+/**
+ * Formats an amount so that `parseThousandthsForUnit` parses it back unchanged, adding a leading zero if it would be
+ * ambiguous.
+ */
 export function formatParsableAmount(
   thousandths: number,
   unit: string,
@@ -116,19 +123,25 @@ export function formatParsableAmount(
   return parseThousandthsForUnit(number, unit) === thousandths ? amount : `0${amount}`
 }
 
-/** By how many thousandths − and + change a quantity: grams and millilitres by a hundred, all else by one. */
+/** Returns the step of the − and + buttons in thousandths: 100 for grams and millilitres, 1 for any other unit. */
 export const getQuantityStep = (unit: string): number =>
   unit === 'g' || unit === 'ml' ? 100 * QUANTITY_SCALE : QUANTITY_SCALE
 
-/** Whether an item may have so much. */
+/** Returns whether a number of thousandths is a valid item quantity. */
 export const isValidQuantity = (thousandths: number): boolean =>
   Number.isSafeInteger(thousandths) && thousandths >= 1 && thousandths <= MAX_QUANTITY * QUANTITY_SCALE
 
-/** The guide's whole number for a quantity: never less than there is to buy. */
+/**
+ * Converts thousandths to the whole number for the legacy `quantity` column, rounding up so that it never understates
+ * the amount.
+ */
 export const toLegacyQuantity = (thousandths: number): number =>
   Math.min(MAX_QUANTITY, Math.max(1, Math.ceil(thousandths / QUANTITY_SCALE)))
 
-/** A row's quantity in thousandths. If the guide's whole number disagrees with them, somebody changed it by hand, and it wins. */
+/**
+ * Returns a row's quantity in thousandths. If the legacy whole `quantity` disagrees with `thousandths`, it was edited
+ * by hand and takes precedence.
+ */
 export const resolveThousandths = ({
   quantity,
   thousandths
@@ -138,7 +151,7 @@ export const resolveThousandths = ({
 }): number =>
   thousandths !== null && toLegacyQuantity(thousandths) === quantity ? thousandths : quantity * QUANTITY_SCALE
 
-/** Other names of a unit, folded. Pieces need none. */
+/** Folded aliases of each standard unit. Words for "piece" map to no unit. */
 const UNIT_ALIASES: Readonly<Record<string, string>> = {
   kg: 'kgs kilo kilos quilo quilos kilogram kilograms kilogramo kilogramos quilograma quilogramas kilogramme kilogrammes',
   g: 'gr grs grama gramas gram grams gramo gramos gramme grammes',
@@ -151,11 +164,16 @@ for (const unit of Object.keys(UNIT_ALIASES)) {
   for (const name of [unit, ...(UNIT_ALIASES[unit] ?? '').split(' ')]) unitsByAlias.set(name, unit)
 }
 
-/** `kg`, `g`, `l`, `ml` or none, if that is what the word says: `Kg`, `quilos`, `litres`, `unid.`. */
+/**
+ * Maps a word such as `Kg`, `quilos`, `litres` or `unid.` to `kg`, `g`, `l`, `ml` or the empty unit. Returns undefined
+ * for any other word.
+ */
 export const findStandardUnit = (word: string): string | undefined =>
   unitsByAlias.get(foldText(word).replace(/\.$/, ''))
 
-/** A unit as a form or JSON has it. Beside the known ones it is a word of one's own, left as it was typed. */
+/**
+ * Parses and validates a unit from a form or JSON value. Standard units are normalised; a custom unit stays as entered.
+ */
 export function parseUnitField(raw: unknown): FieldResult<string> {
   if (raw === undefined || raw === null) return { value: '' }
   if (Array.isArray(raw)) return failField('field.repeated')
@@ -167,7 +185,7 @@ export function parseUnitField(raw: unknown): FieldResult<string> {
   return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : failField('field.unit')
 }
 
-/** What things come in, one and several of it, in the three languages: `2 caixas` are more of `1 caixa`. */
+/** Singular and plural forms of packaging units in all three languages, so that `2 caixas` merges with `1 caixa`. */
 const UNIT_FORMS = (
   'caixa/caixas pacote/pacotes lata/latas garrafa/garrafas garrafão/garrafões frasco/frascos boião/boiões saco/sacos ' +
   'embalagem/embalagens pack/packs cuvete/cuvetes grade/grades maço/maços molho/molhos dúzia/dúzias par/pares ' +
@@ -184,12 +202,12 @@ const pairsByForm = new Map(UNIT_FORMS.flatMap(pair => pair.map(form => [foldTex
 
 const findUnitForms = (unit: string) => pairsByForm.get(foldText(unit))
 
-/** A key that is equal for all spellings of a unit, singular and plural. */
+/** Builds a key that is equal for all spellings of a unit, singular and plural. */
 export const unitKey = (unit: string): string => foldText(findUnitForms(unit)?.[0] ?? unit)
 
 /**
- * A unit in the form that goes with a quantity: that of several above one. What both forms have in common stays as it was
- * written, and so does a unit that is not known.
+ * Returns a unit in the singular or, for a quantity above 1, the plural. The prefix that both forms share keeps its
+ * spelling, and an unknown unit is returned unchanged.
  */
 export function inflectUnit(thousandths: number, unit: string): string {
   if (unit === '') return unit

@@ -18,16 +18,19 @@ interface ListWithItems {
 }
 
 export interface FoundItem extends Item {
-  /** Anybody but the owner uses its list. */
+  /** Set if the item's list has a member or a guest link. */
   isShared: boolean
 }
 
-/** `compras`: what is on an account's lists. It is written by changes alone. */
+/** Creates the read queries for items (table `compras`). Items are written only through changes. */
 export function itemQueries() {
   const pageQueries = { first: buildPageQuery('first'), other: buildPageQuery(sql.placeholder('id')) }
 
   return {
-    /** At most `limit` of an account's first list, the newest first; of those that were added before item `before`, if it is given. */
+    /**
+     * Returns up to `limit` items of an account's first list, newest first. With `before`, returns only items with a
+     * lower id.
+     */
     async findNewestOnFirstList(db: Db, accountId: number, limit: number, before?: number): Promise<Item[]> {
       const isOlder = before === undefined ? undefined : lt(items.id, before)
       const rows = await db
@@ -40,21 +43,21 @@ export function itemQueries() {
     },
 
     /**
-     * A list and all that is on it, or only what was touched since its change number `since`, the newest first; undefined
-     * where there is no such list.
+     * Returns a list with its items, newest first, or undefined if the list does not exist. With `since`, returns only
+     * the items modified after that version.
      */
     async findListWithItems(db: Db, list: ListRef, since?: number): Promise<ListWithItems | undefined> {
       const condition = since === undefined ? undefined : gt(items.version, since)
       return toListWithItems(await selectListWithItems(db, list, condition), list)
     },
 
-    /** A list alone. */
+    /** Returns a list without its items. */
     async findList(db: Db, list: ListRef): Promise<ListRow | undefined> {
       const [row] = await db.select().from(lists).where(matchesList(list))
       return row ?? findPlaceholderList(list)
     },
 
-    /** A list, and at most `limit` of its items that were added before item `before`, the newest first. */
+    /** Returns a list with up to `limit` items whose id is below `before`, newest first. */
     findPage: async (
       db: Db,
       list: ListRef,
@@ -62,14 +65,14 @@ export function itemQueries() {
     ): Promise<ListWithItems | undefined> =>
       toListWithItems(await selectListWithItems(db, list, lt(items.id, before)).limit(limit), list),
 
-    /** Those of a list that have one of these numbers. */
+    /** Returns the items of a list that have one of these ids. */
     async findByIds(db: Db, list: ListRef, ids: readonly number[]): Promise<Item[]> {
       return ids.length === 0
         ? []
         : extractItems(await selectListWithItems(db, list, inArray(items.id, padToPowerOfTwo(ids))))
     },
 
-    /** The uids of these items, on whichever of the account's lists they are. */
+    /** Maps these item ids to their uids, across all of the account's lists. */
     async findUids(db: Db, accountId: number, ids: readonly number[]): Promise<Map<number, string>> {
       if (ids.length === 0) return new Map()
       const rows = await db
@@ -79,7 +82,7 @@ export function itemQueries() {
       return new Map(rows.flatMap(({ id, uid }) => (uid === null ? [] : [[id, uid]])))
     },
 
-    /** A list, all that is on it, and the orders of shops of whoever asks, as they are kept; one query. */
+    /** Returns a list, all its items and the actor's shop orders (as stored JSON) in one query. */
     async findListWithOrders(
       db: Db,
       list: ListAccess
@@ -100,14 +103,14 @@ export function itemQueries() {
     },
 
     /**
-     * Who ticked what is on a list, by the items' numbers: the names of others than this account, null for a guest. Only an item's
-     * latest change is asked: where that is no longer the tick, nobody is named.
+     * Maps the ids of items that other users ticked to those users' names, or to null for a guest. Only an item's
+     * latest change is checked, so an item that was changed after its tick is omitted.
      */
     async findTickAuthors(db: Db, listId: number, accountId: number): Promise<Map<number, string | null>> {
       return new Map((await tickAuthorsQuery(db, { listId, accountId })) as [number, string | null][])
     },
 
-    /** One item of a list, by its number or its name. */
+    /** Finds an item of a list by its id or uid. */
     async find(db: Db, list: ListRef, ref: number | string): Promise<FoundItem | undefined> {
       const matchesRef = typeof ref === 'number' ? eq(items.id, ref) : eq(items.uid, ref)
       const [found] = await db
@@ -118,7 +121,7 @@ export function itemQueries() {
       return found && { ...toItem(found.item), isShared: found.isShared }
     },
 
-    /** The ids that belong to another account. Only the security log may use this. */
+    /** Returns the item ids that belong to another account. Only the security log may use this. */
     async findForeignIds(db: Db, accountId: number, ids: readonly number[]): Promise<number[]> {
       if (ids.length === 0) return []
       const rows = await db
@@ -130,11 +133,14 @@ export function itemQueries() {
   }
 }
 
-/** Condition: the item is on this list, whose row of `lists` the query must join. */
+/** Builds the SQL condition that an item is on this list. The query must join the list's row of `lists`. */
 const isOnList = ({ ownerId, id }: ListRef) =>
   and(eq(items.accountId, ownerId), eq(items.listId, isFirstList(id) ? 0 : itemListIdSql))
 
-/** A list and its items in one statement, so that they belong together. Either may not be there: a first list has items before it has a row. */
+/**
+ * Selects a list and its items in one statement, so that they are consistent. Either may be missing: a first list can
+ * have items before it has a row.
+ */
 const selectListWithItems = (db: Db, list: ListRef, condition?: SQL) =>
   db
     .select({ list: lists, item: itemColumns })
@@ -166,8 +172,8 @@ const selectOnly = (wanted: object, isShared: SQL = sql`null`) => {
 }
 
 /**
- * For the list's page: the list, its items and the orders of shops one after the other. Joined, each item would carry the
- * list, which took MariaDB half as long again.
+ * Builds the query for the list page: a union of the list, its items and the shop orders. A join would repeat the list
+ * for each item, which took 50% longer on MariaDB.
  */
 const buildPageQuery = (id: 'first' | Placeholder) =>
   defineCachedQuery(db => {
@@ -183,11 +189,11 @@ const buildPageQuery = (id: 'first' | Placeholder) =>
       .select(selectOnly([shopOrders.ordered]))
       .from(shopOrders)
       .where(eq(shopOrders.accountId, sql.placeholder('actorId')))
-    // drizzle's own union puts the first two into a table of their own.
+    // drizzle's own union would wrap the first two queries in a derived table.
     return sql`${listQuery.getSQL()} union all ${itemsQuery.getSQL()} union all ${ordersQuery.getSQL()}`
   })
 
-/** Makes an object of a row's values. drizzle's own mapping takes 100 µs for a page of 20 rows. */
+/** Builds an object from a row's values. drizzle's own mapping takes 100 µs for a page of 20 rows. */
 function mapRow<R>(keys: readonly string[], row: readonly unknown[], offset: number): R {
   const result: Record<string, unknown> = {}
   for (let index = 0; index < keys.length; index++) result[keys[index] as string] = row[offset + index]

@@ -6,35 +6,35 @@ import { buildShopOrdering, type ShopOrdering } from '../shops/groups.ts'
 import type { FoundItem } from './queries.ts'
 import { MAX_ITEMS } from './schema.ts'
 
-/** Items that are read at a time. A long list is sent to programs part after part. */
+/** How many items are read per query. A long list is streamed to API clients in batches. */
 const BATCH_SIZE = 500
-/** The deadline for each part but the first, which has that of the request. */
+/** The timeout for each batch after the first, which uses the request's timeout. */
 const BATCH_TIMEOUT_MS = 8000
 
 export interface ItemBatch {
   items: Item[]
-  /** The last id of this part; the next part has the items before it. Undefined: there are none. */
+  /** The last id of this batch; the next batch has the items with lower ids. Undefined if there are no more. */
   olderThan: number | undefined
 }
 
-/** A list as pages and programs see it. */
+/** A list's metadata, as pages and the API present it. */
 export interface ListInfo {
-  /** 0 for the first list before anything was written to it. The number 0 keeps finding it. */
+  /** The list's id, or 0 for a first list that has no row yet. The id 0 still finds that list afterwards. */
   id: number
-  /** Empty for the first list until somebody names it. */
+  /** Empty for a first list that has not been named. */
   name: string
-  /** The number of its latest change. */
+  /** The version of the list's latest change. */
   version: number
   isFirst: boolean
   isTemplate: boolean
   putAwayAt: number | null
   removedAt: number | null
   createdAt: number
-  /** The owner's name, where that is somebody else. */
+  /** The owner's name, if the caller is not the owner. */
   owner?: string | undefined
 }
 
-/** A list as this account sees it: to others who use it somebody's first list is one like any other. */
+/** Converts a list row into the metadata that the actor sees. Another user's first list appears as an ordinary list. */
 export const toListInfo = (
   { id, name, version, firstOf, isTemplate, putAwayAt, removedAt, createdAt }: ListRow,
   { actorId, owner }: Pick<ListAccess, 'actorId' | 'owner'>
@@ -44,7 +44,7 @@ export const toListInfo = (
   isTemplate: isTemplate === 1
 })
 
-/** What is read of lists and their items. */
+/** Creates the operations that read a list and its items. */
 export function itemReadOperations({ items }: Store) {
   const readBatch = async (
     db: DbSession,
@@ -59,11 +59,17 @@ export function itemReadOperations({ items }: Store) {
   }
 
   return {
-    /** The newest items for a program, or those before item `before`: as many as are read at a time. */
+    /**
+     * Returns one batch of the first list's items for a JSON response, newest first. With `before`, starts below that
+     * id.
+     */
     getBatch: (db: DbSession, accountId: number, before?: number): Promise<ItemBatch> =>
       readBatch(db, accountId, before, BATCH_SIZE),
 
-    /** The parts after the first, up to MAX_ITEMS in all. Each is read when the one before was sent. */
+    /**
+     * Yields the batches after the first, up to MAX_ITEMS in total. Each is read only after the previous one was
+     * consumed.
+     */
     async *iterateBatchesAfter(
       db: DbSession,
       accountId: number,
@@ -77,14 +83,14 @@ export function itemReadOperations({ items }: Store) {
       }
     },
 
-    /** Finds one of these items on somebody else's list. Only the security log may know of it. */
+    /** Returns one of these item ids that belongs to another account, if any. Only the security log may use this. */
     async findForeignId(db: DbSession, accountId: number, ids: readonly number[]): Promise<number | undefined> {
       return (await items.findForeignIds(db, accountId, ids))[0]
     },
 
     /**
-     * Reads a list with all of its items, and the order in which its account goes to shops, in one query. Items that are to buy
-     * come first, the newest first, then the ticked ones, the latest first.
+     * Reads a list with all its items and the actor's shop orders in one query. Unticked items come first, newest
+     * first, then ticked ones, latest tick first.
      */
     async findListView(
       db: DbSession,
@@ -103,7 +109,7 @@ export function itemReadOperations({ items }: Store) {
       }
     },
 
-    /** Items of a list, the newest first, that were added before item `before`; with the list that they are of, in one query. */
+    /** Reads a list and a page of its items with ids below `before`, newest first, in one query. */
     async findPage(
       db: DbSession,
       list: ListAccess,
@@ -116,15 +122,15 @@ export function itemReadOperations({ items }: Store) {
     listExists: async (db: DbSession, list: ListAccess): Promise<boolean> =>
       (await items.findList(db, list)) !== undefined,
 
-    /** The ids that API clients chose for these items. */
+    /** Maps these item ids to the uids that API clients chose for them. */
     findUids: (db: DbSession, accountId: number, ids: readonly number[]): Promise<Map<number, string>> =>
       items.findUids(db, accountId, ids),
 
-    /** An item of a list by its number, or by the name that a program gave it. */
+    /** Finds an item of a list by its id or uid. */
     find: (db: DbSession, list: ListAccess, ref: number | string): Promise<FoundItem | undefined> =>
       items.find(db, list, ref),
 
-    /** The names of the others who ticked what is on a list, by the items' numbers; null for a guest. */
+    /** Maps the ids of items that other users ticked to those users' names, or to null for a guest. */
     findTickAuthors: (db: DbSession, { actorId }: ListAccess, listId: number): Promise<Map<number, string | null>> =>
       items.findTickAuthors(db, listId, actorId)
   }

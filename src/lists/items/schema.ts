@@ -10,10 +10,10 @@ import {
 import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
 import { MAX_QUANTITY, MAX_UNIT_LENGTH, parseQuantityField, parseUnitField, QUANTITY_SCALE } from './quantity.ts'
 
-/** Items a list may have. An adopted list that is longer can still be read and shortened. */
+/** The maximum number of items on a list. A longer list in an adopted database can still be read and shortened. */
 export const MAX_ITEMS = 10_000
 
-/** The names, labels and limits of an item's fields. tables.ts names their columns. */
+/** The field names, labels and limits of the legacy item form. tables.ts names the matching columns. */
 export const legacyItemSchema = Type.Object({
   type: textField({ field: 'product_type', json: 'tipo', label: 'label.type' }),
   quantity: integerField({
@@ -27,12 +27,12 @@ export const legacyItemSchema = Type.Object({
   note: multilineField({ label: 'label.note', maxLength: MAX_NOTE_LENGTH })
 })
 
-/** The form that adds; `operation` is its idempotency key. */
+/** The legacy form for adding an item, with a whole quantity and no unit. `operation` is its idempotency key. */
 export const legacyItemForm = defineForm(legacyItemSchema, { hidden: ['operation'] })
 
 const itemFieldsSchema = Type.Object({
   type: legacyItemSchema.properties.type,
-  /** The limits apply to the typed quantity, not to its thousandths. */
+  /** The limits apply to the quantity as entered, not to its thousandths. */
   thousandths: integerField({
     field: 'quantity',
     label: 'label.quantity',
@@ -41,16 +41,18 @@ const itemFieldsSchema = Type.Object({
     errorKey: 'field.amount'
   }),
   unit: optionalTextField({ label: 'label.unit', maxLength: MAX_UNIT_LENGTH }),
-  /** What can be bought anywhere has none. */
+  /** Empty for an item that can be bought anywhere. */
   shop: optionalTextField({ field: 'local', label: 'label.shop' }),
   note: legacyItemSchema.properties.note
 })
 const customParsers = { thousandths: parseQuantityField, unit: parseUnitField }
 
-/** The form of one item in fields, with decimals and a unit: to add it, and to change it. */
+/** The form for adding or editing one item in separate fields, with a decimal quantity and a unit. */
 export const itemFieldsForm = defineForm(itemFieldsSchema, { hidden: ['operation'], validators: customParsers })
 
-/** Items as one writes them, a line each; quick-entry/ reads them, and has its limits for each line. */
+/**
+ * The form for entering items as free text, one per line. The parser in quick-entry/ enforces the limits for each line.
+ */
 export const quickEntryForm = defineForm(
   Type.Object({ entry: customTextField({ label: 'quick.label', multiline: true }) })
 )

@@ -15,7 +15,7 @@ export { MAX_ITEMS } from './schema.ts'
 
 export type ItemService = ReturnType<typeof createItemService>
 
-/** All that can be done with what is on a list. */
+/** Creates the service that reads, adds, edits, removes, moves and copies the items of lists. */
 export const createItemService = (store: Store) => ({
   ...itemReadOperations(store),
   ...singleItemOperations(store),

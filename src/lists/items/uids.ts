@@ -5,13 +5,13 @@ import type { ItemChange } from '../changes/diff.ts'
 
 /** A uid is the id that an API client chose for an item. It is unique within its list, and reveals nothing about other lists. */
 
-/** The columns by which items belong to a locked list. */
+/** The values that select the items of a locked list. */
 interface ItemScope {
   ownerId: number
   itemListId: number
 }
 
-/** Maps those of these uids that are in use on the list to the ids of their items. */
+/** Maps each of these uids that is in use on the list to its item's id. */
 export async function findItemIdsByUid(
   tx: Db,
   { ownerId, itemListId }: ItemScope,
@@ -30,7 +30,10 @@ export async function findItemIdsByUid(
   return idsByUid
 }
 
-/** Returns these changes without the uids that would be on the list twice afterwards. Such an item goes by its id. */
+/**
+ * Returns these item changes without the uids that would be duplicated on the list. Such an item is then identified by
+ * its id.
+ */
 export async function dropConflictingUids(
   tx: Db,
   list: ItemScope,

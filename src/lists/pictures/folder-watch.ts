@@ -7,7 +7,7 @@ import { ConfigError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 const CHECK_INTERVAL_MS = 15_000
-/** A server that missed so many looks is not expected to have left a mark. */
+/** A server without a heartbeat for this long is no longer expected to have a marker file. */
 const LIVE_WINDOW_MS = 5 * CHECK_INTERVAL_MS
 const QUERY_TIMEOUT_MS = 2000
 const DEREGISTER_TIMEOUT_MS = 500
@@ -15,7 +15,7 @@ const DEREGISTER_TIMEOUT_MS = 500
 const MAX_HEARTBEAT_GAP_MS = 1.25 * CHECK_INTERVAL_MS + QUERY_TIMEOUT_MS
 const POLL_INTERVAL_MS = 250
 
-/** The folders of servers that were seen of late. */
+/** Returns the `file_folders` rows of the servers that have sent a heartbeat recently. */
 export const findLivePictureFolders = ({ pictures }: Store, db: DbSession, now = Date.now()) =>
   pictures.findFolders(db, now - LIVE_WINDOW_MS)
 
@@ -31,10 +31,11 @@ interface FolderWatchDeps {
 }
 
 /**
- * Checks that all servers share one folder: each leaves a mark there and looks for the marks of the others. A mark is written
- * before the server's row and outlasts it, so a running server without a mark has another folder. A server writes its row before
- * it checks, so of two that start together at least one sees the other.
- * @throws ConfigError when the folder cannot be used, or is not that of the running servers
+ * Checks periodically that all servers share one picture folder: each writes a marker file there and checks for the
+ * others' markers. A marker is written before the server's row and outlasts it, so a running server without a marker
+ * has a different folder. A server writes its row before it checks, so of two that start together at least one sees the
+ * other.
+ * @throws ConfigError if the folder is unusable, or is not the one that the running servers use
  */
 export async function watchPictureFolder({
   store,
@@ -43,7 +44,7 @@ export async function watchPictureFolder({
   report
 }: FolderWatchDeps): Promise<FolderWatch | undefined> {
   const { folder } = files
-  // A folder in DATA_DIR lies beside the embedded database, so every server has the same one.
+  // A folder in DATA_DIR is next to the embedded database, so every server has the same one.
   if (!folder || folder.isOwn) return undefined
   const { instance: id, serverName: name } = serverState
   let isVerified = false
@@ -61,7 +62,7 @@ export async function watchPictureFolder({
       !isVerified
     )
     if (missing.length > 0) {
-      // A server of an older release removes its mark when it stops, which it may have done meanwhile.
+      // A server of an older release removes its marker when it stops, which it may have done in the meantime.
       const stillLive = new Set((await findLivePictureFolders(store, db, now)).map(other => other.id))
       missing = missing.filter(other => stillLive.has(other))
     }
@@ -72,14 +73,14 @@ export async function watchPictureFolder({
     }
   }
 
-  // The mark stays, because the row stays too if the database is slow or away.
+  // The marker stays, because the row also stays if the database is slow or unavailable.
   const deregister = () =>
     store.pictures
       .removeFolder(store.createJobSession('checking picture folder', DEREGISTER_TIMEOUT_MS), id)
       .catch(() => {})
 
   try {
-    // The folder comes first, so that an unusable one is refused even while the database is away.
+    // Check the folder first, so that an unusable one is rejected even while the database is unavailable.
     await files.writeMarker(id, [], true)
     await deleteStoppedServers(store, files, id)
     await check()
@@ -90,7 +91,7 @@ export async function watchPictureFolder({
         `FILES_DIR: cannot write into ${folder.path} (${error.code}), expects a folder that this server may write into, the same for all servers`
       ])
     }
-    // A disk or a database that is away is no mistake: the list is served, and this is looked at again.
+    // An unavailable disk or database is not a configuration error: keep serving lists, and check again later.
     report({ error })
   }
   if (unseen.length > 0) {
@@ -109,8 +110,8 @@ export async function watchPictureFolder({
       () => {
         pendingCheck = check()
           .then(() => {
-            // The folder could not be checked at the start. If it is the wrong one, refuse pictures that no other server would
-            // find.
+            // The folder could not be checked at start-up. If it is not the shared one, reject uploads, which no other
+            // server would find.
             if (!isVerified) files.setUnshared(unseen.length > 0)
             isVerified ||= unseen.length === 0
             if (joinNames(unseen) !== reported) report({ unseen })
@@ -137,8 +138,8 @@ export async function watchPictureFolder({
 }
 
 /**
- * Deletes the rows of servers that have no mark here and do not run. A restored backup has such rows, and an older release leaves
- * one when it stops while the database is slow.
+ * Deletes the rows of servers that have no marker here and are not running. A restored backup has such rows, and an
+ * older release leaves one when it stops while the database is slow.
  */
 async function deleteStoppedServers(store: Store, files: FileStore, ownId: string): Promise<void> {
   const rows = await findLivePictureFolders(store, createCheckSession(store))
@@ -150,7 +151,10 @@ async function deleteStoppedServers(store: Store, files: FileStore, ownId: strin
   }
 }
 
-/** Waits until a server's next heartbeat comes or is overdue. On a cluster the heartbeat in `servers` comes much sooner. */
+/**
+ * Waits for a server's next heartbeat, and returns false once it is overdue. On a cluster, the heartbeat in `servers`
+ * arrives much sooner.
+ */
 async function isRunning(store: Store, id: string, seenAt: number): Promise<boolean> {
   const since = Date.now()
   const overdueAt = Math.min(seenAt, since) + MAX_HEARTBEAT_GAP_MS
@@ -169,7 +173,7 @@ async function isRunning(store: Store, id: string, seenAt: number): Promise<bool
 const createCheckSession = (store: Store): DbSession =>
   store.createJobSession('checking picture folder', QUERY_TIMEOUT_MS)
 
-/** Errors that mean a wrong setting, not an outage. */
+/** Error codes that indicate a misconfiguration rather than an outage. */
 const CONFIG_ERROR_CODES = new Set(['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'EROFS', 'ENAMETOOLONG'])
 
 const MAX_NAMES_LENGTH = 400

@@ -1,16 +1,19 @@
-/** Pictures that an item may have, and those of an account, with the ones that were removed within a month. */
+/**
+ * The maximum number of pictures per item and per account. An account's count includes pictures removed within the last
+ * month.
+ */
 export const MAX_PICTURES_PER_ITEM = 3
 export const MAX_PICTURES_PER_ACCOUNT = 500
-/** An unused picture is kept for longer than an undo can bring it back. */
+/** How long an unused picture is retained, which is longer than an undo can restore it. */
 export const UNUSED_PICTURE_RETENTION_MS = 31 * 24 * 60 * 60_000
-/** The largest upload, before it is scaled down. */
+/** The maximum size of an uploaded picture, before it is scaled down. */
 export const MAX_UPLOAD_MB = 32
 
-/** The hashes in an item's `pictures`. */
+/** Splits an item's `pictures` column into its hashes. */
 export const parsePictureHashes = (pictures: string | null | undefined): string[] =>
   pictures ? pictures.split(' ').filter(isPictureHash) : []
 
-/** The value of an item's `pictures` for these hashes. */
+/** Joins hashes into the value of an item's `pictures` column; null if there are none. */
 export const joinPictureHashes = (hashes: readonly string[]): string | null =>
   hashes.length > 0 ? hashes.join(' ') : null
 

@@ -16,10 +16,10 @@ const MESSAGE_KEYS = {
   busy: 'picture.busy'
 } as const satisfies Record<FileStoreProblem, MessageKey>
 
-/** The key of the message that explains a problem with the folder. */
+/** Returns the message key that explains a problem with the picture folder. */
 export const getStorageProblemKey = (problem: FileStoreProblem) => MESSAGE_KEYS[problem]
 
-/** The error for a request that cannot do without the folder. */
+/** Converts a failure of the picture folder into the error for a request that needs the folder. */
 export function toPictureStorageError(error: FileStoreError): AppError {
   switch (error.problem) {
     case 'off':

@@ -12,15 +12,18 @@ export type NewPicture = Pick<PictureRow, 'hash' | 'smallHash' | 'bytes' | 'widt
 
 const HASH_COLUMNS = { hash: pictures.hash, smallHash: pictures.smallHash }
 
-/** Rows of one account in others' accounts: each of its pictures can be in many. */
+/**
+ * The maximum number of rows read for the pictures that an account added to other accounts. Each picture can be in many
+ * accounts.
+ */
 const MAX_COUNTED_ROWS = 100_000
 
 const matchesPicture = (accountId: number, hash: string) =>
   and(eq(pictures.accountId, accountId), eq(pictures.hash, hash))
 
 /**
- * Condition: the change has this picture in a `pictures` field. Users' text cannot imitate the field, because JSON escapes its
- * quotes.
+ * Builds the SQL condition that a change has this picture in a `pictures` field. User text cannot imitate the field,
+ * because JSON escapes its quotes.
  */
 function changeReferencesPicture(db: Db, hash: string): SQL | undefined {
   const detail = db.flavor.castToBinary?.(changes.detail) ?? changes.detail
@@ -32,9 +35,12 @@ function changeReferencesPicture(db: Db, hash: string): SQL | undefined {
   )
 }
 
-/** `pictures`, and in which folders servers keep their files. */
+/** Queries for the `pictures` table, and for `file_folders`, where servers register their picture folder. */
 export const pictureQueries = {
-  /** The files of a picture. The list's owner gets any picture of the account, a member only those in this list's items or history. */
+  /**
+   * Returns a picture's file hashes. The list's owner can access any picture of the account; a member only those in
+   * this list's items or history.
+   */
   async findForList(db: Db, list: ListRef, hash: string): Promise<Pick<PictureRow, 'hash' | 'smallHash'> | undefined> {
     const { ownerId, actorId = ownerId } = list
     const inItem = and(
@@ -58,7 +64,7 @@ export const pictureQueries = {
     return found
   },
 
-  /** Those of these that an account has. */
+  /** Returns the account's pictures that have one of these hashes. */
   async findByHashes(db: Db, accountId: number, hashes: readonly string[]): Promise<NewPicture[]> {
     const { bytes, width, height } = pictures
     const found: NewPicture[] = []
@@ -75,8 +81,8 @@ export const pictureQueries = {
   },
 
   /**
-   * The hashes that count against an account's quota when the account `addedBy` adds more; at least `limit` of them if there are
-   * so many. Locks the account, so that the result holds until the transaction ends.
+   * Returns the hashes that count against an account's quota when the account `addedBy` adds more; at least `limit` of
+   * them if there are so many. Locks the account, so that the result holds until the transaction ends.
    */
   async findQuotaHashes(
     tx: Db,
@@ -98,7 +104,7 @@ export const pictureQueries = {
     return new Set([...own, ...elsewhere].map(({ hash }) => hash))
   },
 
-  /** Marks a picture as in use. False if the account does not have it. */
+  /** Marks a picture as in use. Returns false if the account does not have it. */
   touch: async (tx: Db, accountId: number, hash: string): Promise<boolean> =>
     (await tx.update(pictures).set({ unnamedSince: null }).where(matchesPicture(accountId, hash))).affectedRows > 0,
 
@@ -106,12 +112,12 @@ export const pictureQueries = {
     for (const row of rows) await tx.insertIfAbsent(pictures, row)
   },
 
-  /** Makes the pictures that an account added to other people's lists anonymous. */
+  /** Anonymises the pictures that an account added to other users' lists. */
   async anonymize(db: Db, accountId: number): Promise<void> {
     await db.update(pictures).set({ addedBy: 0 }).where(eq(pictures.addedBy, accountId))
   },
 
-  /** In the order of their hashes, at most `limit`. */
+  /** Returns up to `limit` pictures of all accounts after `afterHash`, ordered by hash. */
   findBatchAfter: async (db: Db, afterHash: string, limit: number): Promise<CheckedPicture[]> =>
     db
       .select({ accountId: pictures.accountId, hash: pictures.hash, unnamedSince: pictures.unnamedSince })
@@ -120,7 +126,7 @@ export const pictureQueries = {
       .orderBy(asc(pictures.hash))
       .limit(limit),
 
-  /** What an account has, in the order of their hashes, at most `limit`. */
+  /** Returns up to `limit` of an account's pictures after `afterHash`, ordered by hash. */
   findByAccount: async (db: Db, accountId: number, afterHash: string, limit: number) =>
     db
       .select({ hash: pictures.hash, addedAt: pictures.addedAt })
@@ -134,7 +140,7 @@ export const pictureQueries = {
     return (await db.select({ id: items.id }).from(items).where(referencesPicture).limit(1)).length > 0
   },
 
-  /** Whether a change since then refers to the picture, so that an undo could bring it back. */
+  /** Returns whether a change since that time refers to the picture, so that an undo could restore it. */
   async isReferencedByChange(db: Db, accountId: number, hash: string, since: number): Promise<boolean> {
     const ownLists = db.select({ id: lists.id }).from(lists).where(eq(lists.ownerId, accountId))
     const found = await db
@@ -149,14 +155,14 @@ export const pictureQueries = {
     await db.update(pictures).set({ unnamedSince }).where(matchesPicture(accountId, hash))
   },
 
-  /** Deletes an unused picture's row, unless it came into use again meanwhile. */
+  /** Deletes an unused picture's row, unless it has been used again in the meantime. */
   async remove(db: Db, { accountId, hash, unnamedSince }: CheckedPicture): Promise<number> {
     if (unnamedSince === null) return 0
     const isStillUnused = and(matchesPicture(accountId, hash), eq(pictures.unnamedSince, unnamedSince))
     return (await db.delete(pictures).where(isStillUnused)).affectedRows
   },
 
-  /** Those of these files that some account has. */
+  /** Returns those of these file hashes that a picture of any account refers to. */
   async findReferencedHashes(db: Db, hashes: readonly string[]): Promise<Set<string>> {
     const paddedHashes = padToPowerOfTwo(hashes)
     const rows = await db
@@ -167,14 +173,14 @@ export const pictureQueries = {
     return new Set(hashes.filter(hash => referenced.has(hash)))
   },
 
-  /** Keeps the row of a server's folder fresh. */
+  /** Inserts or refreshes a server's row in `file_folders`. */
   async heartbeat(db: Db, row: FolderRow): Promise<void> {
     const { id, unseen, seenAt } = row
     const { affectedRows } = await db.update(fileFolders).set({ unseen, seenAt }).where(eq(fileFolders.id, id))
     if (affectedRows === 0) await db.insertIfAbsent(fileFolders, row)
   },
 
-  /** Those of servers that were seen since a moment, at most 100. */
+  /** Returns up to 100 rows of servers with a heartbeat since that time. */
   findFolders: async (db: Db, since: number): Promise<FolderRow[]> =>
     db
       .select()

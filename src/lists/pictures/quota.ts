@@ -4,23 +4,26 @@ import type { Item } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ACCOUNT, parsePictureHashes } from './hashes.ts'
 import { type NewPicture, pictureQueries } from './queries.ts'
 
-/** `accountFull`: whoever adds the pictures has no room for them. `ownerFull`: the owner of the list has none. */
+/**
+ * The rejection when a picture quota is used up. `accountFull`: the quota of the user who adds the pictures.
+ * `ownerFull`: that of the list's owner.
+ */
 export type PictureQuotaExceeded = { status: 'accountFull' | 'ownerFull' }
 
 interface PictureAddition {
   /** The account that gets the pictures. */
   ownerId: number
-  /** The account that adds them. */
+  /** The account that adds the pictures. */
   actorId: number
   at: number
-  /** Set for an undo and an inheritance, which always succeed. */
+  /** Skips the quota check. Set for an undo and for inheriting a list, which must always succeed. */
   isExempt?: boolean
 }
 
 /**
- * Gives an account pictures that it does not have. What somebody else adds counts against that person for a month, and only
- * then against the owner, so that a writer cannot use up the owner's quota. Both must have room.
- * @throws CalledOff<NoRoomForPictures>
+ * Adds new pictures to an account. A picture that another user adds counts against that user for a month, and only then
+ * against the owner, so that a writer cannot use up the owner's quota. Both accounts must be within their quota.
+ * @throws `Rollback` with PictureQuotaExceeded
  */
 export async function addPicturesToAccount(
   tx: Db,
@@ -28,7 +31,7 @@ export async function addPicturesToAccount(
   { ownerId, actorId, at, isExempt = false }: PictureAddition
 ): Promise<void> {
   if (added.length === 0) return
-  // In the order of their ids, as each count locks its account.
+  // Go in id order, because each count locks its account.
   for (const accountId of isExempt ? [] : [...new Set([ownerId, actorId])].sort((a, b) => a - b)) {
     const counted = await pictureQueries.findQuotaHashes(tx, accountId, {
       addedBy: actorId,
@@ -50,7 +53,10 @@ export async function addPicturesToAccount(
 export const collectPictureHashes = (items: readonly (Partial<Pick<Item, 'pictures'>> | null)[]): Set<string> =>
   new Set(items.flatMap(item => parsePictureHashes(item?.pictures)))
 
-/** Gives an account the pictures of items that come from a list of the account `from`. @throws CalledOff<NoRoomForPictures> */
+/**
+ * Copies the picture rows that an account lacks, for items that come from another account's list.
+ * @throws `Rollback` with PictureQuotaExceeded
+ */
 export async function copyPicturesToAccount(
   tx: Db,
   hashes: ReadonlySet<string>,

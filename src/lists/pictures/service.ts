@@ -24,12 +24,15 @@ import { createItemChanger, type ItemNotFound, type StaleItem } from '../items/e
 import { isPictureHash, joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from './hashes.ts'
 import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'
 
-/** The deadline for the database, which begins when the files are written. */
+/** The timeout for the database work, which starts after the files are written. */
 const DB_TIMEOUT_MS = 8000
-/** Rows that are read at a time. */
+/** How many rows are read per query. */
 const BATCH_SIZE = 100
 
-/** `notTaken`: the upload is no usable picture. `tooManyPictures`: the item has three. */
+/**
+ * The reasons why an upload is rejected. `rejectedPictureProblem`: the file is not a usable picture. `tooManyPictures`:
+ * the item already has the maximum.
+ */
 type AddPictureRejection =
   | ItemNotFound
   | StaleItem
@@ -41,7 +44,7 @@ interface AddedPicture {
   /** The id of the item. */
   id: number
   hash: string
-  /** False where the item had this picture already. */
+  /** False if the item already had this picture. */
   isNew: boolean
 }
 
@@ -50,7 +53,7 @@ export type PictureService = ReturnType<typeof createPictureService>
 export function createPictureService({ changes, items, pictures }: Store, files: FileStore) {
   const changeItem = createItemChanger({ changes })
 
-  /** Changes the pictures of an item to those that `next` returns. Undefined leaves them as they are. */
+  /** Sets an item's pictures to those that `getHashes` returns. If it returns undefined, they stay unchanged. */
   const changePictures = <R extends { status: string } = never>(
     db: DbSession,
     changeRequest: ChangeRequest,
@@ -75,9 +78,10 @@ export function createPictureService({ changes, items, pictures }: Store, files:
     files,
 
     /**
-     * Adds a picture to an item, unless the item has it. The files are written before any row refers to them; the sweep removes
-     * them if the change fails. A repeated request is answered by its key, without the item or the folder.
-     * @throws FilesError when the files could not be written
+     * Adds a picture to an item, unless the item already has it. The files are written before any row refers to them;
+     * the sweep deletes them if the change fails. A retry is resolved by its idempotency key, and needs neither the
+     * item nor the folder.
+     * @throws FileStoreError if the files could not be written
      */
     async add(
       db: DbSession,
@@ -139,8 +143,8 @@ export function createPictureService({ changes, items, pictures }: Store, files:
     },
 
     /**
-     * Takes a picture off an item, which can be undone. `strict`: where the item has no such picture, that is said, and no change
-     * is made.
+     * Removes a picture from an item, which can be undone. With `strict`, a picture that the item does not have gives
+     * `notThere`, and no change is recorded.
      */
     async remove(
       db: DbSession,
@@ -167,7 +171,10 @@ export function createPictureService({ changes, items, pictures }: Store, files:
       return toChangeResult(outcome, ({ detail }) => ({ found: detail.items[0]?.before?.pictures !== undefined }))
     },
 
-    /** The name of a picture's file, large or small, for whoever may see the list; undefined for all others. */
+    /**
+     * Returns the file name of a picture or its thumbnail. Undefined if the picture is unknown or not accessible
+     * through this list.
+     */
     async findFileName(db: DbSession, list: ListAccess, hash: unknown, isSmall: boolean): Promise<string | undefined> {
       if (!isPictureHash(hash)) return undefined
       const found = await pictures.findForList(db, list, hash)
@@ -176,7 +183,7 @@ export function createPictureService({ changes, items, pictures }: Store, files:
 
     /**
      * Yields an account's pictures at full size, one at a time, and skips those whose file is lost.
-     * @throws FilesError
+     * @throws FileStoreError
      */
     async *iterateByAccount(
       db: DbSession,
@@ -194,16 +201,19 @@ export function createPictureService({ changes, items, pictures }: Store, files:
       }
     },
 
-    /** Those of these hashes that the account still has: one that no item has named for a month is not among them. */
+    /**
+     * Returns those of these hashes that the account still has. A picture that no item has used for a month is not
+     * among them.
+     */
     findStoredHashes: async (db: DbSession, accountId: number, hashes: readonly string[]): Promise<Set<string>> =>
       new Set((await pictures.findByHashes(db, accountId, hashes)).map(({ hash }) => hash)),
 
-    /** Those of an item, in the order in which they were added. */
+    /** Returns the hashes of an item's pictures, in the order in which they were added. */
     getHashes: ({ pictures: column }: Pick<Item, 'pictures'>): string[] => parsePictureHashes(column)
   }
 }
 
-/** What a change added; undefined where the item had it. */
+/** Returns the picture that a change added, or undefined if the item already had it. */
 function findAddedPicture(change: RecordedChange): AddedPicture | undefined {
   const hash = parsePictureHashes(change.detail.items[0]?.after?.pictures).at(-1)
   return hash === undefined ? undefined : { id: getChangedItemId(change), hash, isNew: true }

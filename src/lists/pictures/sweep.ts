@@ -4,25 +4,29 @@ import type { Store } from '../../open-store.ts'
 import { UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 
 const DAY_MS = 24 * 60 * 60_000
-/** A younger file may belong to an upload whose row is not written yet. */
+/**
+ * The minimum age of a file before it may be deleted. A younger one may belong to an upload whose row is not written
+ * yet.
+ */
 const MIN_FILE_AGE_MS = DAY_MS
 const ROW_BATCH_SIZE = 200
 /** How many of the 256 subfolders one round checks. */
 const SUBFOLDERS_PER_ROUND = 16
 const MAX_FILES_PER_SUBFOLDER = 1000
-/** Files that are looked for in the database, and set aside, at a time. */
+/** How many files are looked up in the database and set aside at a time. */
 const FILE_BATCH_SIZE = 64
 
 interface SweepOptions {
   now?: number
   keepFilesMs?: number
-  /** All of it, not only what a round looks at. */
+  /** Checks all rows and files instead of one round's sample. */
   whole?: boolean
 }
 
 /**
- * One round, on any server: forgets pictures that no item has named for a month, and takes away files that no row names. A
- * round looks at some of them, from a place of its own, so that all are looked at within hours. How many rows and files went.
+ * Runs one clean-up round, on any server: deletes the rows of pictures that no item has used for a month, and files
+ * that no row refers to. Each round checks a sample from a random starting point, so that everything is covered within
+ * hours. Returns the number of rows and files deleted.
  */
 export async function sweepPictures(store: Store, files: FileStore, options: SweepOptions = {}): Promise<number> {
   if (files.problem !== undefined) return 0
@@ -44,7 +48,7 @@ async function deleteUnusedRows(
         if (unnamedSince !== null) await db.withRetry(() => pictures.setUnusedSince(db, row, null))
       } else if (unnamedSince === null) await db.withRetry(() => pictures.setUnusedSince(db, row, now))
       else if (unnamedSince < now - UNUSED_PICTURE_RETENTION_MS) {
-        // It was restored and removed again meanwhile, so its month starts anew.
+        // The picture was restored and removed again in the meantime, so its retention period restarts.
         if (await pictures.isReferencedByChange(db, accountId, hash, now - UNUSED_PICTURE_RETENTION_MS)) {
           await db.withRetry(() => pictures.setUnusedSince(db, row, now))
         } else removed += await db.withRetry(() => pictures.remove(db, row))
@@ -69,7 +73,7 @@ async function deleteOrphanedFiles(store: Store, files: FileStore, options: Swee
         batch.filter(hash => !referenced.has(hash)),
         keepFilesMs
       )
-      // An upload of the same file meanwhile either wrote it again, or has its row by now.
+      // A concurrent upload of the same file has either written it again or inserted its row by now.
       const newlyReferenced = await findReferenced(store, quarantined)
       await files.finishSweep(
         quarantined.filter(hash => !newlyReferenced.has(hash)),

@@ -23,7 +23,10 @@ import {
   PREPOSITIONS
 } from './words.ts'
 
-/** How much of what: each reader finds a quantity and its unit in another place of a text, the rest is the name. */
+/**
+ * Splits a text into an amount and a name. Each parser looks for the quantity and unit in a different position; the
+ * rest is the name.
+ */
 
 export interface Amount {
   thousandths: number
@@ -46,10 +49,13 @@ const isYear = (text: string): boolean => /^(19|20)\d\d$/.test(text)
 const endsIncomplete = (name: string): boolean =>
   /[\d+×*/-]$|\dx$|\d (?:a|o|ou|or)$/i.test(name) || PREPOSITIONS.has(foldText(name.slice(name.lastIndexOf(' ') + 1)))
 
-/** `leite (2), pão (3)`: the last count is not that of all. */
+/**
+ * Returns whether a name contains another item's count, as in `leite (2), pão (3)`, where the last count does not apply
+ * to the whole line.
+ */
 const hasEarlierCount = (name: string): boolean => /(?:\((?:x ?)?\d{1,4}\)| [x×] ?\d{1,4}| \d{1,4} ?[x×]), /.test(name)
 
-/** A unit after a number. `5G` and `64G` are no weights. */
+/** Returns the standard unit for a word after a number. `5G` and `64G` are not weights. */
 function findUnitAfterNumber(word: string, numberText: string): string | undefined {
   const number = (parseThousandths(numberText) ?? 0) / QUANTITY_SCALE
   if (word === 'G' && (number < 50 || Number.isInteger(Math.log2(number)))) return undefined
@@ -71,7 +77,7 @@ function parseTrailingMultiplier(text: string): NamedAmount | undefined {
   const thousandths = parseThousandthsForUnit(after ?? before ?? '', '')
   if (thousandths === undefined || /[x×*/+-]$/.test(name) || hasEarlierCount(name)) return undefined
   const isSpaced = / [x×] /.test(match.slice(name.length))
-  // `foto 10 x 15` and `Windows x64`.
+  // `foto 10 x 15` and `Windows x64` are names.
   if (isSpaced ? /\d$/.test(name) : sign === 'x' && thousandths > 50 * QUANTITY_SCALE) return undefined
   return { name, thousandths, unit: '' }
 }
@@ -87,14 +93,14 @@ function parseLeadingUnit(text: string): NamedAmount | undefined {
   return unit === undefined || thousandths === undefined ? undefined : parseAfterUnit(words, { thousandths, unit })
 }
 
-/** As it was written, if it is a container before these words. */
+/** Returns the word unchanged if it is a container unit when followed by these words. */
 const findContainerUnit = (word: string, rest: readonly string[]): string | undefined =>
   CONTAINER_UNITS.has(foldText(word)) ||
   (CONTAINER_UNITS_BEFORE_OF.has(foldText(word)) && OF_WORDS.has(foldText(rest[0] ?? '')))
     ? word
     : undefined
 
-/** What follows a unit: `e meio`, `de`, and the name. */
+/** Parses the words after a unit: an optional `e meio` (and a half), an optional `de`, and the name. */
 function parseAfterUnit(
   words: string[],
   { thousandths, unit }: Amount,
@@ -117,13 +123,13 @@ function parseTrailingUnit(text: string): NamedAmount | undefined {
   return unit === undefined || thousandths === undefined ? undefined : { name, thousandths, unit }
 }
 
-/** `arroz (2 pacotes)`. */
+/** Parses an amount in trailing brackets: `arroz (2 pacotes)`. */
 function parseBracketedAmount(text: string, placeholder: string): NamedAmount | undefined {
   const [, name = '', number = '', word = ''] = UNIT_PATTERNS.inBrackets.exec(text) ?? []
   if (name === '') return undefined
   const unit = parseUnitField(word).value
   const thousandths = parseThousandthsForUnit(number, unit)
-  // `2 latas de atum (120 g)` are two.
+  // In `2 latas de atum (120 g)`, the quantity is 2.
   if (thousandths === undefined || unit === undefined || startsWithAmount(name) || hasEarlierCount(name))
     return undefined
   if (
@@ -134,7 +140,10 @@ function parseBracketedAmount(text: string, placeholder: string): NamedAmount | 
   return { name, thousandths, unit }
 }
 
-/** `meio quilo de fiambre`, `uma dúzia de ovos`, `2 dúzias de ovos`, `litro e meio de leite`. */
+/**
+ * Parses an amount with spelled-out words: `meio quilo de fiambre`, `uma dúzia de ovos`, `2 dúzias de ovos`, `litro e
+ * meio de leite`.
+ */
 function parseAmountInWords(text: string): NamedAmount | undefined {
   const words = text.split(' ')
   const folded = words.slice(0, 3).map(foldText)
@@ -145,7 +154,7 @@ function parseAmountInWords(text: string): NamedAmount | undefined {
   const unitIndex = !isNumbered ? 0 : isHalfA ? 2 : 1
   const word = folded[unitIndex] ?? ''
   const rest = words.slice(unitIndex + 1)
-  // Written out, so that no name begins with one by chance.
+  // Accept only spelled-out units, because a name could start with an abbreviation by chance.
   const unit = word.length >= 4 && (isNumbered || findStandardUnit(word)) ? findStandardUnit(word) : undefined
   const thousandths = isNumbered ? (spelledNumber ?? parseThousandthsForUnit(digits, unit)) : QUANTITY_SCALE
   if (thousandths === undefined) return undefined
@@ -162,13 +171,16 @@ function parseAmountInWords(text: string): NamedAmount | undefined {
 
 const QUARTERS = /^(um|una?|a|tr[eê]s|three) (?:quartos?|cuartos?|quarters?) (?:de |of an? |of )?(\p{L}+ .+)$/iu
 
-/** `um quarto de quilo de fiambre`, `a quarter of a pound of ham`; `um quarto de frango` is a name. */
+/**
+ * Parses quarters of a unit: `um quarto de quilo de fiambre`, `a quarter of a pound of ham`. `um quarto de frango` is a
+ * name.
+ */
 function parseQuarters(text: string): NamedAmount | undefined {
   const [, number = '', rest = ''] = QUARTERS.exec(text) ?? []
   return rest === '' ? undefined : parseLeadingUnit(`${/^t/i.test(number) ? '0,75' : '0,25'} ${rest}`)
 }
 
-/** `dois pães`, `two lemons`; `Dos Equis` and `quatro queijos` are names. */
+/** Parses a spelled-out count: `dois pães`, `two lemons`. `Dos Equis` and `quatro queijos` are names. */
 function parseCountInWords(text: string): NamedAmount | undefined {
   const [, first = '', name = '', second = ''] = /^(\p{L}+) ((\p{Ll}[\p{L}\p{M}'’]+).*)$/u.exec(text) ?? []
   const thousandths = NUMBER_WORDS[foldText(first)] ?? 0
@@ -191,10 +203,10 @@ function parseCountInWords(text: string): NamedAmount | undefined {
   return { name, thousandths, unit: '' }
 }
 
-/** A higher number behind a name is more likely a part of it: `farinha 55`, `protetor 50`. */
+/** A higher number after a name is more likely part of the name: `farinha 55`, `protetor 50`. */
 const MAX_TRAILING_COUNT = 24
 
-/** `leite 2`; not `omega 3`, nor `iPhone 15`. */
+/** Parses a count after the name, as in `leite 2`. `omega 3` and `iPhone 15` are names. */
 function parseTrailingCount(text: string): NamedAmount | undefined {
   const [, name = '', number = ''] = /^(.+) ([1-9]\d?)$/.exec(text) ?? []
   if (
@@ -210,7 +222,7 @@ function parseTrailingCount(text: string): NamedAmount | undefined {
   return { name, thousandths: Number(number) * QUANTITY_SCALE, unit: '' }
 }
 
-/** `3 leite`, `½ melancia`. */
+/** Parses a count before the name: `3 leite`, `½ melancia`. */
 function parseLeadingCount(text: string, placeholder: string): NamedAmount | undefined {
   const [, number = '', space, name = ''] = LEADING_COUNT.exec(text) ?? []
   const thousandths = parseThousandthsForUnit(number, '')
@@ -224,22 +236,28 @@ function parseLeadingCount(text: string, placeholder: string): NamedAmount | und
   return space && !isNumbered && !isMeasure ? { name, thousandths, unit: '' } : undefined
 }
 
-/** What people put between a name and its amount. A dash and a comma have a space beside them: `coca-cola 1,5 L`. */
+/**
+ * The separators that users put between a name and its amount. A dash or comma needs an adjacent space, unlike in
+ * `coca-cola 1,5 L`.
+ */
 const SEPARATOR = String.raw` ?(?:[-=]>|[:：=|;→⇒➜➔➡…]|\.{2,40}|,(?= )) ?| [-–—•·/~>»] ?|[-–—] `
 const SEPARATORS = new RegExp(SEPARATOR, 'g')
 const OUTER_SEPARATORS = new RegExp(`^(?:${SEPARATOR})|(?:${SEPARATOR}|,)$`, 'g')
 
-/** `1,29` behind a name and nothing else: hardly anybody buys so much of a thing without a unit. */
+/**
+ * Returns whether a number looks like a price, such as `1,29`, which is an unlikely quantity for an item without a
+ * unit.
+ */
 export const isPrice = (text: string): boolean => /^\d+[.,](?!00)\d\d$/.test(text)
 
-/** No amount is written with more characters. */
+/** The maximum number of characters in an amount. */
 const MAX_AMOUNT_LENGTH = 40
 
-/** An amount and nothing else: `2 L`, `x3`, `meia dúzia`. */
+/** Parses a text that is only an amount, such as `2 L`, `x3` or `meia dúzia`. Returns undefined for any other text. */
 export function parseBareAmount(text: string): Amount | undefined {
   const name = 'produto'
   if (text.length > MAX_AMOUNT_LENGTH) return undefined
-  // `vitamina: A`.
+  // In `vitamina: A`, the letter is not the English article.
   const spelledNumber = foldText(text) === 'a' ? undefined : NUMBER_WORDS[foldText(text)]
   if (typeof spelledNumber === 'number') return { thousandths: spelledNumber, unit: '' }
   const { thousandths, unit = '' } =
@@ -249,7 +267,7 @@ export function parseBareAmount(text: string): Amount | undefined {
   return thousandths === undefined ? undefined : { thousandths, unit }
 }
 
-/** `leite: 2 L`, `leite – 2`, `2 L | leite`. */
+/** Parses a name and an amount with a separator between them: `leite: 2 L`, `leite – 2`, `2 L | leite`. */
 function parseSeparatedAmount(text: string): NamedAmount | undefined {
   const matches = Array.from(text.matchAll(SEPARATORS))
   if (matches.length === 0) return undefined
@@ -257,11 +275,11 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
     const { 0: separator = '', index = 0 } = match ?? {}
     return { separator, before: text.slice(0, index).trim(), after: text.slice(index + separator.length).trim() }
   })
-  // An address, and several things in one line.
+  // Skip URLs, and lines with several items.
   if (!first || !last || /:\/\/|[:=] ?\d.*[:=]/.test(text)) return undefined
-  // `missa 10:30` and `lixa 40 - 60`.
+  // `missa 10:30` is a time and `lixa 40 - 60` a range.
   const isNumber = /\d$/.test(last.before) && /^\d/.test(last.after) && /^(?::| ?[-–—,] ?)$/.test(last.separator)
-  // `maçãs +/- 1 kg`.
+  // In `maçãs +/- 1 kg`, the dash is not a separator.
   const isIncomplete = last.before === '' || /[+/]$/.test(last.before)
   const trailing = isIncomplete || isNumber || isPrice(last.after) ? undefined : parseBareAmount(last.after)
   if (trailing) return { ...trailing, name: last.before }
@@ -271,7 +289,10 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
   return leading && { ...leading, name: first.after }
 }
 
-/** Reads one way of writing an amount; the first reader that matches wins. `quoted` is the placeholder for a quoted name. */
+/**
+ * Parses one notation for an amount; the first parser that matches wins. `placeholder` stands for a quoted name in the
+ * text.
+ */
 type AmountParser = (text: string, placeholder: string) => NamedAmount | undefined
 const LEADING_PARSERS: readonly AmountParser[] = [
   ...[parseBracketedAmount, parseLeadingMultiplier, parseQuarters, parseAmountInWords],
@@ -279,10 +300,16 @@ const LEADING_PARSERS: readonly AmountParser[] = [
 ]
 const TRAILING_PARSERS: readonly AmountParser[] = [parseTrailingMultiplier, parseTrailingUnit]
 const ALL_PARSERS = [...LEADING_PARSERS, parseSeparatedAmount, ...TRAILING_PARSERS, parseTrailingCount]
-/** The readers for one side of a mark. `withMark` is left out, as its recursion would take exponential time. */
+/**
+ * The parsers for one side of a separator. `parseSeparatedAmount` is left out, because its recursion would take
+ * exponential time.
+ */
 const PARSERS_WITHOUT_SEPARATOR = [...LEADING_PARSERS, ...TRAILING_PARSERS]
 
-/** A name and how much of it; undefined where the whole text is a name. `quoted` is its stand-in for a quoted name. */
+/**
+ * Splits a text into an item name and an amount. Returns undefined if the whole text is a name. `placeholder` stands
+ * for a quoted name in the text.
+ */
 export const parseNameAndAmount: AmountParser = (text, placeholder) =>
   parseWithFirstMatch(ALL_PARSERS, text, placeholder)
 
@@ -300,13 +327,16 @@ function parseWithFirstMatch(
   return undefined
 }
 
-/** A text that begins with an amount for certain. */
+/** Returns whether a text unambiguously starts with an amount. */
 export const startsWithAmount = (text: string): boolean =>
   [parseLeadingMultiplier, parseQuarters, parseAmountInWords, parseLeadingUnit].some(
     parser => parser(text) !== undefined
   )
 
-/** What else a text may say, if that is what something is called: `19 Crimes`, `2 19 Crimes`, `19 Crimes x2`. */
+/**
+ * Returns the interpretations of a text in which a number is part of the name: `19 Crimes`, `2 19 Crimes`, `19 Crimes
+ * x2`.
+ */
 export function findNumberedNameReadings(text: string): NamedAmount[] {
   const words = text.split(' ')
   const parts = [1, 2].flatMap(count => [
@@ -328,9 +358,10 @@ export function findNumberedNameReadings(text: string): NamedAmount[] {
 const ENDS_WITH_NUMBER = /^\D+ \d+$/
 
 /**
- * What a text says where something is called so: `19 Crimes`, `Ronda 2`. It is two of the latter where `Ronda` is known, too.
- * @param type the name that was read of it
- * @param names those that are known, folded
+ * Finds an interpretation of a text whose name contains a number and is known, such as `19 Crimes` or `Ronda 2`. If
+ * `Ronda` is known too, `Ronda 2` remains two of that item.
+ * @param type the name that the parser found in the text
+ * @param names the known names, folded
  */
 export const findKnownNameReading = (text: string, type: string, names: ReadonlySet<string>): NamedAmount | undefined =>
   findNumberedNameReadings(text).find(

@@ -7,11 +7,11 @@ import { type ParsedItem, parseItemLine, validateNameAndShop } from './line.ts'
 import { stripListMarkers } from './marks.ts'
 import { CONTAINER_UNITS, MEASURE_UNITS } from './words.ts'
 
-/** Rows of a spreadsheet or a table: a cell for the name, and others for how much of it, and where. */
+/** Parses rows pasted from a spreadsheet or table, with separate cells for the name, amount and shop. */
 
 export type ItemColumn = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
 
-/** What people call the columns of a list, folded. */
+/** The folded header names that users give each column. */
 const COLUMN_NAMES: Readonly<Record<ItemColumn, string>> = {
   name:
     'nome|artigo|artigos|produto|produtos|item|itens|descricao|ingrediente|ingredientes|compras|lista|lista de compras|o que|name|items|' +
@@ -32,16 +32,15 @@ const columnsByName = new Map(
   )
 )
 
-/** What is in a column, by what people call it. */
+/** Returns the meaning of a column from its header text, or undefined if it is not recognised. */
 export const findColumnByHeader = (name: string): ItemColumn | undefined =>
   columnsByName.get(foldText(name).replace(/[.:?]$/, ''))
 
 export interface TableHeader {
-  /** The delimiter. */
   delimiter: string
   /** The cells of the header. */
   names: readonly string[]
-  /** What is in them; undefined: something else. */
+  /** The meaning of each column; undefined if it is not recognised. */
   columns: readonly (ItemColumn | undefined)[]
 }
 
@@ -50,34 +49,37 @@ export type ParsedRow = ParsedItem & { note: string }
 /** Only this many cells are searched for a quantity or a shop. */
 const MAX_CELLS = 12
 
-/** A cell may stand in quotes, each of its own twice. */
+/** Splits a line into cells. A cell may be quoted, with its own quotes doubled. */
 const splitCells = (line: string, delimiter: string): string[] =>
   Array.from(
     `${line}${delimiter}`.matchAll(new RegExp(`("(?:[^"]|"")*"|[^${delimiter}]*)[${delimiter}]`, 'g')),
     ([, cell = '']) => (/^".*"$/.test(cell) ? cell.slice(1, -1).replace(/""/g, '"') : cell).replace(/\s+/g, ' ').trim()
   )
 
-/** As Markdown has its rows. */
+/** Matches a row of a Markdown table. */
 const MARKDOWN_ROW = /^\|(.*)\|$/
 const stripOuterPipes = (line: string): string => MARKDOWN_ROW.exec(line.trim())?.[1] ?? line
 
-/** Reads a header line; undefined if the line is none. */
+/** Parses a table's header line. Returns undefined if the line is not a header. */
 export function parseTableHeader(line: string): TableHeader | undefined {
   const delimiter = ['\t', '|', ';', ','].find(candidate => stripOuterPipes(line).includes(candidate))
-  // With a bullet it is an item of our own lists, whatever that is called.
+  // A bulleted line is an item in our own list format, whatever its name.
   if (!delimiter || /^- /.test(line)) return undefined
   const names = splitCells(stripOuterPipes(line), delimiter)
   const columns = names.map(findColumnByHeader)
   return columns.includes('name') && columns.filter(Boolean).length > 1 ? { delimiter, names, columns } : undefined
 }
 
-/** The cells of a line, which is `text` without its marks; undefined where it is no row of a table. */
+/**
+ * Splits a line into cells. Returns undefined if it is not a table row.
+ * @param text the line without its list markers
+ */
 export function splitTableRow(line: string, text: string, header?: TableHeader): string[] | undefined {
   if (header && stripOuterPipes(line).includes(header.delimiter))
     return splitCells(stripOuterPipes(line), header.delimiter)
   if (text.includes('\t')) return splitCells(text, '\t')
   if (MARKDOWN_ROW.test(line.trim())) return splitCells(stripOuterPipes(line), '|')
-  // A line with quotes, or with a bullet as in our own lists, is no row.
+  // A line with quotes, or with a bullet as in our own list format, is not a row.
   return /^- |"/.test(line)
     ? undefined
     : ['|', ';']
@@ -92,7 +94,9 @@ const isTicked = (cell: string): boolean =>
 const isUnit = (word: string): boolean =>
   findStandardUnit(word) !== undefined || CONTAINER_UNITS.has(foldText(word)) || MEASURE_UNITS.includes(foldText(word))
 
-/** What is in which cell, where no line above says it: the name, then or before it how much of it, then the shop. */
+/**
+ * Guesses the meaning of each cell in a row without a header: the name, the amount before or after it, then the shop.
+ */
 export function guessColumns(allCells: readonly string[]): (ItemColumn | undefined)[] {
   const cells = allCells.slice(0, MAX_CELLS)
   const columns = cells.map((cell): ItemColumn | undefined =>
@@ -105,7 +109,7 @@ export function guessColumns(allCells: readonly string[]): (ItemColumn | undefin
   }
   const units = cells.map(isUnit)
   const bareAmounts = cells.map(parseBareAmount)
-  // `1.500` is one only with its unit, and a price stands behind the name.
+  // `1.500` is an amount only together with its unit, and a price can only follow the name.
   const amounts = cells.map(
     (cell, index) =>
       (bareAmounts[index] !== undefined && (index === 0 || !isPrice(cell))) ||
@@ -115,14 +119,14 @@ export function guessColumns(allCells: readonly string[]): (ItemColumn | undefin
   const isUnitAt = (index: number) => units[index] === true && amounts[index - 1] === true
   const name = findUnassigned(0, (cell, index) => /\p{L}/u.test(cell) && !isAmount(cell, index) && !isUnitAt(index))
   assign(name, 'name')
-  // Before the name it may count the rows; behind it a price has decimals.
+  // A number before the name may be a row number; a price after the name has decimals.
   const [before, after] = [findUnassigned(0, isAmount), findUnassigned(name, isAmount)]
   const isCount = before >= 0 && before < name && /^\d+$/.test(cells[after] ?? '')
   const quantity = isCount ? after : before
   assign(before, isCount ? 'count' : 'quantity')
   assign(quantity, 'quantity')
   if (isUnitAt(quantity + 1) && !columns[quantity + 1]) assign(quantity + 1, 'unit')
-  // `leite⇥1 L⇥6` are six of one litre.
+  // `leite⇥1 L⇥6` means six one-litre packs.
   const count = findUnassigned(quantity + 1, (cell, index) => isAmount(cell, index) && bareAmounts[index]?.unit === '')
   if (name >= 0 && name < quantity && count > 0 && bareAmounts[quantity]?.unit) {
     assign(quantity, 'name')
@@ -135,7 +139,10 @@ export function guessColumns(allCells: readonly string[]): (ItemColumn | undefin
   return columns
 }
 
-/** One item of a row, with what no other field has in its note; undefined where it names none. */
+/**
+ * Parses a table row into an item, putting cells that fit no field into its note. Returns undefined if the row has no
+ * name.
+ */
 export function parseTableRow(cells: readonly string[], header?: TableHeader): FieldResult<ParsedRow> | undefined {
   const columns = header?.columns ?? guessColumns(cells)
   const getCell = (column: ItemColumn) =>

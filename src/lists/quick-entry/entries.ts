@@ -1,6 +1,7 @@
 /**
- * Items as people write or paste them, in any of the three languages. What is not certain is part of the name: a name that
- * lost its number would be wrong in silence. For web servers and browsers alike, the oldest included.
+ * Parses items that users type or paste, in any of the three languages. Anything uncertain stays in the name, because a
+ * name that lost its number would be silently wrong. This module runs on the server and in all supported browsers,
+ * including the oldest.
  */
 
 import { type FieldError, failField } from '../../shared/field-error.ts'
@@ -25,7 +26,7 @@ import {
 import { isNumberedList, ONLY_LIST_MARKERS, stripListMarkers } from './marks.ts'
 import { parseHeading, type QuickEntryHeading } from './shops.ts'
 
-/** The longest line. Parsing takes time up to the square of its length. */
+/** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
 export const MAX_LINE_LENGTH = 600
 export const MAX_QUICK_ENTRY_LINES = 200
 export const MAX_NOTE_LENGTH = 500
@@ -37,7 +38,7 @@ export interface LineError {
 
 export interface QuickEntryOptions {
   maxLines?: number
-  /** Shops that are known: a line may begin with one of them. */
+  /** The account's known shops, which a line may start with. */
   shops?: readonly string[]
 }
 
@@ -45,17 +46,20 @@ export type QuickEntryResult =
   | {
       ok: true
       entries: ParsedLine[]
-      /** What was written and is part of none: who sent a message, what a list is called, what its columns are. */
+      /** Text that belongs to no item, such as chat senders, list titles and column headers. */
       ignored: string[]
-      /** Each entry's text without shop and marks, which as a whole may be a known name. @see readingsOf */
+      /**
+       * Each entry's text without shop and list markers, which as a whole may be a known name. @see
+       * findNumberedNameReadings
+       */
       texts: string[]
-      /** What a single line may mean instead: several things, or all of it one. */
+      /** The other interpretation of a single line: as several items, or as one. */
       alternatives: ParsedLine[]
     }
   | { ok: false; errors: LineError[] }
 
 interface InputLine {
-  /** With the spaces before it, where an empty cell may be. */
+  /** The line with its leading whitespace, which may contain an empty cell. */
   untrimmed: string
   content: string
   note: string | undefined
@@ -64,7 +68,7 @@ interface InputLine {
 
 export const NOTE_LINE = /^\s+> ?(.*)$/
 
-/** The lines with content, without the senders of chat messages. Stops at one more than `most`. */
+/** Returns the lines with content, without the senders of chat messages. Stops at one more than `maxLines`. */
 function splitInputLines(text: string, maxLines: number, ignored: string[]): InputLine[] {
   const rawLines = text.split(/\r\n|[\n\r\u2028\u2029]/)
   const lines: InputLine[] = []
@@ -84,9 +88,9 @@ function splitInputLines(text: string, maxLines: number, ignored: string[]): Inp
 }
 
 /**
- * All items of what was typed or pasted, or what is wrong with which line: then there is none. A line `# Lidl` or `Lidl:` is
- * the shop of those below it, a line that begins with spaces and `>` a note to the one above; bullets, boxes to tick and numbers in
- * front are no part of an item. Cells of a table are its parts.
+ * Parses typed or pasted text into items. If any line is invalid, returns the errors and no items. A line such as `#
+ * Lidl` or `Lidl:` sets the shop for the lines below, and an indented line starting with `>` is a note for the item
+ * above. Leading bullets, checkboxes and numbering are stripped, and table cells become an item's fields.
  */
 export function parseQuickEntryText(
   text: string,
@@ -101,7 +105,7 @@ export function parseQuickEntryText(
       errors: [{ line: lines[maxLines]?.line ?? 0, error: { key: 'quick.tooManyLines', params: { max: maxLines } } }]
     }
   }
-  // Before anything else reads them.
+  // Reject overlong lines before any parser sees them.
   const tooLong = lines.filter(({ untrimmed }) => isLongerThan(untrimmed, MAX_LINE_LENGTH))
   if (tooLong.length > 0) {
     return {
@@ -113,7 +117,7 @@ export function parseQuickEntryText(
   const itemLines = lines.filter(line => line.note === undefined && !headingAt(line))
   const isNumbered = isNumberedList(itemLines.map(({ content }) => stripListMarkers(content).text))
   const isSingleLine = itemLines.length === 1 && lines.every(({ note }) => note === undefined)
-  // Where each line has a tick it is a bullet.
+  // If every line has a check mark, the marks are bullets.
   const isBulleted =
     itemLines.length > 1 && itemLines.every(({ content }) => stripLinePrefix(content, isNumbered).hasTick)
 
@@ -123,7 +127,7 @@ export function parseQuickEntryText(
   const errors: LineError[] = []
   let shop = ''
   let table: TableHeader | undefined
-  /** The latest heading, and what became of it. */
+  /** The latest heading, and whether lines have followed and used it. */
   let currentHeading: (QuickEntryHeading & { line: number; hasLines: boolean; isUsed: boolean }) | undefined
   /** A heading without lines is an error, unless a subheading follows. */
   const closeHeading = (next?: QuickEntryHeading) => {

@@ -10,7 +10,7 @@ export type TextItem = Omit<ParsedLine, 'explicit' | 'line'>
 
 type LineFields = Omit<TextItem, 'shop' | 'note'>
 
-/** Whether an item is read as it was; its unit is written as it is shown. */
+/** Returns whether a parsed item equals the original, whose unit is compared in its displayed form. */
 const isSameItem = (parsed: LineFields, { name, thousandths, unit, done }: LineFields): boolean =>
   parsed.name === name &&
   parsed.thousandths === thousandths &&
@@ -18,7 +18,7 @@ const isSameItem = (parsed: LineFields, { name, thousandths, unit, done }: LineF
   parsed.done === done
 
 const clean = (text: string): string => stripInvisible(text).trim()
-/** Adopted and old rows may hold invisible characters, which the parser would strip. */
+/** Strips invisible characters, as the parser would. Adopted and old rows may contain them. */
 const cleanItem = (item: TextItem): TextItem => ({
   ...item,
   name: clean(item.name),
@@ -26,7 +26,10 @@ const cleanItem = (item: TextItem): TextItem => ({
   note: clean(item.note)
 })
 
-/** Writes an item plainly if that reads back as the same item, and otherwise with its name in quotes. */
+/**
+ * Formats a name and amount without quotes if the text parses back to the same item, and otherwise with the name in
+ * quotes.
+ */
 function formatNameAndAmount(
   { name, thousandths, unit }: LineFields,
   language: 'pt' | 'en' | 'es',
@@ -38,12 +41,12 @@ function formatNameAndAmount(
   return candidates.find(roundTrips) ?? `"${name.replace(/"/g, '""')}" (${amount})`
 }
 
-/** One item, without its shop and note, as a line of a list that is sent. */
+/** Formats an item, without its shop and note, as a bulleted line of a plain-text list. */
 export function formatItemLine(item: TextItem, language: 'pt' | 'en' | 'es'): string {
   const prefix = item.done ? '- [x] ' : '- '
   const roundTrips = (text: string) => {
     const { value } = parseItemLine(prefix + text)
-    // Whether it is a heading, or a number in front of an item depends on the lines around it.
+    // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
     return (
       value !== undefined &&
       !parseHeading(prefix + text) &&
@@ -55,10 +58,10 @@ export function formatItemLine(item: TextItem, language: 'pt' | 'en' | 'es'): st
   return prefix + formatNameAndAmount(item, language, roundTrips)
 }
 
-/** One item, without its note, as it is written into the field: `readEntries` makes the same of it. */
+/** Formats an item, without its note, as quick-entry text that `parseQuickEntryText` parses back to the same item. */
 export function formatQuickEntry(rawItem: TextItem, language: 'pt' | 'en' | 'es'): string {
   const item = cleanItem(rawItem)
-  // Behind a comma another item may begin.
+  // Each shop gets its own @, because a comma could start another item.
   const shops = splitShops(item.shop).map(shop => ` @${shop}`)
   const buildLine = (text: string) => (item.done ? '[x] ' : '') + text + shops.join('')
   const roundTrips = (text: string) => {
@@ -70,13 +73,13 @@ export function formatQuickEntry(rawItem: TextItem, language: 'pt' | 'en' | 'es'
 }
 
 /**
- * A list as text to send to somebody, grouped by shop, in the order given. `readEntries` makes the same
- * items of it: a line that would be read as something else has its name in quotes.
+ * Formats a list as plain text for sharing, grouped by shop, in the given order. `parseQuickEntryText` parses it back
+ * to the same items: a name that would be misread is put in quotes.
  */
 export function formatListAsText(items: readonly TextItem[], language: 'pt' | 'en' | 'es'): string {
-  // Without a shop they come first: what follows a heading is of that shop.
+  // Items without a shop come first, because every line below a heading belongs to that shop.
   const groups = new Map([['', { shop: '', lines: [] as string[] }]])
-  // Most items share a few shops, so each key is made once.
+  // Most items share a few shops, so each key is computed once.
   const keys = new Map<string, string>()
   for (const item of items.map(cleanItem)) {
     const key = keys.get(item.shop) ?? shopsKey(item.shop)

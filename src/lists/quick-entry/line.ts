@@ -19,33 +19,36 @@ export interface ParsedLine {
   name: string
   thousandths: number
   unit: string
-  /** Several are divided by commas; empty: wherever. */
+  /** Comma-separated shop names; empty if the item can be bought anywhere. */
   shop: string
   note: string
   done: boolean
-  /** What of it was written; the rest is assumed, and may be filled in from what is known of the name. */
+  /** Which fields the user wrote. The others are defaults, and may be filled in from earlier purchases of the item. */
   explicit: { quantity: boolean; unit: boolean; shop: boolean }
-  /** From 1. */
+  /** The line number, starting at 1. */
   line: number
 }
 
-/** A parsed line. `text` is the line without shop and marks, or empty if the name was quoted. */
+/** An item parsed from a line. `text` is the line without shop and list markers, or empty if the name was quoted. */
 export type ParsedItem = Omit<ParsedLine, 'note' | 'line'> & { text: string }
 
-/** A character of no alphabet that is not in the text. */
+/** Returns a private-use character that does not occur in the text. */
 function findUnusedCharacter(text: string): string {
   let code = 0xe000
   while (text.includes(String.fromCharCode(code))) code += 1
   return String.fromCharCode(code)
 }
 
-/** Phones type “ and ” for quotes. */
+/** Matches a quoted item name, including the curly quotes “ and ” that phones type. */
 const QUOTED_NAME = /(^|\s)("(?:[^"]|"")+"|[“„][^"“”„]+[“”])(?=[\s,:;=]|$)/
 
-/** A tick alone is no shop's name: at the end of a line it would be read as one. */
+/**
+ * Returns whether a text can be a shop name. A lone check mark cannot, because at the end of a line it would parse as a
+ * tick.
+ */
 const isShop = (text: string): boolean => hasVisibleCharacters(text) && !ONLY_CHECK_MARKS.test(text)
 
-/** `comprar café` is coffee. */
+/** Strips a leading verb: `comprar café` becomes `café`. */
 function stripLeadingVerb(text: string): string {
   const [match = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
   return SHOPPING_VERBS.has(foldText(verb)) && !PREPOSITIONS.has(foldText(next)) ? text.slice(match.length) : text
@@ -56,12 +59,12 @@ interface SplitLine {
   body: string
   shops: string[]
   done: boolean
-  /** A name in quotes, and what stands for it in `body`. */
+  /** The quoted name, which `placeholder` replaces in `body`. */
   quoted: string
   placeholder: string
 }
 
-/** A line's own words: no marks before them. */
+/** A line without list markers and emphasis, with any quoted name replaced by a placeholder. */
 type NormalizedLine = Pick<SplitLine, 'quoted' | 'placeholder'> & { text: string }
 
 function normalizeLine(line: string): NormalizedLine {
@@ -81,13 +84,13 @@ function splitPart({ text, quoted, placeholder }: NormalizedLine, knownShops: Kn
   const split = splitItemAndShops(normalizeShopMentions(text, knownShops), placeholder, knownShops)
   const shopGroups = split.shops.map(group => splitShops(restoreQuoted(group)))
   const shops = shopGroups.every(group => group.length > 0 && group.every(isShop)) ? shopGroups.flat() : []
-  // A box may stand beside the item, too, with its shop before or after both: `@Lidl: [x] leite`, `~~leite~~ @Lidl`.
+  // Tick markers may also be on the item text, with the shop before or after: `@Lidl: [x] leite`, `~~leite~~ @Lidl`.
   const { text: item, done } = shops.length > 0 ? stripListMarkers(split.item) : { text, done: false }
   if (item === '' && shops.length > 0) return failField('quick.onlyShop')
   return { value: { body: stripLeadingVerb(item), shops, done, quoted, placeholder } }
 }
 
-/** One of the things that a line names, or all of it as one. */
+/** Parses one item from a whole line, or from one part of a line with several items. */
 function parseItem({ body, shops, done, quoted, placeholder }: SplitLine): FieldResult<ParsedItem> {
   const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
   const parsed = parseNameAndAmount(body, placeholder)
@@ -111,7 +114,7 @@ export function validateNameAndShop<E extends { name: string; shop: string }>(en
   return hasVisibleCharacters(entry.name) ? { value: entry } : failField('field.required')
 }
 
-/** A line without its marks and the number that counts it, on either side of which a box may stand. */
+/** Strips a line's list markers and, in a numbered list, its number. A checkbox may come before or after the number. */
 export function stripLinePrefix(content: string, isNumbered: boolean): ReturnType<typeof stripListMarkers> {
   const first = stripListMarkers(content)
   if (!isNumbered) return first
@@ -119,7 +122,7 @@ export function stripLinePrefix(content: string, isNumbered: boolean): ReturnTyp
   return { text, done: done || first.done, hasTick: hasTick || first.hasTick }
 }
 
-/** One item, with the box to tick that may stand before it. */
+/** Parses a line as a single item, including any leading checkbox. */
 export function parseItemLine(
   content: string,
   isNumbered = false,
@@ -138,8 +141,8 @@ type MultiItemLine = Omit<LineParts, 'parts'> & { items: ParsedItem[] }
 export const NOT_MULTI_ITEM: MultiItemLine = { items: [], isCertain: false, mayBeOne: true }
 
 /**
- * The items of a line that may name several, `leite, pão e ovos`. A shop is that of the item before it, up to the next comma; one
- * that the line begins with is that of all that name none.
+ * Parses a line that may name several items, such as `leite, pão e ovos`. A shop applies to the item before it and ends
+ * at the next comma. A shop at the start of the line applies to all items that name none.
  */
 export function parseMultiItemLine(content: string, knownShops: KnownShops): MultiItemLine {
   const line = normalizeLine(content)

@@ -1,13 +1,16 @@
 import { stripInvisible } from '../../shared/text.ts'
 
-/** What other programs put around an item: bullets, boxes, numbers and strokes before it, ticks after it. */
+/**
+ * Strips the list markers that other applications put around an item: bullets, checkboxes, numbering, strikethrough and
+ * trailing check marks.
+ */
 
-/** `1. leite`, `1) leite`, `(1) leite`, `1 - leite`, `1.leite`, `a) leite`. */
+/** Matches numbering such as `1. leite`, `1) leite`, `(1) leite`, `1 - leite`, `1.leite` and `a) leite`. */
 const NUMBERING = /^[([#]?(\d{1,3}|[a-zA-Z](?=[.)]))(?:[.)\]:ºª°]{1,2}| ?[-–—](?=\s))(?:\s+(?=\S)|(?=[^\d\s]))/
-/** `-leite`, which alone may be a name. */
+/** Matches a bullet without a space, as in `-leite`. On a single line it may be part of the name. */
 const UNSPACED_BULLET = /^(?:[-–—](?=[\p{L}\d])|\*(?=[\p{L}\d][^*]*$))/u
 const BULLET_SYMBOL = String.raw`[•‣⁃◦∙§❖➕⚪⚫★☆👉📌🔘\u2190-\u21ff\u25a0-\u25ff\u2726-\u2734\u2460-\u2473\u2776-\u27bf\u2b00-\u2bff\u{1f534}-\u{1f53d}\u{1f7e0}-\u{1f7eb}]`
-/** Word's bullets are letters of a font of signs, and some programs paste these letters. */
+/** Word's bullets are letters in a symbol font, and some applications paste those letters. */
 const BULLET_LETTER = String.raw`[\uf020-\uf0ff]|[oqvüØ](?=\t|\s\s)`
 const BULLET = String.raw`(?:[-*+·–—>»](?=\s|$)|${BULLET_SYMBOL}\uFE0F?|\d\uFE0F?\u20E3|${BULLET_LETTER})\s*`
 const UNTICKED = String.raw`(?:\[\s*\]|\(\s+\))(?=\s|$)|[☐□▢◻⬜❏❑❒◯○🔲]`
@@ -22,7 +25,7 @@ const TRAILING_CHECK_MARK = new RegExp(String.raw`\s${CHECK_MARK}$`, 'u')
 export const ONLY_CHECK_MARKS = new RegExp(String.raw`^(?:${CHECK_MARK}\s*)+$`, 'u')
 const STRIKETHROUGH = /^~~?([^~]+)~~?$/
 const EXPLICIT_CHECKBOX = /^[[(☒]/
-/** Strokes between parts of a list, and a number that has its item in the next line, too. */
+/** Matches a line without an item: only list markers, a horizontal rule, or a number whose item is on the next line. */
 export const ONLY_LIST_MARKERS = new RegExp(
   String.raw`${LEADING_MARKERS.source}$|^\d{1,3}[.)]$|^[-=_*~–—|:+ ]{3,}$`,
   'u'
@@ -31,17 +34,23 @@ export const ONLY_LIST_MARKERS = new RegExp(
 interface StrippedLine {
   text: string
   done: boolean
-  /** It has a tick that some write before each thing to buy, and others before what they have. */
+  /** Set if the line has a plain check mark, which some users write as a bullet and others to mean bought. */
   hasTick: boolean
 }
 
-/** Without the ticks at its end. Each is looked for in the last characters alone: a sign of two units, its variant, a space. */
+/**
+ * Strips trailing check marks. Only the last four code units are searched each time: a space, a surrogate pair and a
+ * variation selector.
+ */
 function stripTrailingCheckMarks(content: string): string {
   const [found = ''] = TRAILING_CHECK_MARK.exec(content.slice(-4)) ?? []
   return found === '' ? content : stripTrailingCheckMarks(content.slice(0, -found.length).trimEnd())
 }
 
-/** A line without what other programs put before an item, or after one that is ticked off. */
+/**
+ * Strips bullets, checkboxes, strikethrough and trailing check marks from a line, and reports whether they mark it as
+ * ticked.
+ */
 export function stripListMarkers(content: string): StrippedLine {
   const [prefix = '', tick] = LEADING_MARKERS.exec(content) ?? []
   const stripped = stripTrailingCheckMarks(content)
@@ -58,19 +67,20 @@ export function stripListMarkers(content: string): StrippedLine {
 
 const EMPHASIS = /(^|[\s(*_])(\*{1,3}|_{1,3}|`)([^\s*_`](?:[^*_`]*[^\s*_`])?)\2(?=[\s):;,.*_]|$)/g
 
-/** Without what makes text bold or slanted in messages and Markdown: `*leite*`, `**2 kg** arroz`. */
+/** Strips the bold and italic markers of chat messages and Markdown: `*leite*`, `**2 kg** arroz`. */
 export const stripEmphasis = (text: string): string =>
   /[*_`]/.test(text) ? text.replace(EMPHASIS, '$1$3').replace(EMPHASIS, '$1$3') : text
 
-/** Whether a text begins like a line of a numbered list. */
+/** Returns whether a text starts like a line of a numbered list. */
 export const looksNumbered = (text: string): boolean => NUMBERING.test(text) || UNSPACED_BULLET.test(text)
 
-/** `3 - leite` may be three of it. */
+/** Matches numbering with a point or bracket. Other forms are ambiguous: `3 - leite` may be a quantity. */
 const PUNCTUATED_NUMBERING = /^[([#]?\w{1,3}[.)]/
 
 /**
- * Lines that count 1, 2, 3 …, or begin again with 1 under another heading. Where they do so with a point or a bracket, others may
- * stand between them: a title, a greeting. Two strokes or stars without a space count as well.
+ * Returns whether lines are numbered 1, 2, 3 …, possibly restarting at 1 under another heading. If the numbers have a
+ * point or bracket, unnumbered lines such as a title or greeting may come between them. Two or more unspaced dash or
+ * star bullets also qualify.
  */
 export function isNumberedList(lines: readonly string[]): boolean {
   const numberedLines = lines.filter(line => NUMBERING.test(line))
@@ -89,5 +99,5 @@ export function isNumberedList(lines: readonly string[]): boolean {
   )
 }
 
-/** A line without the number that counts it. */
+/** Strips a line's leading list number or unspaced bullet. */
 export const stripNumbering = (text: string): string => text.replace(NUMBERING, '').replace(UNSPACED_BULLET, '')

@@ -10,7 +10,7 @@ import {
   PREPOSITIONS
 } from './words.ts'
 
-/** A decimal comma has digits on both sides; what stands in brackets is one thing. */
+/** Matches a comma or semicolon between items, but not a decimal comma or one inside brackets. */
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
 const AND_SEPARATOR = new RegExp(` (?:${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
 const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
@@ -21,14 +21,17 @@ const stripShops = (part: string): string => part.split(SHOP_MARKER, 1)[0] ?? ''
 const hasLeadingCount = (part: string): boolean =>
   startsWithAmount(part) || (/^\d/.test(part) && parseNameAndAmount(part, '') !== undefined)
 
-/** `sem sal`, `200 g`, `fatiado` and `meio gordo` say more of what stands before them; `meia dúzia de ovos` does not. */
+/**
+ * Returns whether a part names an item. `sem sal`, `200 g`, `fatiado` and `meio gordo` describe the preceding item;
+ * `meia dúzia de ovos` is an item.
+ */
 function isItem(part: string): boolean {
   const itemText = stripShops(part)
   if (!/[\p{L}\p{Co}]/u.test(itemText) || parseBareAmount(itemText) !== undefined) return false
   if (startsWithAmount(itemText)) return true
   const words = foldText(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
   const [first = '', second = ''] = words
-  // `half a melon`, but `meio gordo`; `a melon` and `o pão`, but `a gosto` and `o azul`.
+  // `half a melon`, `a melon` and `o pão` are items; `meio gordo`, `a gosto` and `o azul` are descriptions.
   if ((NUMBER_WORDS[first] ?? 1000) < 1000 || first === 'a' || first === 'o')
     return (
       second !== '' &&
@@ -40,7 +43,7 @@ function isItem(part: string): boolean {
   return !PREPOSITIONS.has(first) && !NON_QUANTITY_WORDS.has(first) && !isItemDescription(words)
 }
 
-/** Whether a part that follows a shop is a shop, too: a known one, or the same again. */
+/** Returns whether a part that follows a shop is also a shop: a known one, or a repeat of an earlier one. */
 const isAnotherShop = (part: string, shops: readonly string[], knownShops: KnownShops): boolean =>
   shops.length > 0 && (knownShops.has(foldText(part)) || shops.some(shop => foldText(shop) === foldText(part)))
 
@@ -52,7 +55,10 @@ function appendDescription(part: string, description: string): string {
     : `${part.slice(0, shopIndex)}, ${description}${part.slice(shopIndex)}`
 }
 
-/** `pão e ovos` where that ends a line; elsewhere, and behind a shop that is not known, only before an amount. */
+/**
+ * Splits a part such as `pão e ovos` at the end of a line. Elsewhere, or after an unknown shop, it splits only before
+ * an amount.
+ */
 function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShops): string[] {
   const halves = part.split(AND_SEPARATOR)
   const [first = '', second = ''] = halves
@@ -63,7 +69,10 @@ function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShops): stri
   return isItem(second) && (isCertain || (isLast && shop === undefined)) ? halves : [part]
 }
 
-/** `leite`, `2 pães`, `pão de forma` and `leite (o azul)`. */
+/**
+ * Returns whether a part has a name of at most two significant words: `leite`, `2 pães`, `pão de forma`, `leite (o
+ * azul)`.
+ */
 const isShort = (part: string): boolean => {
   const itemText = stripShops(part)
   const { name } = parseNameAndAmount(itemText, '') ?? { name: itemText }
@@ -75,15 +84,18 @@ const isShort = (part: string): boolean => {
 
 export interface LineParts {
   parts: string[]
-  /** Whether the parts are certainly separate items. Otherwise the line is read as one. */
+  /** Set if the parts are certainly separate items. Otherwise the line is parsed as one item. */
   isCertain: boolean
-  /** All of it may be one thing, too. A shop among them is not that of all, but what follows it may be another: `pão @Lidl, Aldi`. */
+  /**
+   * Set if the whole line could also be one item. A shop in the middle rules that out, unless the rest could be another
+   * shop: `pão @Lidl, Aldi`.
+   */
   mayBeOne: boolean
 }
 
 /**
- * What a text names, divided by commas and by the word before the last, each with its own shops. What is no thing says more of
- * the one before it. None where a text does not begin with a thing.
+ * Splits a text into items at commas and a final "and", each with its own shops. A part that is not an item describes
+ * the previous one. Returns no parts if the text does not start with an item.
  */
 export function splitIntoItems(text: string, knownShops: KnownShops): LineParts {
   const segments = text
@@ -105,7 +117,7 @@ export function splitIntoItems(text: string, knownShops: KnownShops): LineParts 
   }
   const [first = '', second = ''] = parts
   const isPair = parts.length === 2
-  // With a capital it may be a brand or a sort: `leite, Mimosa`.
+  // A capitalised second part may be a brand or variety: `leite, Mimosa`.
   const areShort = segments.length > 1 && isShort(first) && isShort(second) && !/^\p{Lu}/u.test(second)
   return {
     parts,

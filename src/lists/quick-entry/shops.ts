@@ -5,7 +5,7 @@ import { parseBareAmount, parseNameAndAmount, startsWithAmount } from './amount.
 import { LEADING_CHECKBOX, stripEmphasis, stripListMarkers } from './marks.ts'
 import { AND_WORDS } from './words.ts'
 
-/** Where a text names shops: in a line, and above lines. */
+/** Finds shop names in quick-entry text, within a line and in headings. */
 
 const AMOUNT_AFTER_SHOP = new RegExp(
   String.raw`^(.+?) ((?:${NUMBER_PATTERN}) ?(?:[xX×]|\p{L}+\.?)|[x×] ?(?:${NUMBER_PATTERN}))$`,
@@ -13,17 +13,20 @@ const AMOUNT_AFTER_SHOP = new RegExp(
 )
 const SHOP_WITH_COLON = /^([^:]*[^:\s])\s*:\s*(\S.*)$/
 
-/** Folded names of shops that are known, each with its name as it is written. */
+/** Maps the folded name of each of an account's shops to its original spelling. */
 export type KnownShops = ReadonlyMap<string, string>
 
 const SHOP_PREPOSITIONS = new Set('no na nos nas do da dos das em en del from at in'.split(' '))
-/** A line that may name a shop without an at sign, or more behind one. */
+/**
+ * Matches text that may name a shop without an at sign, or several things after one, so that parsing needs the known
+ * shops.
+ */
 export const POSSIBLE_SHOP_MENTION = new RegExp(
   String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|:|\(|@[^@\n]*(?:[,;]|\s(?:${[...AND_WORDS].join('|')})\s)`,
   'i'
 )
 
-/** `pão no Lidl`, `Lidl: pão`, `pão (Lidl)` as `pão @Lidl`, if the shop is known. */
+/** Rewrites mentions of a known shop, such as `pão no Lidl`, `Lidl: pão` and `pão (Lidl)`, to the `@Lidl` form. */
 export function normalizeShopMentions(text: string, knownShops: KnownShops): string {
   const spaced = text.replace(/(\S) @ (?=\p{L})/gu, '$1 @')
   if (knownShops.size === 0 || /(?:^| )@\S/.test(spaced)) return spaced
@@ -45,10 +48,13 @@ export function normalizeShopMentions(text: string, knownShops: KnownShops): str
   return spaced
 }
 
-/** Where a line that begins with a shop has its item, if that is certain: after a colon, a shop that is known, or at an amount or a box to tick. */
+/**
+ * Splits a line that starts with a shop, if it is certain where the item starts: after a colon or a known shop, or at
+ * an amount or checkbox.
+ */
 function splitLeadingShop(text: string, knownShops: KnownShops): { shop: string; item: string } | undefined {
   const [, shopText, rest = ''] = SHOP_WITH_COLON.exec(text) ?? []
-  // `@Lidl leite: 2 L` has its colon before the amount.
+  // In `@Lidl leite: 2 L`, the colon precedes the amount, not the item.
   if (shopText !== undefined && !parseBareAmount(rest)) return { shop: shopText, item: rest }
   if (knownShops.has(foldText(text))) return undefined
   const words = text.split(' ')
@@ -58,14 +64,14 @@ function splitLeadingShop(text: string, knownShops: KnownShops): { shop: string;
   }))
   return (
     parts.reverse().find(({ shop }) => knownShops.has(foldText(shop))) ??
-    // `@Mercado alface, 2 kg peras`: nobody knows where the shop ends.
+    // In `@Mercado alface, 2 kg peras`, it is unclear where the shop name ends.
     parts
       .reverse()
       .find(({ shop, item }) => !shop.includes(',') && (LEADING_CHECKBOX.test(item) || startsWithAmount(item)))
   )
 }
 
-/** The shops that a line begins with, for all that it names: `@Lidl: leite, pão e ovos`. */
+/** Extracts the shops at the start of a line, which apply to all its items: `@Lidl: leite, pão e ovos`. */
 export function extractLeadingShops(text: string, knownShops: KnownShops): { shops: string[]; rest: string } {
   const first = text.startsWith('@') ? splitLeadingShop(text.slice(1), knownShops) : undefined
   return first
@@ -73,7 +79,10 @@ export function extractLeadingShops(text: string, knownShops: KnownShops): { sho
     : { shops: [], rest: text }
 }
 
-/** A line's item and its shops, which may come first, or have an amount after them (`pão @Lidl 2 kg`). */
+/**
+ * Splits a line into its item text and its shops. The shops may come first, or be followed by an amount (`pão @Lidl 2
+ * kg`).
+ */
 export function splitItemAndShops(
   text: string,
   placeholder: string,
@@ -98,18 +107,18 @@ export function splitItemAndShops(
 }
 
 export interface QuickEntryHeading {
-  /** As it was written. */
+  /** The heading's text as written. */
   text: string
-  /** The shop of the lines below; empty: of none. */
+  /** The shop for the lines below; empty for none. */
   shop: string
-  /** Where another of a higher number follows at once, it is a heading of headings. */
+  /** The nesting level. A heading that is directly followed by one with a higher level is that one's parent. */
   level: number
 }
 
 const MARKDOWN_HEADING = /^(#{1,6})\s+(?:\*\*([^*]+)\*\*|(.+))$/
-/** `--- Lidl ---`; two stars are bold. */
+/** Matches a heading such as `--- Lidl ---`. Two stars are excluded, because they mean bold. */
 const RULED_HEADING = /^([-=*_~–—]{3,}|[-=]{2}) ?([^-=*_~–—"]+)\1$/
-/** What lists are called in messages, folded: no shop. */
+/** Folded titles that users give a list in messages, which are not shop names. */
 const LIST_TITLES = new Set(
   (
     'lista|a lista|lista de compras|lista das compras|lista da compra|compras|as compras|comprar|a comprar|para comprar|falta|faltam|ingredientes|' +
@@ -117,12 +126,12 @@ const LIST_TITLES = new Set(
     'la lista|lista de la compra|lista del super|la compra|compra|por comprar|faltan'
   ).split('|')
 )
-/** `Lista do Lidl`, `Compras para sábado`. */
+/** Matches longer list titles, such as `Lista do Lidl` and `Compras para sábado`. */
 const LIST_TITLE_PREFIX = /^(?:lista|compras?) (?:d[aeo]s?|del|para|n[ao]) |^(?:shopping|grocery) list /
 
 /**
- * `# Lidl`, `Lidl:`, `@Lidl @Aldi:`: a line that names what the lines below have in common. Above all others, what a list is
- * called needs no colon.
+ * Parses a heading that applies to the lines below it, such as `# Lidl`, `Lidl:` or `@Lidl @Aldi:`. On the first line,
+ * a list title needs no colon. Returns undefined if the line is not a heading.
  */
 export function parseHeading(content: string, isFirstLine = false): QuickEntryHeading | undefined {
   const [, hashes, bold, label = bold] = MARKDOWN_HEADING.exec(content) ?? []

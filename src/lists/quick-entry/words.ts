@@ -1,8 +1,13 @@
-/** What words say beside a number, folded, in the three languages at once, as people mix them. */
+/** Folded word lists for the quick-entry parser. Each covers all three languages, because users mix them. */
 
-/** Units that are words of one's own, and certain when they stand before a name: `20 cl natas`, but `cola 33cl`. */
+/**
+ * Non-standard units that are recognised only before a name: `20 cl natas` has an amount, but `cola 33cl` is a name.
+ */
 export const MEASURE_UNITS = ['cl', 'dl', 'lb', 'lbs', 'oz']
-/** What things come in, and nothing else after a number: not `sacos de lixo`, `barras de cereais`, `molho de tomate`. */
+/**
+ * Packaging words that are always a unit after a number. Ambiguous words are left out: `sacos de lixo`, `barras de
+ * cereais`, `molho de tomate`.
+ */
 export const CONTAINER_UNITS = new Set(
   (
     'caixa caixas pacote pacotes lata latas garrafa garrafas garrafao garrafoes frasco frascos boiao boioes ' +
@@ -11,11 +16,11 @@ export const CONTAINER_UNITS = new Set(
     'boxes packets cans tins bottles jars cartons tubs bunches'
   ).split(' ')
 )
-/** The same where `of` follows: `1 can opener` is a name. */
+/** Packaging words that are a unit only when `of` or `de` follows: in `1 can opener`, `can` is part of the name. */
 export const CONTAINER_UNITS_BEFORE_OF = new Set(
   'box packet can tin bottle jar carton tub bunch pint pints pound pounds loaf loaves par pares pair pairs'.split(' ')
 )
-/** After a number they belong to the name: `5 estrelas`, `2 em 1 champô`, `30 cm`. */
+/** Words that show that the preceding number is part of the name: `5 estrelas`, `2 em 1 champô`, `30 cm`. */
 export const NON_QUANTITY_WORDS = new Set(
   (
     'em in en por a o ou or up estrela estrelas star stars estrella estrellas ano anos year years dia dias day days ' +
@@ -23,14 +28,16 @@ export const NON_QUANTITY_WORDS = new Set(
     'volt volts watt watts graus grados degrees euro euros'
   ).split(' ')
 )
-/** Before a measure they make it part of the name: `saco de 5 kg`. */
+/** Prepositions, after which an amount is part of the name: `saco de 5 kg`. */
 export const PREPOSITIONS = new Set(
   'de do da com com para por sem ate of for with to up from con sin hasta x'.split(' ')
 )
 export const OF_WORDS = new Set(['de', 'of'])
-/** Between the things that a line names. */
+/** The words for "and", which separate items in a line. */
 export const AND_WORDS = new Set(['e', 'y', 'and'])
-/** After `meio`, `half` and `a` they say how something is: `leite, meio gordo`, `sal, a gosto`. */
+/**
+ * Words that describe the previous item when they follow `meio`, `half` or `a`: `leite, meio gordo`, `sal, a gosto`.
+ */
 export const DESCRIPTORS_AFTER_NUMBER_WORD = new Set(
   (
     'gordo gorda gordos gordas magro magra seco seca secos secas doce amargo curado curada cura cozido cozida cru crua salgado ' +
@@ -40,7 +47,10 @@ export const DESCRIPTORS_AFTER_NUMBER_WORD = new Set(
 )
 const inflect = (stems: string, endings: string): string[] =>
   stems.split(' ').flatMap(stem => endings.split(' ').map(ending => stem + ending))
-/** How something is, behind its name: `queijo, fatiado`. No word that is something to buy itself, such as `salada` and `doce`. */
+/**
+ * Words that describe the item named before them: `queijo, fatiado`. Words that are also products, such as `salada` and
+ * `doce`, are left out.
+ */
 const DESCRIPTORS = new Set([
   ...inflect(
     'fatiad ralad rallad picad moid molid cortad cozid cocid congelad descascad pelad fumad ahumad curad temperad assad asad torrad ' +
@@ -56,20 +66,23 @@ const DESCRIPTORS = new Set([
   ).split(' ')
 ])
 const isDescriptor = (word: string): boolean => DESCRIPTORS.has(word) || /[^e]ed$/.test(word)
-/** Folded words that say how something is and name nothing: `fatiado fino`, `fresco do dia`; not `white bread`. */
+/**
+ * Returns whether folded words only describe an item without naming one: `fatiado fino` and `fresco do dia`, but not
+ * `white bread`.
+ */
 export const isItemDescription = ([first = '', second]: readonly string[]): boolean =>
   isDescriptor(first) &&
   (second === undefined || isDescriptor(second) || PREPOSITIONS.has(second) || AND_WORDS.has(second))
-/** Verbs that are dropped in front of a name: `comprar café`. */
+/** Verbs that are dropped before an item's name: `comprar café`. */
 export const SHOPPING_VERBS = new Set(['comprar', 'trazer', 'traer', 'buy'])
-/** After a number in letters they make a name of both: a pizza, a quarter. */
+/** Words that form a name with a preceding spelled-out number, such as the pizza `quatro queijos` or a fraction. */
 export const NON_QUANTITY_WORDS_AFTER_NUMBER_WORD = new Set(
   (
     'queijo queijos queso quesos cheese cheeses estacoes estaciones seasons ' +
     'quarto quartos cuarto cuartos quarter quarters terco tercos tercio tercios third thirds'
   ).split(' ')
 )
-/** Products whose names end with a number: `omega 3`, `fraldas 4`. */
+/** Words of product names that end with a number: `omega 3`, `fraldas 4`. */
 export const NUMBERED_PRODUCT_WORDS = new Set(
   (
     'omega iphone ipad galaxy pixel windows fifa playstation ps xbox formula aptamil nan dodot pampers huggies ' +
@@ -77,7 +90,7 @@ export const NUMBERED_PRODUCT_WORDS = new Set(
     'tamanho talla size numero number no nr tipo type fase etapa stage fator factor fps spf parte part volume vol'
   ).split(' ')
 )
-/** Things of which a pair is one. */
+/** Products for which a pair is one item, such as socks, so "a pair of" does not double the quantity. */
 export const ITEMS_SOLD_IN_PAIRS = new Set(
   (
     'meias peugas collants luvas sapatos sapatilhas tenis chinelos botas brincos pauzinhos ' +
@@ -123,7 +136,7 @@ export const NUMBER_WORDS: Readonly<Record<string, number>> = {
   diez: 10_000,
   ten: 10_000
 }
-/** How many a word stands for. */
+/** Maps words such as `dozen` and `couple` to the count that they stand for. */
 export const MULTIPLIER_WORDS = new Map([
   ...'duzia duzias docena docenas dozen'.split(' ').map(word => [word, 12] as const),
   ...'par couple'.split(' ').map(word => [word, 2] as const)

@@ -22,9 +22,9 @@ type SharedItemRow = SearchItemRow & Pick<SearchListRow, 'putAwayAt'> & { list: 
 
 const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_ID : id - 1)
 
-/** What an account has on all its lists. */
+/** Queries that read the items on all of an account's lists, for the search. */
 export const searchQueries = {
-  /** The newest first, at most `limit`, of those before item `before`. */
+  /** Returns at most `limit` of the account's own items with an id below `before`, newest first. */
   findOwnItems: async (
     db: Db,
     accountId: number,
@@ -38,7 +38,10 @@ export const searchQueries = {
       .orderBy(desc(items.id))
       .limit(limit),
 
-  /** On lists that others share with the account, like `items`; `listId` is the number of the list. */
+  /**
+   * Returns the items on lists shared with the account, paged like `findOwnItems`. `listId` is the list's real id, also
+   * for a first list.
+   */
   findSharedItems: async (
     db: Db,
     accountId: number,
@@ -55,7 +58,7 @@ export const searchQueries = {
       .orderBy(desc(items.id))
       .limit(limit),
 
-  /** The account's own lists, archived ones too. */
+  /** Returns the account's own lists, including archived ones. */
   findOwnLists: async (db: Db, accountId: number): Promise<SearchListRow[]> =>
     db
       .select({ id: lists.id, firstOf: lists.firstOf, name: lists.name, putAwayAt: lists.putAwayAt })

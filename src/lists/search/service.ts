@@ -4,9 +4,8 @@ import type { DbSession } from '../../store/db-session.ts'
 import { resolveThousandths } from '../items/quantity.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 
-/** The most results that are shown. */
 const MAX_RESULTS = 100
-/** How many of the newest items are searched, and how many are read at a time. */
+/** Only this many of the newest items are searched. */
 const MAX_SCANNED_ITEMS = 50_000
 const BATCH_SIZE = 2000
 
@@ -17,7 +16,7 @@ export interface SearchHit extends Omit<SearchItemRow, 'listId' | 'quantity' | '
 
 interface SearchResult {
   found: SearchHit[]
-  /** There are others, which are not shown. */
+  /** Whether further items exist that are not shown. */
   more: boolean
 }
 
@@ -28,8 +27,9 @@ export type SearchService = ReturnType<typeof createSearchService>
 export function createSearchService({ search }: Store) {
   return {
     /**
-     * Items with all the words of a query in their name, shop or note, whatever their accents and capitals, on all lists of
-     * an account. Compared here: each database has other rules for what is the same letter, and wildcards of its own.
+     * Finds the items on all of an account's lists that contain every word of the query in their name, shop or note,
+     * ignoring accents and case. Matching is done here rather than in SQL, because each database has its own collation
+     * rules and wildcards.
      */
     async find(db: DbSession, accountId: number, query: string): Promise<SearchResult> {
       const words = foldText(query).split(' ').filter(Boolean)
@@ -50,7 +50,7 @@ export function createSearchService({ search }: Store) {
         thousandths: resolveThousandths({ quantity, thousandths }),
         list
       })
-      /** Searches items a part at a time. Returns whether it left some out. */
+      /** Searches items in batches. Returns whether it left some out. */
       const scan = async <Row extends SearchItemRow>(
         readBatch: (before: number | undefined) => Promise<Row[]>,
         mapRow: (row: Row) => SearchHit | undefined

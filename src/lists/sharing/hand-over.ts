@@ -13,17 +13,17 @@ import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded 
 /** How much history is searched for pictures. A hand-over must fit into one transaction, however long the history is. */
 const PICTURE_SEARCH_LIMITS: HistorySearchLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
 
-/** `heirFull`: the member has no room for another list. */
+/** The reasons why a hand-over is rejected. `heirFull`: the new owner has reached the limit of lists. */
 type HandOverRejection = { status: 'notThere' | 'heirFull' } | JoinLimitExceeded | PictureQuotaExceeded
 
 interface HandOverOptions {
   key?: string | undefined
-  /** The owner's account is being deleted. No limit refuses an inheritance. */
+  /** Set when the owner's account is being deleted. No limits apply then. */
   isLeaving?: boolean
 }
 
 export function handOverOperations({ changes, members, history }: Store) {
-  /** The pictures on a list, and those that an undo can bring back. */
+  /** Finds the hashes of the pictures on a list, and of those that an undo could restore. */
   const findPictures = async (tx: Db, list: LockedList, now: number): Promise<Set<string>> => {
     const hashes = collectPictureHashes(await listWriter.findAll(tx, list))
     for await (const { at, detail } of history.iterateBackwards(tx, list.id, {
@@ -69,11 +69,11 @@ export function handOverOperations({ changes, members, history }: Store) {
     handOver,
 
     /**
-     * Hands each shared list of an account to one of its members, before the account is deleted. `next` gives a session for each
-     * step. Returns false if it gave none, and lists may be left.
+     * Hands each shared list of an account over to one of its members, before the account is deleted. `nextSession`
+     * supplies a database session for each step. Returns false if it supplied none, in which case lists may remain.
      */
     async handOverAll(accountId: number, nextSession: () => DbSession | undefined): Promise<boolean> {
-      // An heir may leave meanwhile, and the list then goes to the next one.
+      // The chosen member may leave in the meantime; the list then goes to the next one.
       for (let db = nextSession(); db; db = nextSession()) {
         const heirs = await members.findHeirs(db, accountId)
         if (heirs.size === 0) return true

@@ -10,13 +10,13 @@ import { listWriter } from '../changes/list-writer.ts'
 import { assertCanJoinList, type JoinLimitExceeded } from '../limits.ts'
 import type { FoundInvitation, InvitationRow } from './queries.ts'
 
-/** People on one list, its owner not counted. */
+/** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS = 50
-/** Links of one list that can be used at one time, those of guests among them. */
+/** The maximum number of valid links per list, including guest links. */
 export const MAX_INVITATIONS = 20
-/** How long a link can be accepted, unless said otherwise. */
+/** How many days an invitation stays valid by default. */
 export const DEFAULT_INVITATION_DAYS = 7
-/** How long a guest's link opens the list: it hangs in a kitchen. */
+/** How many days a guest link stays valid. The period is long because such a link may be pinned up in a kitchen. */
 export const GUEST_LINK_DAYS = 365
 
 const DAY_MS = 86_400_000
@@ -25,16 +25,16 @@ const TOKEN_BYTES = 16
 export interface NewInvitation {
   role: MemberRole
   days: number
-  /** Several people may accept it. */
+  /** Lets several users accept the invitation. */
   isReusable: boolean
-  /** It is for guests: whoever has it may do as `role` says, without an account. */
+  /** Creates a guest link, which gives its holder `role` without an account. */
   isGuest?: boolean
 }
 
-/** Why an invitation cannot be accepted. */
+/** The reason why a link is no longer valid. */
 type ClosedReason = 'used' | 'revoked' | 'expired'
 export interface Invitation extends FoundInvitation {
-  /** Undefined while it can be accepted. */
+  /** The reason why the invitation cannot be accepted; undefined while it is valid. */
   closed: ClosedReason | undefined
 }
 
@@ -52,7 +52,10 @@ const findClosedReason = (
   return expiresAt <= now ? 'expired' : undefined
 }
 
-/** The links to a list: invitations and guest links. @param secrets the site's secrets, from which the links are derived */
+/**
+ * Creates the operations for a list's invitations and guest links.
+ * @param secrets the site's secrets, from which the links' tokens are derived
+ */
 export function invitationOperations({ changes, members }: Store, secrets: readonly string[]) {
   const findInvitation = async (db: DbSession, token: string): Promise<Invitation | undefined> => {
     const found = await members.findInvitation(db, computeDigest(token), 0)
@@ -60,7 +63,7 @@ export function invitationOperations({ changes, members }: Store, secrets: reado
   }
 
   return {
-    /** The links that can still be used. Their tokens are not stored, so they cannot be shown again. */
+    /** Returns a list's valid links. Their tokens are not stored, so they cannot be shown again. */
     async listValidLinks(db: DbSession, list: ListAccess): Promise<Omit<InvitationRow, 'hash'>[]> {
       const id = await members.findListId(db, list)
       if (id === undefined) return []
@@ -68,8 +71,8 @@ export function invitationOperations({ changes, members }: Store, secrets: reado
     },
 
     /**
-     * Creates a link. Only a hash of its token is stored. The token is derived from the request's key, so a repeated request, such as a
-     * reload, gets the same link; `reused` if that is no longer open, or had other terms.
+     * Creates a link, storing only a hash of its token. The token is derived from the idempotency key, so a retry, such
+     * as a reload, gets the same link. Returns `reused` if that link is no longer valid or had different terms.
      */
     async invite(
       db: DbSession,
@@ -128,17 +131,20 @@ export function invitationOperations({ changes, members }: Store, secrets: reado
       }
     },
 
-    /** Cancels a link. Returns whether it was still open. */
+    /** Revokes a link. Returns whether it was still valid. */
     async revoke(db: DbSession, list: ListAccess, id: string): Promise<boolean> {
       const listId = await members.findListId(db, list)
       if (listId === undefined) return false
       return db.withRetry(async maybeDone => (await members.revoke(db, listId, id, Date.now())) || maybeDone)
     },
 
-    /** What a link invites to; undefined where there is no such link, or no such list any more. */
+    /** Finds an invitation by its token. Returns undefined if the token is unknown or the list was deleted. */
     findInvitation,
 
-    /** The list of a guest's link, as the guest may use it, or why it opens nothing any more; undefined where there is no such link. */
+    /**
+     * Returns the list access that a guest link grants, or the reason why it is no longer valid. Returns undefined if
+     * the token is unknown or the list was deleted.
+     */
     async findGuestAccess(db: DbSession, token: string): Promise<ListAccess | { closed: ClosedReason } | undefined> {
       const found = await members.findInvitation(db, computeDigest(token), 1)
       if (!found?.listExists) return undefined
@@ -148,11 +154,11 @@ export function invitationOperations({ changes, members }: Store, secrets: reado
       return { ownerId, id: listId, actorId: GUEST_ACTOR_ID, role, guestLink: id }
     },
 
-    /** Whether somebody uses the list of an invitation already. */
+    /** Returns whether an account is already the owner or a member of the invitation's list. */
     isMember: async (db: DbSession, { listId }: Invitation, accountId: number): Promise<boolean> =>
       (await members.findAccess(db, listId, accountId)) !== undefined,
 
-    /** Adds the holder of a link to the list. Somebody who is a member already keeps their role, and does not use the link up. */
+    /** Adds the account to the invitation's list. An existing member keeps their role and does not use up the link. */
     async accept(
       db: DbSession,
       accountId: number,
@@ -169,7 +175,7 @@ export function invitationOperations({ changes, members }: Store, secrets: reado
         changeRequest,
         { ownerId, id: listId },
         async (tx, locked) => {
-          // Another request of the same person may have been faster.
+          // A concurrent request from the same user may have joined first.
           if (await members.findMemberRole(tx, listId, accountId)) throw new Rollback({ status: 'member', listId })
           if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
             throw new Rollback({ status: invitation.closed ?? 'used' })

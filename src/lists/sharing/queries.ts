@@ -15,16 +15,16 @@ export type InvitationRow = typeof invitations.$inferSelect
 
 /** An invitation with its list and that list's owner. */
 export interface FoundInvitation extends InvitationRow {
-  /** The list's name; empty for a first list that nobody named. */
+  /** The list's name; empty for an unnamed first list. */
   list: string
-  /** Whether the list was not removed. */
+  /** False if the list was deleted. */
   listExists: boolean
   ownerId: number
   /** The name of the list's owner. */
   owner: string
 }
 
-/** Somebody who uses a list. */
+/** A user with access to a list: its owner or a member. */
 export interface Member {
   id: number
   name: string
@@ -43,15 +43,18 @@ const roleQuery = defineCachedQuery(db =>
     .where(eq(lists.id, sql.placeholder('listId')))
 )
 
-/** `list_members` and `invitations`. */
+/** Queries for the tables `list_members` and `invitations`. */
 export const memberQueries = {
-  /** A list's number; undefined where there is no such list, and for a first one that was never written to. */
+  /** Returns a list's numeric id. Undefined if the list does not exist, or is a first list that has no row yet. */
   async findListId(db: Db, list: ListRef): Promise<number | undefined> {
     const [found] = await db.select({ id: lists.id }).from(lists).where(matchesList(list))
     return found?.id
   },
 
-  /** Whose a list is, and what somebody may do with it; undefined for a stranger, and where there is none. */
+  /**
+   * Returns a list's owner and the account's role on it. Undefined if the list does not exist or the account has no
+   * access.
+   */
   async findAccess(
     db: Db,
     listId: number,
@@ -65,8 +68,8 @@ export const memberQueries = {
   },
 
   /**
-   * A list as this account may use it. One that is not there, or not for them, is taken for one of their own: the query that
-   * reads it, or the transaction that changes it, then finds nothing.
+   * Returns an account's access to a list. A missing or inaccessible list is treated as the account's own, so that the
+   * later query or transaction finds nothing.
    */
   async resolveAccess(db: Db, accountId: number, id: ListId): Promise<ListAccess> {
     if (isFirstList(id)) return createOwnerAccess(accountId, id)
@@ -76,7 +79,7 @@ export const memberQueries = {
     }
   },
 
-  /** The people on a list: its owner, then the members in the order in which they joined. */
+  /** Returns a list's owner, then its members in the order in which they joined. */
   async findByList(db: Db, listId: number): Promise<Member[]> {
     const [owner] = await db
       .select({ id: accounts.id, name: accounts.name })
@@ -92,7 +95,7 @@ export const memberQueries = {
     return [...(owner ? [{ ...owner, role: 'owner' as const }] : []), ...memberRows]
   },
 
-  /** The names of those who use each of these lists, its owner not counted. */
+  /** Returns the names of the members of these lists, without the owners. */
   async findNames(db: Db, listIds: readonly number[]): Promise<{ listId: number; id: number; name: string }[]> {
     if (listIds.length === 0) return []
     return db
@@ -136,7 +139,7 @@ export const memberQueries = {
     await tx.delete(members).where(isMember(listId, accountId))
   },
 
-  /** Links that can still be used, the newest first. */
+  /** Returns a list's valid links, newest first. */
   findValidInvitations: async (db: Db, listId: number, now: number): Promise<InvitationRow[]> =>
     db
       .select()
@@ -144,12 +147,19 @@ export const memberQueries = {
       .where(and(eq(invitations.listId, listId), isValidLink(now)))
       .orderBy(desc(invitations.createdAt)),
 
-  /** @throws an error with verdict `duplicate` when its id is taken */
+  /**
+   * Inserts an invitation or guest link.
+   * @throws a duplicate-key error if its id is taken
+   */
   async addInvitation(db: Db, row: InvitationRow): Promise<void> {
     await db.insert(invitations).values(row)
   },
 
-  /** @param isGuest 1: a guest's link, which invites nobody; 0: an invitation, which shows nothing */
+  /**
+   * Finds a link by the hash of its token.
+   * @param isGuest 1 finds only guest links, which cannot be used to join; 0 finds only invitations, which do not show
+   * the list
+   */
   async findInvitation(db: Db, hash: string, isGuest: 0 | 1): Promise<FoundInvitation | undefined> {
     const [found] = await db
       .select({
@@ -166,7 +176,7 @@ export const memberQueries = {
     return found
   },
 
-  /** Marks a link as used. False if it was used up, revoked or expired meanwhile. */
+  /** Marks a link as used. Returns false if it has been used up, revoked or has expired in the meantime. */
   markInvitationUsed: async (tx: Db, id: string, now: number): Promise<boolean> =>
     (
       await tx
@@ -175,7 +185,10 @@ export const memberQueries = {
         .where(and(eq(invitations.id, id), isValidLink(now)))
     ).affectedRows > 0,
 
-  /** Revokes all open links of a list. @param role revokes only the links that give this role */
+  /**
+   * Revokes all valid links of a list.
+   * @param role if given, revokes only the links that grant this role
+   */
   revokeAll: async (tx: Db, listId: number, now: number, role?: MemberRole): Promise<void> => {
     await tx
       .update(invitations)
@@ -183,7 +196,7 @@ export const memberQueries = {
       .where(and(eq(invitations.listId, listId), isValidLink(now), role && eq(invitations.role, role)))
   },
 
-  /** Revokes a link. Returns whether it belonged to this list and was still open. */
+  /** Revokes a link. Returns whether it belonged to this list and was still valid. */
   revoke: async (db: Db, listId: number, id: string, now: number): Promise<boolean> =>
     (
       await db

@@ -13,7 +13,10 @@ export type { Member } from './queries.ts'
 
 export type SharingService = ReturnType<typeof createSharingService>
 
-/** Who uses a list. Joining, leaving and each change of role is a numbered change of the list, and so part of its history. */
+/**
+ * Creates the service for a list's members, links and ownership. Joining, leaving and role changes are versioned
+ * changes, so they appear in the list's history.
+ */
 export function createSharingService(store: Store, secrets: readonly string[]) {
   const { changes, members, accounts } = store
 
@@ -24,19 +27,20 @@ export function createSharingService(store: Store, secrets: readonly string[]) {
     resolveAccess: (db: DbSession, accountId: number, listId: number): Promise<ListAccess> =>
       members.resolveAccess(db, accountId, listId),
 
-    /** Who uses a list, its owner first; undefined where there is no such list. */
+    /** Returns a list's owner and then its members, or undefined if the list does not exist. */
     async findMembers(db: DbSession, list: ListAccess): Promise<Member[] | undefined> {
       const id = await members.findListId(db, list)
       if (id !== undefined) return members.findByList(db, id)
       if (!isFirstList(list.id)) return undefined
-      // A first list that was never written to.
+      // The first list has no row yet, so it has no members.
       const owner = await accounts.findIdentity(db, list.ownerId)
       return [{ id: list.ownerId, name: owner?.name ?? '', role: 'owner' }]
     },
 
     /**
-     * Gives a member another role, or, with null, takes them off the list; they may also leave by themselves. Taking access away
-     * cancels every open link that gives it: nobody can tell which links the member holds, or under which account they would use one.
+     * Changes a member's role, or removes the member if `role` is null; members may also remove themselves. Withdrawing
+     * access revokes every valid link that grants it, because it is unknown which links the member holds or under which
+     * account they would use one.
      */
     async setRole(
       db: DbSession,
@@ -46,7 +50,7 @@ export function createSharingService(store: Store, secrets: readonly string[]) {
       key?: string
     ): Promise<ChangeApplied | ChangeRejected | { status: 'notThere' | 'lastOwner' }> {
       const changeRequest = createChangeRequest(actorId, key, 'role', id, memberId, role ?? '')
-      // Opened without an actor, because readers may leave although they may not write.
+      // Lock the list without an actor, because readers may leave although they may not write.
       const listRef = { ownerId, id }
       const outcome = await changes.applyToList<{ status: 'notThere' | 'lastOwner' }>(
         db,

@@ -1,48 +1,48 @@
 import { foldText } from '../../shared/text.ts'
 import { pickShopSpelling, splitShops } from './shop-names.ts'
 
-/** In which order an account goes to shops, and through them. */
+/** The order in which an account visits its shops, and the order of the items within each shop. */
 export interface ShopOrdering {
-  /** Names of shops; empty: what may be bought anywhere. */
+  /** Shop names in order. The empty name is the group of items that can be bought anywhere. */
   shops: readonly string[]
-  /** Names of items, by the shop's folded name. */
+  /** Item names in order, keyed by the shop's folded name. */
   names: ReadonlyMap<string, readonly string[]>
 }
 
 export const EMPTY_ORDERING: ShopOrdering = { shops: [], names: new Map() }
 
-/** The row with the empty name has the order of the shops themselves. */
+/** The `shop` value of the row that stores the order of the shops themselves, rather than of one shop's items. */
 export const SHOP_LIST_KEY = ''
 
-/** A request that set an order. It is remembered, so that the same request does nothing when it comes again. */
+/** A request that set an order. It is stored with the order, so that a retry has no further effect. */
 export interface OrderRequest {
   key: string
   digest: string
-  /** The version of the order that it made. */
+  /** The version of the order that the request produced. */
   version: number
 }
 
 interface ShopOrder {
   shop: string
   names: string[]
-  /** The latest ones, the newest first. */
+  /** The latest requests that set the order, newest first. */
   requests: OrderRequest[]
 }
 
-/** Writes an order as JSON: the shop's folded name, and names in order. */
+/** Serialises an order as JSON: the shop's folded name, the names in order, and any recent requests. */
 export const serializeShopOrder = (
   shop: string,
   names: readonly string[],
   requests: readonly OrderRequest[] = []
 ): string => JSON.stringify({ shop, names, ...(requests.length > 0 && { requests }) })
 
-/** Reads an order; undefined for a text that is none. */
+/** Parses a stored shop order. Returns undefined if the JSON is not a valid order. */
 export function parseShopOrder(json: string): ShopOrder | undefined {
   try {
     const { shop, names, requests } = (JSON.parse(json) ?? {}) as Partial<Record<keyof ShopOrder, unknown>>
     if (typeof shop !== 'string' || !Array.isArray(names)) return undefined
     return {
-      // An older release may have folded the name in another way.
+      // An older release may have folded the name differently.
       shop: foldText(shop),
       names: names.filter((name): name is string => typeof name === 'string'),
       requests: Array.isArray(requests) ? requests : []
@@ -64,7 +64,7 @@ export function buildShopOrdering(orders: readonly string[]): ShopOrdering {
 }
 
 export interface ShopGroup<I> {
-  /** As it was first written, with a capital if any item has one; empty: anywhere. */
+  /** The shop's first spelling, preferring one with a capital letter. Empty for items that can be bought anywhere. */
   shop: string
   items: I[]
 }
@@ -72,7 +72,7 @@ export interface ShopGroup<I> {
 const indexPositions = (names: readonly string[]): ReadonlyMap<string, number> =>
   new Map(names.map((name, position) => [foldText(name), position]))
 
-/** Sorts what has a place, and leaves the others behind it as they came. */
+/** Sorts values by their position. Values without one follow in their original order. */
 function sortByPosition<T>(
   values: readonly T[],
   positions: ReadonlyMap<string, number>,
@@ -88,8 +88,8 @@ function sortByPosition<T>(
 }
 
 /**
- * Groups items by shop, in the account's order. An item that may be bought in several shops is in the group of each. Shops
- * without a place in the order come by name. Items without a shop come first, unless the order says otherwise.
+ * Groups items by shop, in the account's order. An item with several shops is in the group of each. Shops that are not
+ * in the order are sorted by name. Items without a shop come first, unless the order places them elsewhere.
  */
 export function groupByShop<I extends { type: string; shop: string }>(
   items: readonly I[],
@@ -106,7 +106,7 @@ export function groupByShop<I extends { type: string; shop: string }>(
       return group
     })
   }
-  // Most items share a few shops, so the text of a shop's field is divided and folded once.
+  // Most items share a few shops, so each distinct shop field is split and folded once.
   const byField = new Map<string, ShopGroup<I>[]>()
   for (const item of items) {
     const found = byField.get(item.shop) ?? getGroups(item.shop)
@@ -121,6 +121,6 @@ export function groupByShop<I extends { type: string; shop: string }>(
   })
 }
 
-/** The group of one shop, however its name is written. */
+/** Finds a shop's group by its folded name. */
 export const findShopGroup = <I>(groups: readonly ShopGroup<I>[], shop: string): ShopGroup<I> | undefined =>
   groups.find(group => foldText(group.shop) === foldText(shop))

@@ -6,19 +6,22 @@ import { createShopOrderUpdater, dedupeNames, parseOrderNames, parseTrips } from
 import { splitShops } from './shop-names.ts'
 import { groupTicksIntoTrips, learnItemOrder, REORDER_THRESHOLDS } from './shop-order.ts'
 
-/** How many shops of an account can have an order. */
+/** The maximum number of shops for which an account can store an order. */
 export const MAX_SHOPS = 200
 const MAX_TRIPS = 12
 const MAX_STOPS = 150
-/** Names in one trip: a single stop has all that were ticked at once. */
+/** The maximum number of names in one trip. A single stop holds all items that were ticked at once. */
 const MAX_NAMES_PER_TRIP = 1000
 const LEARN_TIMEOUT_MS = 5000
 
-/** Whether an account with orders for these shops may have one for `shop`. The order of the shops themselves does not count. */
+/**
+ * Returns whether an account that has orders for the shops `known` may store one for `shop`. The order of the shops
+ * themselves is not counted.
+ */
 export const canAddShopOrder = (shop: string, known: readonly string[]): boolean =>
   shop === SHOP_LIST_KEY || known.includes(shop) || known.filter(other => other !== SHOP_LIST_KEY).length < MAX_SHOPS
 
-/** An item that was ticked off. An old change may lack some of this. */
+/** A ticked item. An old change may lack some of these fields. */
 interface TickedItem {
   type?: string
   shop?: string
@@ -35,8 +38,8 @@ function truncateStops(stops: readonly (readonly string[])[]): string[][] {
 }
 
 /**
- * Learns the way through shops from the order in which things are ticked off.
- * @param report is told why something could not be learned; nobody waits for that
+ * Creates a background learner that derives each shop's item order from the order in which items are ticked.
+ * @param onError receives errors from learning, which no request waits for
  */
 export function createShopOrderLearner(store: Store, onError: (error: unknown) => void) {
   const { shopOrders, createJobSession } = store
@@ -89,8 +92,8 @@ export function createShopOrderLearner(store: Store, onError: (error: unknown) =
     enqueueTicks,
 
     /**
-     * Learns the way through a shop from what was ticked off there, when it is cleared: while somebody shops, nothing changes
-     * its place.
+     * Learns from ticked items when they are cleared from the list, so that no item changes position while the user is
+     * shopping.
      */
     listen({ actorId, kind, detail }: ListChangeEvent): void {
       if (kind !== 'clear') return
@@ -100,7 +103,7 @@ export function createShopOrderLearner(store: Store, onError: (error: unknown) =
       )
     },
 
-    /** Resolves when nothing is left to be learned. */
+    /** Resolves when the queued learning has finished. */
     whenIdle: (): Promise<void> => queue
   }
 }

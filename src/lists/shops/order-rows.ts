@@ -5,12 +5,12 @@ import { type OrderRequest, parseShopOrder, serializeShopOrder } from './groups.
 import type { ShopOrderRow } from './queries.ts'
 import type { ShoppingTrip } from './shop-order.ts'
 
-/** How often a row is read and written again when somebody else wrote it meanwhile. */
+/** The maximum number of read-modify-write attempts when a row is updated concurrently. */
 const MAX_WRITE_ATTEMPTS = 20
 
 const isString = (value: unknown): value is string => typeof value === 'string'
 
-/** Reads a JSON list. Text that does not parse counts as an empty one. */
+/** Parses a JSON array. Returns an empty array for any other text. */
 function parseJsonArray(json: string): unknown[] {
   try {
     const value: unknown = JSON.parse(json)
@@ -28,15 +28,18 @@ export function parseTrips(json: string): ShoppingTrip[] {
     const { shop, at, stops } = (value ?? {}) as Partial<ShoppingTrip>
     return isString(shop) && typeof at === 'number' && Array.isArray(stops) && stops.every(stop => Array.isArray(stop))
   })
-  // An older release may have folded names in another way.
+  // An older release may have folded names differently.
   return trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.map(foldText)) }))
 }
 
-/** Each name once, in its first spelling. */
+/** Removes names that are equal when folded, keeping the first spelling of each. */
 export const dedupeNames = (names: readonly string[]): string[] =>
   [...new Map([...names].reverse().map(name => [foldText(name), name])).values()].reverse()
 
-/** Takes a name out of a shop's row. Undefined if the row does not have it. */
+/**
+ * Returns a shop's row without the matching item names, in its order and its trips. Returns undefined if no name
+ * matches.
+ */
 export function removeNameFromOrder(
   row: ShopOrderRow,
   shouldRemove: (name: string) => boolean
@@ -60,8 +63,9 @@ export function removeNameFromOrder(
 }
 
 /**
- * Returns what rewrites an order: `make` gets the row and returns the new one, or undefined to leave it. If somebody else wrote
- * the row meanwhile, `make` is called again with theirs. It may run twice, so doing it twice must be the same as once.
+ * Creates a function that updates a shop order with optimistic locking. `update` receives the row and returns the new
+ * one, or undefined to leave it unchanged. After a concurrent write it is called again with the current row, so it must
+ * be idempotent.
  */
 export const createShopOrderUpdater =
   ({ shopOrders }: Pick<Store, 'shopOrders'>) =>
@@ -88,7 +92,7 @@ export const createShopOrderUpdater =
         const updated = update(found ?? blank, maybeDone)
         if (!updated) return
         const order = parseShopOrder(updated.ordered)
-        // A row remembers the latest requests that set it. Other writes, such as learning, must not lose them.
+        // A row stores the latest requests that set it. Other writes, such as learning, must not lose them.
         const requests = order?.requests.length || !found ? order?.requests : parseOrderRequests(found.ordered)
         const ordered = order ? serializeShopOrder(order.shop, order.names, requests) : updated.ordered
         const row = { ...updated, ordered, version: updated.version + 1 }

@@ -4,15 +4,15 @@ import { items, rememberedItems, shopOrders } from '../../store/tables.ts'
 
 export type ShopOrderRow = typeof shopOrders.$inferSelect
 
-/** Items of an account that are looked through for names. */
+/** The maximum number of an account's items that are scanned for item and shop names. */
 const MAX_SCANNED_ITEMS = 10_000
 
 const matchesShop = (accountId: number, shop: string) =>
   and(eq(shopOrders.accountId, accountId), eq(shopOrders.shop, shop))
 
-/** `shop_orders`: in which order accounts go to shops, and through them. */
+/** Queries for `shop_orders`, which stores each account's order of shops and of the items within each shop. */
 export const shopOrderQueries = {
-  /** What pages need of each of an account's orders. */
+  /** Returns all of an account's orders, with only the columns that pages need. */
   async findAll(db: Db, accountId: number) {
     const { shop, name, ordered, learns, version } = shopOrders
     return db
@@ -26,12 +26,15 @@ export const shopOrderQueries = {
     return row
   },
 
-  /** @throws an error with verdict `duplicate` when somebody else was the first just now */
+  /**
+   * Inserts a shop order.
+   * @throws a duplicate-key error if a concurrent request inserted it first
+   */
   async add(db: Db, row: ShopOrderRow): Promise<void> {
     await db.insert(shopOrders).values(row)
   },
 
-  /** Writes over the row of version `seen`; false when there is none any more. */
+  /** Overwrites the row if it is still at `expectedVersion`. Returns false otherwise. */
   async replace(db: Db, { accountId, shop, ...row }: ShopOrderRow, expectedVersion: number): Promise<boolean> {
     const { affectedRows } = await db
       .update(shopOrders)
@@ -43,7 +46,7 @@ export const shopOrderQueries = {
   remove: async (db: Db, accountId: number, shop: string): Promise<boolean> =>
     (await db.delete(shopOrders).where(matchesShop(accountId, shop))).affectedRows > 0,
 
-  /** The fields of all shops where something on its lists is bought, or was bought before. */
+  /** Returns the shop fields of an account's current items and earlier purchases. */
   async findShopFields(db: Db, accountId: number): Promise<string[]> {
     const past = await db
       .select({ shop: rememberedItems.shop })
@@ -59,7 +62,7 @@ export const shopOrderQueries = {
     return [...past, ...current].map(({ shop }) => shop)
   },
 
-  /** What is on any of the account's lists, and where it is bought: the newest first. */
+  /** Returns the name and shop of the items on all of an account's lists, newest first. */
   findItemShops: async (db: Db, accountId: number): Promise<{ type: string; shop: string }[]> =>
     db
       .select({ type: items.type, shop: items.shop })

@@ -2,17 +2,20 @@ import Type from 'typebox'
 import { defineForm, type RawForm } from '../../shared/form-schema.ts'
 import { hasVisibleCharacters, isLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
 
-/** The buttons that move: which name in which shop (none: a shop among shops), and before what, or to the end. */
+/**
+ * The form of the reorder buttons. It moves `name` within `shop`, or among the shops if `shop` is empty, to just before
+ * `before` or to the `end`.
+ */
 export const reorderForm = defineForm(Type.Object({}), { hidden: ['shop', 'name', 'before', 'end'] })
 export const shopLearningForm = defineForm(Type.Object({}), { hidden: ['learns'] })
 export const removeFromOrderForm = defineForm(Type.Object({}), { hidden: ['shop', 'name'] })
 
 const isName = (value: unknown): value is string =>
   typeof value === 'string' && hasVisibleCharacters(value) && !isLongerThan(value, MAX_TEXT_LENGTH)
-/** Empty: anywhere. */
+/** Accepts a shop name, or the empty string for "anywhere". */
 const isShop = (value: unknown): value is string => value === '' || isName(value)
 
-/** Where a name goes: directly before another one, or to the end. */
+/** The destination of a reordered name: directly before another name, or the end. */
 export type ReorderTarget = { before: string } | 'end'
 
 interface ReorderRequest {
@@ -21,10 +24,10 @@ interface ReorderRequest {
   target: ReorderTarget
 }
 
-/** Undefined for anything that no page of ours sends. */
+/** Parses the reorder form. Returns undefined for input that none of our pages sends. */
 export function parseReorderForm({ shop = '', name, before, end }: RawForm): ReorderRequest | undefined {
   if (!isShop(shop)) return undefined
-  // What is moved, and before what, are shops among shops, or names in one.
+  // `name` and `before` are shop names if `shop` is empty, and item names otherwise.
   const isValidName = shop === '' ? isShop : isName
   if (!isValidName(name)) return undefined
   if (end !== undefined) return before === undefined ? { shop, name, target: 'end' } : undefined

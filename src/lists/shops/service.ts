@@ -16,26 +16,29 @@ import type { ReorderTarget } from './schema.ts'
 import { splitShops } from './shop-names.ts'
 import { MAX_ORDERED_NAMES } from './shop-order.ts'
 
-/** Requests that an order remembers. */
+/** How many recent requests an order stores to recognise retries. */
 const MAX_REQUESTS = 5
 
 interface ShopsView {
-  /** In order; empty: anywhere. */
+  /** Shop names in order. The empty name means anywhere. */
   shops: string[]
   learns: boolean
-  /** How often the order was written. */
+  /** The number of times the order was written. */
   version: number
 }
 
 interface ShopView {
   shop: string
-  /** In order. */
+  /** Item names in order. */
   names: string[]
-  /** How often the order was written. */
+  /** The number of times the order was written. */
   version: number
 }
 
-/** `stale`: it is not at the version asked for. `tooManyShops`: the account has MAX_SHOPS. */
+/**
+ * The result of setting an order. `stale`: the order is not at the required version. `tooManyShops`: the account has
+ * reached MAX_SHOPS.
+ */
 type SetOrderResult =
   | { status: 'done' | 'already'; version: number }
   | { status: 'reused' }
@@ -46,7 +49,10 @@ export { MAX_SHOPS } from './learning.ts'
 
 export type ShopService = ReturnType<typeof createShopService>
 
-/** @param report is told why something could not be learned; nobody waits for that */
+/**
+ * Creates the service for an account's order of shops, and of the items within each shop.
+ * @param onError receives errors from background learning, which no request waits for
+ */
 export function createShopService(store: Store, onError: (error: unknown) => void = () => {}) {
   const { shopOrders, changes } = store
   const updateOrder = createShopOrderUpdater(store)
@@ -54,13 +60,13 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
   const toOrdering = (rows: readonly Pick<ShopOrderRow, 'ordered'>[]): ShopOrdering =>
     buildShopOrdering(rows.map(({ ordered }) => ordered))
 
-  /** All that the account knows of its shops, and what is on its lists. */
+  /** Loads an account's shop orders and groups the items of all its lists by shop. */
   const loadShopData = async (db: DbSession, accountId: number) => {
     const rows = await shopOrders.findAll(db, accountId)
     const onLists = await shopOrders.findItemShops(db, accountId)
     const ordering = toOrdering(rows)
     const withOrder = rows.filter(({ shop }) => shop !== SHOP_LIST_KEY).map(({ name }) => name)
-    // A shop keeps its place in the order while no item is to buy there.
+    // A shop keeps its position in the order even while it has no items.
     const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ type: '', shop }))
     const groups = groupByShop([...onLists, ...orderedShops], ordering)
     return { rows, ordering, groups }
@@ -81,12 +87,15 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
     const unorderedNames = dedupeNames(group.items.map(({ type }) => type)).filter(
       type => type !== '' && !orderedKeys.has(foldText(type))
     )
-    // Sorted by name, so that a row does not jump when others come and go.
+    // Sorted by name, so that a row does not jump when others are added or removed.
     const names = [...dedupeNames(orderedNames), ...unorderedNames.sort((a, b) => (foldText(a) < foldText(b) ? -1 : 1))]
     return { shop: group.shop, names, version: getOrderVersion(rows, key) }
   }
 
-  /** Moves one name among those shown. Names that had no place in the order get one only if they stand before it. */
+  /**
+   * Moves one name among the displayed names, and returns the new order. Previously unordered names join it only if
+   * they precede an ordered name.
+   */
   const moveInOrder = (
     shown: readonly string[],
     ordered: readonly string[],
@@ -105,27 +114,27 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
   return {
     ...createShopOrderLearner(store, onError),
 
-    /** The account's shops, those with an order and those on its lists. */
+    /** Returns the account's shops: those with an order and those on its lists. */
     async getOverview(db: DbSession, accountId: number): Promise<ShopsView> {
       const { rows, groups } = await loadShopData(db, accountId)
       const learns = rows.every(row => row.shop !== SHOP_LIST_KEY || row.learns !== 0)
       return { shops: groups.map(({ shop }) => shop), learns, version: getOrderVersion(rows, SHOP_LIST_KEY) }
     },
 
-    /** The names of all shops that the account goes to, or has a place for. */
+    /** Returns the names of all shops in the account's orders, items and earlier purchases. */
     async findKnownNames(db: DbSession, accountId: number): Promise<string[]> {
       const ordered = await shopOrders.findAll(db, accountId)
       const fields = await shopOrders.findShopFields(db, accountId)
       return [...ordered.map(({ name }) => name), ...toOrdering(ordered).shops, ...fields.flatMap(splitShops)]
     },
 
-    /** What is ticked in one shop, in order; undefined for one that the account does not know. */
+    /** Returns a shop's item names in order, or undefined if the account has no such shop. */
     findShop: async (db: DbSession, accountId: number, shop: string): Promise<ShopView | undefined> =>
       toShopView(await loadShopData(db, accountId), shop),
 
     /**
-     * Puts a shop before another one, and returns the order as it is shown then. What others moved meanwhile stays moved. Sent
-     * twice, the request does nothing more.
+     * Moves a shop before another one or to the end, and returns the resulting order. Concurrent moves are preserved.
+     * Idempotent.
      */
     async moveShop(db: DbSession, accountId: number, shop: string, target: ReorderTarget): Promise<string[]> {
       const { groups } = await loadShopData(db, accountId)
@@ -147,7 +156,10 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
       return order
     },
 
-    /** The same for a name in a shop. `notThere`: the account has no such shop. `tooManyShops`: it has MAX_SHOPS. */
+    /**
+     * Moves an item name within a shop, like `moveShop`. Returns `notThere` for an unknown shop, and `tooManyShops` if
+     * the account has reached MAX_SHOPS.
+     */
     async moveName(
       db: DbSession,
       accountId: number,
@@ -171,15 +183,16 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
         const names = new Map([[key, parseOrderNames(row.ordered)]])
         const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
         order = moveInOrder(shown, names.get(key) ?? [], name, target)
-        // The person saw the order that was learned so far, and changed that: learning begins anew.
+        // The user has corrected the order learned so far, so learning restarts.
         return { ...row, name: found.shop, ordered: serializeShopOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
       return order
     },
 
     /**
-     * Sets a whole order: that of the shops, or with the name of a shop that of the items bought there. With `seen` only if the
-     * order is still at one of these versions. A repeated request gets the first answer, if it is among the latest ones.
+     * Replaces a whole order: that of the shops or, if `shop` is not empty, that of the shop's items. With a
+     * precondition, the order must still be at one of its versions. A retry gets the original result if the request is
+     * among the latest MAX_REQUESTS.
      */
     async setOrder(
       db: DbSession,
@@ -197,7 +210,7 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
         preconditionDigestParts(precondition).join(),
         ...names
       )
-      // A key that was used for a change of a list cannot set an order.
+      // An idempotency key that was used to change a list cannot set an order.
       if (await changes.findEarlierOutcome(db, changeRequest, () => '')) return { status: 'reused' }
       const rows = await shopOrders.findAll(db, accountId)
       const isKeyUsedElsewhere = ({ shop, ordered }: (typeof rows)[number]) =>
@@ -232,7 +245,7 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
         )
         const ordered = serializeShopOrder(shopKey, names, latest)
         if (shopKey === SHOP_LIST_KEY) return { ...row, ordered }
-        // The person saw the order that was learned so far, and changed that: learning begins anew.
+        // The user has corrected the order learned so far, so learning restarts.
         return {
           ...row,
           name: row.version > 0 ? row.name : shop,
@@ -245,11 +258,13 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
       return outcome
     },
 
-    /** Whether orders are learned from now on. */
+    /** Turns the learning of orders on or off for an account. */
     setLearning: (db: DbSession, accountId: number, learns: boolean): Promise<void> =>
       updateOrder(db, accountId, SHOP_LIST_KEY, row => ({ ...row, learns: Number(learns) })),
 
-    /** Forgets a name in a shop's order, or without a name the order; whether there was one. */
+    /**
+     * Removes an item name from a shop's order or, without `name`, deletes the whole order. Returns whether it existed.
+     */
     async removeOrder(db: DbSession, accountId: number, shop: string, name?: string): Promise<boolean> {
       const key = foldText(shop)
       if (key === SHOP_LIST_KEY) return false
@@ -273,13 +288,13 @@ export function createShopService(store: Store, onError: (error: unknown) => voi
       return wasFound
     },
 
-    /** Forgets a name in the orders of all shops, and in what was learned of them. */
+    /** Removes the matching item names from the orders and recorded trips of all shops. */
     async removeNameFromAllOrders(
       db: DbSession,
       accountId: number,
       shouldRemove: (name: string) => boolean
     ): Promise<void> {
-      // A row at a time, as the trips of all shops together can be large.
+      // Update one row at a time, because the trips of all shops together can be large.
       for (const { shop } of await shopOrders.findAll(db, accountId)) {
         if (shop !== SHOP_LIST_KEY)
           await updateOrder(db, accountId, shop, found => removeNameFromOrder(found, shouldRemove))

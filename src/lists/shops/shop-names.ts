@@ -1,6 +1,6 @@
 import { foldText, stripInvisible } from '../../shared/text.ts'
 
-/** The shops where an item may be bought, each once, as its field `Lidl, Pingo Doce` names them. */
+/** Splits an item's shop field, such as `Lidl, Pingo Doce`, into distinct shop names. */
 export function splitShops(field: string): string[] {
   const shops = new Map<string, string>()
   for (const part of field.split(',')) {
@@ -11,10 +11,10 @@ export function splitShops(field: string): string[] {
   return Array.from(shops.values())
 }
 
-/** A key that is equal for all spellings and orders of the same shops. */
+/** Builds a key that is equal for all spellings and orders of the same shops. */
 export const shopsKey = (field: string): string => splitShops(field).map(foldText).sort().join()
 
-/** Picks one of two spellings of a shop: the first, unless only the other has a capital. */
+/** Picks one of two spellings of a shop: the first, unless only the second has a capital letter. */
 export const pickShopSpelling = (first: string, second: string): string =>
   first === first.toLowerCase() && second !== second.toLowerCase() ? second : first
 

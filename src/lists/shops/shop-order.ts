@@ -1,36 +1,45 @@
-/** Learns the way through a shop from the order in which things were ticked there. Names and shops are folded. */
+/** Learns a shop's item order from the order in which items were ticked there. All item and shop names are folded. */
 
 interface Tick {
   name: string
-  /** Where it may be bought. */
+  /** The shops where the item can be bought. */
   shops: readonly string[]
   at: number
 }
 
 export interface ShoppingTrip {
   shop: string
-  /** The time of its last tick. */
+  /** The time of the trip's last tick. */
   at: number
-  /** The names in the order in which they were ticked; those of one moment are of no order among themselves. */
+  /**
+   * Item names in the order in which they were ticked. Names ticked at the same time share a stop and are unordered
+   * within it.
+   */
   stops: readonly (readonly string[])[]
 }
 
 const HOUR_MS = 3_600_000
-/** After so long without a tick it is another trip. */
+/** A gap between ticks that is longer than this starts a new trip. */
 const TRIP_GAP_MS = 3 * HOUR_MS
-/** An item with several shops is assigned to the shop of a tick that is at most this far away. */
+/** An item with several shops is assigned to the shop of another tick within this time. */
 const NEARBY_TICK_MS = HOUR_MS / 2
-/** What a trip says counts half after this time. */
+/** A trip's weight halves after this time. */
 const TRIP_HALF_LIFE_MS = 60 * 24 * HOUR_MS
-/** How much evidence against a pair it takes to turn it: about two trips when a person set the order, a fraction when it was learned. */
+/**
+ * The evidence needed to swap two items in a shop's order: about two trips if the user set the order, a fraction of one
+ * if it was learned.
+ */
 export const REORDER_THRESHOLDS = { byHand: 1.5, learned: 0.25 } as const
-/** Names that a shop's order holds. */
+/** The maximum number of item names in a shop's order. */
 export const MAX_ORDERED_NAMES = 300
 /** The tolerance for comparing scores. */
 const EPSILON = 1e-9
 const MAX_SWEEPS = 8
 
-/** Ticks, in any order, as trips. What may be bought in several shops was bought where the ticks next to it were. */
+/**
+ * Groups ticks, given in any order, into shopping trips. An item with several shops is assigned to the shop of the
+ * nearest tick.
+ */
 export function groupTicksIntoTrips(ticks: readonly Tick[]): ShoppingTrip[] {
   const sorted = [...ticks].sort((a, b) => a.at - b.at)
   const currentTrips = new Map<string, { shop: string; at: number; stops: string[][] }>()
@@ -69,15 +78,15 @@ function inferShop(ticks: readonly Tick[], index: number): string | undefined {
   return nearest
 }
 
-/** What a whole trip says of two names: whether the first came before the second. */
+/** The evidence from all trips on which name of each pair comes first. */
 interface Evidence {
   /** The known names, then new ones, those of the newest trips first. */
   names: readonly string[]
-  /** The numbers of names that were on trips, the newest trips first. */
+  /** The indexes of the names that occur in trips, those of the newest trips first. */
   recent: readonly number[]
-  /** By how much a comes before b, in a row for each a; below zero: after. */
+  /** A matrix with a row for each name a: the weight for a coming before b, or negative if it comes after. */
   net: Float64Array
-  /** Whether they ever were on one trip. */
+  /** A matrix of whether two names were ever on the same trip. */
   isKnown: Uint8Array
 }
 
@@ -118,9 +127,9 @@ function weighEvidence(known: readonly string[], trips: readonly ShoppingTrip[],
 }
 
 /**
- * The order that follows from a known one and the trips made since. A pair is turned only when the trips that had both say
- * so by more than `hold`; what no trip had keeps its place. A new name comes where the trips had it: after what it
- * followed, else before what followed it.
+ * Computes a shop's new item order from the known order and the trips since. A pair is swapped only if the trips with
+ * both items favour that by more than `threshold`; names on no trip keep their position. A new name goes after the
+ * names that it followed on trips, or else before those that followed it.
  */
 export function learnItemOrder(
   known: readonly string[],
@@ -142,7 +151,7 @@ export function learnItemOrder(
   for (const name of recent) {
     if (name >= knownNames.length) order.splice(findBestPosition(order, name, score).forNew, 0, name)
   }
-  // Each move makes the order agree better, so this ends; long before, as a rule.
+  // Each move improves the total score, so this converges, usually long before MAX_SWEEPS.
   let moved = true
   for (let sweep = 0; moved && sweep < MAX_SWEEPS; sweep += 1) {
     moved = false
@@ -158,12 +167,15 @@ export function learnItemOrder(
   return truncateOrder(order, new Set(recent)).map(index => names[index] ?? '')
 }
 
-/** By how much a should come before b. */
+/** Returns the weight in favour of a coming before b. */
 type Score = (a: number, b: number) => number
 
-/** Finds the best places for a name: `nearest` to its old index `from`, with the `gain` in score, and `forNew` for a new name. */
+/**
+ * Finds the best positions for a name: `nearest` to its old index `from`, with the `gain` in score, and `forNew` for a
+ * new name.
+ */
 function findBestPosition(others: readonly number[], name: number, score: Score, from = 0) {
-  // At place i the name stands before those from i on; one step to the right turns one pair.
+  // At position i the name precedes the others from i on; each step to the right swaps one pair.
   const values = [0]
   let value = 0
   let best = 0
@@ -188,7 +200,7 @@ function findBestPosition(others: readonly number[], name: number, score: Score,
   return { nearest, forNew, gain: best - (values[from] ?? 0) }
 }
 
-/** Down to MAX_ORDERED: what was not bought lately goes first, from the end. */
+/** Truncates an order to MAX_ORDERED_NAMES, first dropping names that were not bought recently, from the end. */
 function truncateOrder(order: readonly number[], recent: ReadonlySet<number>): number[] {
   let excess = order.length - MAX_ORDERED_NAMES
   if (excess <= 0) return [...order]

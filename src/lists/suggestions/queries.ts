@@ -3,12 +3,12 @@ import { type Db, padToPowerOfTwo } from '../../store/db.ts'
 import { rememberedItems } from '../../store/tables.ts'
 
 const HALF_LIFE_MS = 30 * 24 * 60 * 60_000
-/** Scores count from here. They fit a double for a thousand half-lives: until 2108. */
+/** Scores are relative to this date. They fit a double for a thousand half-lives: until 2108. */
 const EPOCH = Date.UTC(2026, 0, 1)
 
 /**
- * What one purchase adds to a name's score. It doubles every 30 days, rather than all that was there being halved: sums of
- * it keep their order for ever without being touched, and any two of them can be compared.
+ * Returns the score that a purchase at time `at` adds to a name. The score doubles every 30 days, which has the effect
+ * of halving all older ones: stored sums stay comparable without ever being updated.
  */
 export const getPurchaseScore = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
 
@@ -27,11 +27,11 @@ const columns = {
 }
 const bestFirst = [desc(score), desc(folded)]
 
-/** Every statement asks for the account first, as the table's indexes do. */
+/** Every statement filters by account first, matching the table's indexes. */
 const matchesAccount = (accountId: number) => eq(rememberedItems.accountId, accountId)
 const matchesName = (accountId: number, name: string) => and(matchesAccount(accountId), eq(folded, name))
 
-/** Ends every range of names that begin alike: no text has a higher character. */
+/** The upper bound of a prefix range: no text has a higher character. */
 const MAX_CODE_POINT = '\u{10ffff}'
 
 const beginsWith = (prefix: string) => and(gte(folded, prefix), lt(folded, prefix + MAX_CODE_POINT)) as SQL
@@ -44,16 +44,16 @@ const selectTop = async (db: Db, condition: SQL | undefined, limit: number): Pro
     .orderBy(...bestFirst)
     .limit(limit)
 
-/** `remembered`: what each account bought. */
+/** Queries on the `remembered` table, which holds the item names that each account has bought, with their scores. */
 export const suggestionQueries = {
-  /** The names with the highest scores. */
+  /** Returns the names with the highest scores. */
   findTop: (db: Db, accountId: number, limit: number) => selectTop(db, matchesAccount(accountId), limit),
 
-  /** The names that begin with a folded text, the best first. */
+  /** Returns the names that begin with a folded prefix, highest score first. */
   findByPrefix: (db: Db, accountId: number, prefix: string, limit: number) =>
     selectTop(db, and(matchesAccount(accountId), beginsWith(prefix)), limit),
 
-  /** Looks up these folded names. */
+  /** Returns the account's suggestion rows for these folded names. */
   findByNames: async (db: Db, accountId: number, names: readonly string[]): Promise<SuggestionRow[]> =>
     names.length === 0
       ? []
@@ -62,12 +62,12 @@ export const suggestionQueries = {
           .from(rememberedItems)
           .where(and(matchesAccount(accountId), inArray(folded, padToPowerOfTwo(names)))),
 
-  /** The names with a word that begins with `start`. Those where it is the first word come first. */
+  /** Returns the names with a word that begins with `prefix`. Matches on the first word come first. */
   async findByWordPrefix(db: Db, accountId: number, prefix: string, limit: number): Promise<SuggestionRow[]> {
     const literal = prefix.replace(/[!%_]/g, '!$&')
     const begins = beginsWith(prefix)
     const hasWord = and(sql`${folded} like ${`% ${literal}%`} escape '!'`, not(begins))
-    // Both parts stop at the limit: the first is a range of names, the second goes along the scores.
+    // Both subqueries stop at the limit: the first scans a range of names, the second scans by score.
     const selectRanked = (condition: SQL | undefined, rank: SQL<number>) => {
       const best = db
         .select({ folded })
@@ -89,13 +89,13 @@ export const suggestionQueries = {
 
   /**
    * Adds to a name's score and replaces its other fields, or inserts it.
-   * @throws an error with verdict `duplicate` when another server has just inserted it
+   * @throws an error of class `duplicate` if another server has just inserted it
    */
   async add(db: Db, purchase: SuggestionRecord): Promise<void> {
     if (!(await suggestionQueries.addIfExists(db, purchase))) await db.insert(rememberedItems).values(purchase)
   },
 
-  /** Like `add`, but never inserts. Returns whether the name was there. */
+  /** Updates a name like `add`, but never inserts. Returns whether the name existed. */
   async addIfExists(db: Db, { accountId, folded, ...purchase }: SuggestionRecord): Promise<boolean> {
     const { affectedRows } = await db
       .update(rememberedItems)
@@ -104,12 +104,12 @@ export const suggestionQueries = {
     return affectedRows > 0
   },
 
-  /** Takes the latest purchase off a name's score, and deletes the name if that was the only one. */
+  /** Subtracts the latest purchase from a name's score, and deletes the name if that was the only one. */
   async subtractLatest(db: Db, accountId: number, name: string): Promise<void> {
     const [existing] = await db.select({ score, boughtAt }).from(rememberedItems).where(matchesName(accountId, name))
     if (!existing) return
     const remainingScore = existing.score - getPurchaseScore(existing.boughtAt)
-    // What another server counts meanwhile stays.
+    // Leaves the row alone if another server has counted a purchase meanwhile.
     const isUnchanged = and(matchesName(accountId, name), eq(boughtAt, existing.boughtAt))
     if (remainingScore > 0) await db.update(rememberedItems).set({ score: remainingScore }).where(isUnchanged)
     else await db.delete(rememberedItems).where(isUnchanged)
@@ -118,11 +118,11 @@ export const suggestionQueries = {
   has: async (db: Db, accountId: number, name: string): Promise<boolean> =>
     (await db.select({ folded }).from(rememberedItems).where(matchesName(accountId, name))).length > 0,
 
-  /** Deletes a name unless it was bought again after `seen`. Returns whether it did. */
+  /** Deletes a name unless it was bought again after `seenAt`. Returns whether it did. */
   remove: async (db: Db, accountId: number, name: string, seenAt: number): Promise<boolean> =>
     (await db.delete(rememberedItems).where(and(matchesName(accountId, name), lte(boughtAt, seenAt)))).affectedRows > 0,
 
-  /** Deletes all but the best `keep` names. Returns how many it deleted. */
+  /** Deletes all but the `keep` names with the highest scores. Returns how many it deleted. */
   async trim(db: Db, accountId: number, keep: number): Promise<number> {
     const [first] = await db
       .select({ folded, score })

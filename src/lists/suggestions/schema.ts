@@ -1,10 +1,10 @@
 import Type from 'typebox'
 import { defineForm } from '../../shared/form-schema.ts'
 
-/** The form that forgets a name: the name, and when it was bought last as the page knew it. */
+/** The form that removes a suggestion: its name, and the time of its last purchase as the page showed it (`seen`). */
 export const removeSuggestionForm = defineForm(Type.Object({}), { hidden: ['name', 'seen'] })
 
-/** A moment as a form carries it; undefined for anything that cannot be one. */
+/** Parses a form value as milliseconds since 1970. Returns undefined if it is malformed. */
 export function parseTimestamp(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : undefined

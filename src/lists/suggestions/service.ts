@@ -8,20 +8,20 @@ import { foldItemName } from '../items/known-names.ts'
 import { inflectUnit } from '../items/quantity.ts'
 import { getPurchaseScore, type SuggestionRow } from './queries.ts'
 
-/** Names that are remembered of one account; those with the lowest scores go. */
+/** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
 const MAX_NAMES_PER_ACCOUNT = 10_000
 const DEFAULT_SUGGESTION_COUNT = 8
-/** A shorter text matches only the beginning of a name, as it would match too many other words. */
+/** A search text shorter than this matches only the beginning of a name, as it would match too many other words. */
 const MIN_WORD_PREFIX_LENGTH = 3
-/** An account's names are trimmed after one in so many additions, at random. */
+/** An account's names are trimmed at random, on average once in this many additions. */
 const TRIM_EVERY = 100
-/** The longest queue. Further names are dropped, as while the database is away. */
+/** The limit of queued score updates. Further ones are dropped, as they are while the database is unavailable. */
 const MAX_QUEUE_LENGTH = 500
 const JOB_TIMEOUT_MS = 2000
-/** The pause between two names, which leaves the database to the requests that people wait for. */
+/** The pause between two queued writes, which leaves the database to the requests that users wait for. */
 const PAUSE_MS = 5
 
-/** What is remembered of an item that was bought. */
+/** The fields of a bought item that are stored for suggestions. */
 export interface PurchasedItem {
   name: string
   shop: string
@@ -30,14 +30,20 @@ export interface PurchasedItem {
 }
 
 export interface Suggestion extends PurchasedItem {
-  /** When it was bought last, in milliseconds since 1970. */
+  /** When the item was last bought, in milliseconds since 1970. */
   boughtAt: number
 }
 
-/** Changes that may take single items off a list: an addition does where it is another reading of a text. */
+/**
+ * The kinds of change that may remove single items. An addition does so when it replaces them with an alternative
+ * parse.
+ */
 const REMOVING_KINDS: readonly ChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
-/** What happened to an item. `deleted` means without being bought, and takes its last addition off the score. */
+/**
+ * An event that changes a name's score. `deleted` means removed without being bought, and subtracts its last addition
+ * from the score.
+ */
 type ItemEvent = 'added' | 'bought' | 'deleted'
 
 export type SuggestionService = ReturnType<typeof createSuggestionService>
@@ -47,7 +53,7 @@ export const isSameFoldedName = (a: string, b: string): boolean => foldItemName(
 const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: SuggestionRow): Suggestion => ({
   name,
   shop,
-  // Its quantity may have been changed since, with − and +.
+  // The quantity may have been changed since, with the − and + buttons.
   unit: inflectUnit(thousandths, unit),
   thousandths,
   boughtAt
@@ -60,7 +66,10 @@ const toPurchasedItem = ({ type, shop, unit, thousandths }: ItemContent): Purcha
   thousandths
 })
 
-/** @param report is told why something could not be remembered; nobody waits for that */
+/**
+ * Creates the service that learns what each account buys and suggests item names. Its writes run in the background.
+ * @param onError receives the error of a failed background write
+ */
 export function createSuggestionService({ suggestions, createJobSession }: Store, onError: (error: unknown) => void) {
   const queue: [accountId: number, item: PurchasedItem, at: number, event: ItemEvent][] = []
   let running = Promise.resolve()
@@ -101,7 +110,7 @@ export function createSuggestionService({ suggestions, createJobSession }: Store
         await sleep(PAUSE_MS)
         queue.shift()
       } catch (error) {
-        // The database is away, or busy with what people wait for.
+        // The database is unavailable, or busy with requests that users wait for.
         queue.length = 0
         onError(error)
       }
@@ -116,7 +125,9 @@ export function createSuggestionService({ suggestions, createJobSession }: Store
   }
 
   return {
-    /** Completes the beginning of a name, or of a word in it, in one query. An empty text gives what is bought most. */
+    /**
+     * Completes the beginning of a name, or of a word in it, in one query. An empty text returns the most bought items.
+     */
     async suggest(
       db: DbSession,
       accountId: number,
@@ -133,20 +144,20 @@ export function createSuggestionService({ suggestions, createJobSession }: Store
       return (await rows).map(toSuggestion)
     },
 
-    /** Queues items that were put on a list, and returns at once. */
+    /** Queues a score increase for items that were added to a list, and returns at once. */
     recordAdded: (accountId: number, added: readonly PurchasedItem[], at = Date.now()): void =>
       enqueue(accountId, added, at, 'added'),
 
-    /** Learns from a change of a list what the account buys. Returns at once. */
+    /** Queues score updates for the items that a list change added or removed. Returns at once. */
     listen({ actorId, kind, detail, added }: ListChangeEvent): void {
       const record = (items: readonly (Partial<ItemContent> | null)[], event: ItemEvent) =>
         enqueue(actorId, (items as ItemContent[]).map(toPurchasedItem), Date.now(), event)
       record(added, 'added')
-      // What is moved, or deleted with its list, is still wanted.
+      // An item that is moved, or deleted with its list, is still wanted.
       if (!REMOVING_KINDS.includes(kind) || detail.pair) return
       const removed = detail.items.flatMap(({ before, after }) => (after === null ? [before] : []))
       const [ticked, open] = [removed.filter(item => item?.doneAt), removed.filter(item => !item?.doneAt)]
-      // What leaves a list ticked off was bought. Counted at each tick, it would cost each tick another write.
+      // A ticked item that leaves a list was bought. Counting it at the tick would cost each tick another write.
       if (kind !== 'undo') record(ticked, 'bought')
       record(open, 'deleted')
       if (kind !== 'undo') return
@@ -157,10 +168,13 @@ export function createSuggestionService({ suggestions, createJobSession }: Store
       )
     },
 
-    /** Resolves when nothing is left to be remembered. */
+    /** Resolves when the queue of background writes is empty. */
     whenIdle: (): Promise<void> => running,
 
-    /** Forgets a name, unless it was bought again after `seen`, the moment that was on the page. Whether it was there. */
+    /**
+     * Deletes a name, unless it was bought again after `seenAt`, the time that the page showed. Returns whether it was
+     * deleted.
+     */
     remove: (db: DbSession, accountId: number, name: string, seenAt: number): Promise<boolean> =>
       db.withRetry(
         async maybeDone => (await suggestions.remove(db, accountId, foldItemName(name), seenAt)) || maybeDone

@@ -7,25 +7,33 @@ const UPDATE_BATCH_SIZE = 200
 const BELOW_ANY_ID = -2_147_483_648
 
 export interface AdoptionReport {
-  /** Accounts that can log in now and could not before, as their rows came from elsewhere (the guide's INSERTs). */
+  /**
+   * The number of accounts that got their first login key, and so can now log in. Their rows were inserted by other
+   * means, such as the legacy application.
+   */
   adopted: number
-  /** Accounts whose key was made by other rules, or from another e-mail than the row has now. */
+  /**
+   * The number of accounts whose key was replaced, because it was derived by other rules or from a previous e-mail
+   * address.
+   */
   rekeyed: number
-  /** Ids, the lowest first, of accounts that cannot log in: an older one has their e-mail, or they have none. */
+  /**
+   * The ids, in ascending order, of accounts that cannot log in: an older account has their e-mail address, or they
+   * have none.
+   */
   idsWithoutKey: number[]
 }
 
 interface KeyUpdate {
   id: number
-  /** The key it has. */
   currentKey: string | null
   newKey: string
 }
 
 /**
- * Gives each account the login key that its e-mail makes, compared here and not in the database, whose `lower` and
- * collations have rules of their own. Of several with one key the one that has it keeps it, or else the oldest gets it, as
- * in the guide's application, where the first row with that e-mail is who logs in.
+ * Sets each account's login key (`email_key`) from its e-mail address. Keys are compared here, because the database's
+ * `lower` and collations have their own rules. If several accounts map to one key, its current holder keeps it;
+ * otherwise the oldest gets it, as in the legacy application, where the first row with that address logs in.
  */
 export async function assignEmailKeys(
   { engine, classifyError }: Dialect,
@@ -43,7 +51,7 @@ export async function assignEmailKeys(
 
   const { updates, idsWithoutKey } = await findKeyUpdates(run)
   const report: AdoptionReport = { adopted: 0, rekeyed: 0, idsWithoutKey }
-  // Keeps sign-ups out meanwhile: on PostgreSQL a duplicate key would abort the whole migration.
+  // Blocks concurrent sign-ups: on PostgreSQL a duplicate key would abort the whole migration.
   if (engine === 'postgres' && updates.length > 0) await run('lock table clientes in share row exclusive mode')
   const usedKeys = new Set<string>()
   for (let start = 0; start < updates.length; start += UPDATE_BATCH_SIZE) {
@@ -79,7 +87,10 @@ export async function assignEmailKeys(
   return report
 }
 
-/** Every account whose key is not what its e-mail makes, the oldest first; and those without an e-mail to make one of. */
+/**
+ * Finds the accounts whose login key does not match their e-mail address, oldest first, and those without a usable
+ * address.
+ */
 async function findKeyUpdates(run: RawQueryRunner): Promise<{ updates: KeyUpdate[]; idsWithoutKey: number[] }> {
   const updates: KeyUpdate[] = []
   const idsWithoutKey: number[] = []

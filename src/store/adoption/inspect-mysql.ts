@@ -24,7 +24,9 @@ const KEY_COLLATION = 'utf8mb4_nopad_bin'
 const EMAIL_KEY_INDEX = 'clientes_email_key'
 const quote = (name: string) => `\`${name.replaceAll('`', '``')}\``
 
-/** What is there, what `migrate` mends of it, and what it cannot. Reads only. */
+/**
+ * Inspects an existing MariaDB schema for problems that `migrate` can repair and for those that block it. Read-only.
+ */
 export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaInspection> {
   const tables = await readTables(run)
   const blockers = findCommonBlockers(tables, quote)
@@ -37,7 +39,7 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
 
     const drops = planUniqueIndexDrops(table, legacy)
     if (drops.length > 0 && legacy.name === 'compras') {
-      // What is dropped may be the one that a foreign key needs.
+      // A foreign key may depend on an index that is about to be dropped.
       repairs.push({ statement: 'create index if not exists compras_cliente on compras (id_cliente, id_compras)' })
     }
     repairs.push(...drops)
@@ -84,7 +86,7 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
     }
     for (const name of legacy.integerColumns) await inspectIntegerColumn(run, table, name, repairs, blockers)
 
-    // Only the guide's columns count: carrinho makes its own as they should be, and writes to no others.
+    // Only legacy columns are checked: carrinho creates its own with the right character set, and writes to no others.
     const getCharset = (name: string) => table.charsets.get(name)?.charset ?? 'utf8mb4'
     const nonUtf8Column = legacy.textColumns.find(name => getCharset(name) !== 'utf8mb4')
     if (nonUtf8Column)
@@ -135,7 +137,7 @@ async function inspectIntegerColumn(
   })
 }
 
-/** For 255 characters of any script. */
+/** Whether a column of this type can hold 255 characters of any script. */
 function isWideEnough(type: string): boolean {
   const varchar = /^varchar\((\d+)\)/.exec(type)
   return varchar ? Number(varchar[1]) >= 255 : /^(medium|long)?text/.test(type)
@@ -156,7 +158,7 @@ async function readTables(run: RawQueryRunner): Promise<MysqlTableInfo[]> {
     `select table_name, index_name, coalesce(column_name, '') from information_schema.statistics
      where table_schema = database() and non_unique = 0 order by seq_in_index`
   )
-  // A key that another table refers to cannot go.
+  // An index that another table's foreign key refers to cannot be dropped.
   const referencedKeys = await run(
     `select referenced_table_name, unique_constraint_name from information_schema.referential_constraints
      where unique_constraint_schema = database()`

@@ -24,7 +24,9 @@ interface PostgresTableInfo extends TableInfo {
 
 const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 
-/** What is there, what `migrate` mends of it, and what it cannot. Reads only. */
+/**
+ * Inspects an existing PostgreSQL schema for problems that `migrate` can repair and for those that block it. Read-only.
+ */
 export async function inspectPostgresSchema(run: RawQueryRunner): Promise<SchemaInspection> {
   const { blockers: databaseBlockers, missingPrivileges } = await inspectDatabase(run)
   if (databaseBlockers.length > 0) return { blockers: databaseBlockers, missingPrivileges, repairs: [] }
@@ -88,7 +90,10 @@ export async function inspectPostgresSchema(run: RawQueryRunner): Promise<Schema
   return { blockers, missingPrivileges, repairs }
 }
 
-/** Whether this database can hold all text, and where in it carrinho's tables are or will be. */
+/**
+ * Checks that the database's encoding can store any text, and that the search path leads to a schema for carrinho's
+ * tables.
+ */
 async function inspectDatabase(run: RawQueryRunner): Promise<{ blockers: string[]; missingPrivileges: string[] }> {
   const [settings] = await run(
     `select current_setting('server_encoding'), current_database(), current_user, coalesce(current_schema(), ''),
@@ -116,7 +121,7 @@ async function inspectDatabase(run: RawQueryRunner): Promise<{ blockers: string[
       `${user} may not create tables in the schema ${schema}: grant create on schema ${quote(String(schema))} to ${quote(String(user))}`
     )
   }
-  // Whoever chose a search_path meant it.
+  // An explicitly configured search_path is taken as intentional.
   if (unreachableSchemas.length > 0 && ['default', 'configuration file'].includes(String(source))) {
     blockers.push(
       `the table clientes is in the schema ${unreachableSchemas.map(([name]) => name).join(', ')}, which is not in the search_path: alter role ${quote(String(user))} in database ${quote(String(database))} set search_path = ${quote(String(unreachableSchemas[0]?.[0]))} (or = ${schema || 'public'}, to start there with new tables)`
@@ -189,7 +194,7 @@ async function inspectIdColumn(
     })
   } else if (nextId <= max) {
     repairs.push(
-      // Nobody adds a row meanwhile, so that the counter is not set back behind one.
+      // The lock blocks inserts, so that the sequence is not set below a new row's id.
       { statement: `lock table ${name} in share row exclusive mode` },
       {
         statement: `select setval('${String(sequence[0]).replaceAll("'", "''")}', (select max(${id}) from ${name}))`,

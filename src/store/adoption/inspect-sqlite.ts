@@ -12,7 +12,7 @@ import { planNullRepairs, planUniqueIndexDrops } from './repairs.ts'
 
 const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 
-/** What is there, what `migrate` mends of it, and what it cannot. Reads only. */
+/** Inspects an existing SQLite schema for problems that `migrate` can repair and for those that block it. Read-only. */
 export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaInspection> {
   const tables = await readTables(run)
   const blockers = findCommonBlockers(tables, quote)
@@ -21,7 +21,7 @@ export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaIn
     const table = tables.find(({ name }) => name === legacy.name)
     if (!table || blockers.some(line => line.includes(legacy.name))) continue
     const id = findColumn(table, legacy.idColumn)
-    // Only INTEGER, in full, makes it the row's own number, which SQLite gives.
+    // Only the exact type INTEGER makes the primary key an alias of the rowid, which SQLite generates.
     if (id?.type !== 'integer' || table.primaryKey.join() !== legacy.idColumn) {
       blockers.push(
         `${legacy.name}.${legacy.idColumn} does not generate ids: recreate the table with ${legacy.idColumn} integer primary key, and copy the rows over`
@@ -53,7 +53,7 @@ async function readTables(run: RawQueryRunner): Promise<TableInfo[]> {
   return Promise.all(
     tables.map(async ([tableName, type]) => {
       const name = String(tableName)
-      // 0 an ordinary column, 1 hidden, 2 and 3 generated.
+      // `hidden` is 0 for an ordinary column, 1 for a hidden one, and 2 or 3 for a generated one.
       const columns = await run('select name, type, "notnull", dflt_value, pk, hidden from pragma_table_xinfo(?)', [
         name
       ])
@@ -85,7 +85,7 @@ async function readTables(run: RawQueryRunner): Promise<TableInfo[]> {
           .filter(row => Number(row[4]) > 0)
           .sort((a, b) => Number(a[4]) - Number(b[4]))
           .map(([column]) => String(column).toLowerCase()),
-        // A unique e-mail keeps nobody out whom the unique login key would let in.
+        // A unique index on `email` can stay: it rejects no account that the unique login key would allow.
         uniqueIndexes: uniqueIndexes.filter(
           ({ columns: indexColumns }) => !['email_key', 'email'].includes(indexColumns.join())
         )

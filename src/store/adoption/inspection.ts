@@ -1,30 +1,35 @@
 import { getTableColumns, getTableName } from 'drizzle-orm'
 import { APP_TABLES } from '../tables.ts'
 
-/** What a database holds already, before it is used: a guide's tables, a framework's, an import's. */
+/**
+ * The result of checking the tables that a database already has, whether from the legacy application, a framework or an
+ * import.
+ */
 export interface SchemaInspection {
-  /** What somebody must do first; each says what is so, and the statement that mends it. */
+  /**
+   * Problems that the operator must fix first. Each message describes one problem and gives the statement that fixes
+   * it.
+   */
   blockers: string[]
-  /** Missing privileges. They prevent migrating, not serving. */
+  /** Missing privileges prevent migrating, but not serving. */
   missingPrivileges: string[]
-  /** What `migrate` does by itself, in this order. */
+  /** The repairs that `migrate` applies automatically, in this order. */
   repairs: SchemaRepair[]
 }
 
 export interface SchemaRepair {
   statement: string
-  /** What was wrong, for the operator; none for a step of the repair before it. */
+  /** Describes the problem to the operator. Absent if the statement is only a step of another repair. */
   note?: string
 }
 
 export interface ColumnInfo {
   name: string
-  /** As the database writes it, in lower case: `varchar(80)`, `int(11) unsigned`. */
+  /** The type as the database reports it, in lower case: `varchar(80)`, `int(11) unsigned`. */
   type: string
   nullable: boolean
   hasDefault: boolean
   isGenerated: boolean
-  /** It numbers new rows by itself. */
   isAutoIncrement: boolean
 }
 
@@ -39,7 +44,7 @@ export interface TableInfo {
 interface UniqueIndexInfo {
   name: string
   columns: string[]
-  /** Drops it; undefined where something else needs it. */
+  /** The statement that drops the index; undefined if it cannot be dropped, as when a foreign key depends on it. */
   dropStatement: string | undefined
 }
 
@@ -60,7 +65,7 @@ export const LEGACY_TABLES: LegacyTable[] = [
   }
 ]
 
-/** The largest id: sessions and forms hold ids of 32 bits. */
+/** The largest usable row id: sessions and forms hold ids of 32 bits. */
 export const MAX_ROW_ID = 2_147_483_647
 export const MIN_FREE_IDS = 1000
 
@@ -69,7 +74,7 @@ export const findColumn = (table: TableInfo, name: string): ColumnInfo | undefin
 
 export const isIntegerColumn = ({ type }: ColumnInfo): boolean => /^(tiny|small|medium|big)?int(eger)?\b/.test(type)
 
-/** Obstacles that any database may have; `quote` writes a name. */
+/** Finds the problems that block a migration on any engine. `quote` quotes a SQL identifier. */
 export function findCommonBlockers(tables: TableInfo[], quote: (name: string) => string): string[] {
   const blockers: string[] = []
   for (const legacy of LEGACY_TABLES) {
@@ -152,15 +157,18 @@ function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (
   return blockers
 }
 
-/** The table's own ids, and what a counter needs to know of them. */
+/** Statistics about a table's id column. */
 interface IdStats {
   rows: number
-  /** Rows that have an id, and different ones; counted only where no primary key says so. */
+  /** The number of distinct non-null ids. Without a primary key it is counted; otherwise it equals `rows`. */
   distinct: number
   max: number
 }
 
-/** Ids that carrinho cannot use, or too few left. `next`: what the counter gives next, where the database tells. */
+/**
+ * Reports missing or duplicate ids, and a nearly exhausted id range. `nextId` is the next generated id, if the database
+ * reveals it.
+ */
 export function findIdBlockers(table: string, id: string, ids: IdStats, hasPrimaryKey: boolean, nextId = 0): string[] {
   const blockers: string[] = []
   if (!hasPrimaryKey && ids.distinct < ids.rows) {

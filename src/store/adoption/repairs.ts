@@ -1,9 +1,9 @@
 import type { RawQueryRunner } from '../dialect.ts'
 import type { LegacyTable, SchemaRepair, TableInfo } from './inspection.ts'
 
-/** What `migrate` mends in the same way on each database. */
+/** Schema repairs that `migrate` applies in the same way on every engine. */
 
-/** Drops unique indexes on the guide's columns, which would refuse rows that carrinho allows. */
+/** Returns the repairs that drop unique indexes on legacy columns, which would reject rows that carrinho allows. */
 export const planUniqueIndexDrops = (
   { uniqueIndexes }: TableInfo,
   { name: table, idColumn }: LegacyTable
@@ -14,7 +14,7 @@ export const planUniqueIndexDrops = (
       : { statement: dropStatement, note: `${name} was a unique index on ${table} (${columns.join(', ')})` }
   )
 
-/** Replaces the column's nulls with `value`, a SQL literal. */
+/** Returns the repair that replaces the column's nulls with `value`, a SQL literal, or nothing if it has no nulls. */
 export async function planNullRepairs(
   run: RawQueryRunner,
   table: string,

@@ -1,11 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DbConnection } from '../connection.ts'
 
-/** A node's counters say what was since it started, so they are read twice. */
+/** A node's counters are cumulative since its start, so they are read twice, this far apart. */
 const SAMPLE_INTERVAL_MS = 1000
-/** The share of WATCH_MS that writes must have been paused. Healthy nodes cause shorter pauses in a burst of writes. */
+/**
+ * The fraction of the sample interval for which writes must have been paused. Healthy nodes cause shorter pauses in a
+ * burst of writes.
+ */
 const MIN_PAUSED_FRACTION = 0.1
-/** A node that is slow is also slow to answer. */
+/** Generous, because a slow node is also slow to respond. */
 const QUERY_TIMEOUT_MS = 3000
 
 const FLOW_CONTROL_QUERY = `show global status where variable_name in
@@ -34,9 +37,10 @@ async function sampleFlowControl(connection: DbConnection) {
 }
 
 /**
- * The nodes of a Galera cluster that all writes wait for. A node that cannot keep up with what the others write has them pause (flow
- * control), and only it knows that it was the one. So each has to be asked: behind a balancer a connection leads to any of them, and more are
- * opened than there are nodes. `?` is one that none of them led to.
+ * Returns the names of the Galera nodes that delay all writes. A node that cannot keep up pauses the others (flow
+ * control), and only that node knows it is the cause, so each must be queried. Behind a load balancer a connection may
+ * reach any node, so more connections are opened than there are nodes. `?` stands for a slow node that none of them
+ * reached.
  */
 export async function findSlowGaleraNodes(connect: () => Promise<DbConnection>): Promise<string[]> {
   const first = await connect()

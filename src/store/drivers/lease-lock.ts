@@ -11,11 +11,11 @@ const REPORT_WAIT_AFTER_MS = 1000
 const ACQUIRE_TIMEOUT_MS = 10 * 60_000
 
 /**
- * Runs `work` while holding a row that only one may hold, on every node of a Galera cluster: there GET_LOCK is local to
- * a node, but two inserts of one key collide at certification. A holder that dies is outlived by its lease. Should a
- * lease run out under a holder that is merely slow, the migrations' statements are written so that two may run them.
- * @param say is told once what it waits for, when that takes longer than a second
- * @throws Refusal when the lock was not free within ten minutes
+ * Runs `work` under a lock that holds across a Galera cluster. The lock is a row: GET_LOCK is local to a node, but two
+ * inserts of one key conflict at certification. If the holder dies, its lease expires. The lease of a holder that is
+ * merely slow may expire too, so the migrations' statements are safe to run concurrently.
+ * @param report called once with a message if the wait takes longer than a second
+ * @throws `Refusal` when the lock was not free within ten minutes
  */
 export async function withLeaseLock<R>(
   run: RawQueryRunner,
@@ -33,7 +33,7 @@ export async function withLeaseLock<R>(
     clock.after(RENEW_INTERVAL_MS, () => {
       renewal = scheduleRenewal()
       run('update schema_lock set expires_at = ? where id = 1 and holder = ?', [Date.now() + LEASE_MS, holder]).catch(
-        () => {} // the lease then runs out, which is what a lost connection must lead to
+        () => {} // the lease then expires, as it must after a lost connection
       )
     })
   let renewal = scheduleRenewal()
@@ -46,8 +46,8 @@ export async function withLeaseLock<R>(
 }
 
 /**
- * Waits for the lease and takes it. Another's lease has expired when it was not renewed for LEASE_MS by our own clock, as the holder's
- * clock may be wrong.
+ * Waits for the lease and acquires it. Another holder's lease has expired when it was not renewed for LEASE_MS by our
+ * own clock, as the holder's clock may be wrong.
  */
 async function acquireLease(
   run: RawQueryRunner,

@@ -15,7 +15,8 @@ import {
 import { IDLE_TRANSACTION_TIMEOUT_SECONDS, PING_QUERY, ServerConnection } from './server-connection.ts'
 
 /**
- * @param causalReads read what was acknowledged before, on whichever Galera node one lands (wsrep_sync_wait)
+ * Opens a MariaDB connection and configures its session.
+ * @param causalReads makes reads on any Galera node wait for writes that were already acknowledged (wsrep_sync_wait)
  * @throws NoConnection
  */
 export async function connectMysql(
@@ -29,7 +30,7 @@ export async function connectMysql(
     // SIMULTANEOUS_ASSIGNMENT: every assignment of an UPDATE sees the old row, as in the other databases.
     // max_statement_time: the server, too, ends a statement at its deadline.
     // query_cache_type: a cached SELECT would not report that its transaction was rolled back.
-    // optimizer_scan_setup_cost: small tables would be scanned whole, so a change would lock everybody's items.
+    // optimizer_scan_setup_cost: small tables would be scanned in full, so a change would lock all users' items.
     await runTextQuery(
       link,
       `${SESSION_SETUP_SQL}, innodb_lock_wait_timeout = ${seconds}, max_statement_time = ${seconds},
@@ -49,7 +50,7 @@ export async function connectMysql(
   }
 }
 
-/** An executable comment, so that the pattern SELECT still recognizes the statement after it. */
+/** An executable comment, so that RETURNS_ROWS_PATTERN still matches the statement after it. */
 const NO_SYNC_WAIT_PREFIX = '/*M! set statement wsrep_sync_wait = 0 for */ '
 
 const CHARSET_VARIABLES = `'character_set_client', 'character_set_connection', 'character_set_results'`
@@ -66,7 +67,7 @@ class MysqlConnection extends ServerConnection {
   readonly #prepared = new Map<string, PreparedStatement>()
   readonly #destroy = () => this.destroy()
 
-  /** @param waits its session was told to wait for causality, which only a node in a Galera cluster does */
+  /** @param usesSyncWait the session has wsrep_sync_wait set, which only has an effect on a Galera node */
   constructor(link: MysqlLink, host: string, usesSyncWait: boolean) {
     super(host, link.connection)
     this.#link = link
@@ -80,8 +81,8 @@ class MysqlConnection extends ServerConnection {
     { isCaughtUp = false, inTransaction = false }: StatementOptions = {}
   ): Promise<QueryResult> {
     const statement = isCaughtUp && this.hasCausalReads ? NO_SYNC_WAIT_PREFIX + text : text
-    // When a Galera node aborts a transaction for another node's write while it prepares a SELECT in it, it answers that all is well,
-    // and commits each statement that follows by itself. To a statement sent as text it answers with the error.
+    // If a Galera node aborts a transaction for another node's write while it prepares a SELECT in it, it reports
+    // success and autocommits each statement that follows. For a statement sent as text it returns the error.
     const prepared = inTransaction ? undefined : await this.#prepare(statement, timeoutMs)
     return prepared
       ? this.#execute(prepared, params, timeoutMs)
@@ -93,8 +94,8 @@ class MysqlConnection extends ServerConnection {
   }
 
   /**
-   * Once for each statement and connection; the application has a few dozen. Undefined where the server prepares no more: all
-   * of its users together have one limit (`max_prepared_stmt_count`), which another application's leak uses up.
+   * Prepares a statement once per connection; the application has a few dozen. Returns undefined if the server has
+   * reached `max_prepared_stmt_count`, which all its users share, so another application's leak can exhaust it.
    */
   async #prepare(statement: string, timeoutMs: number): Promise<PreparedStatement | undefined> {
     const cached = this.#prepared.get(statement)
@@ -120,7 +121,7 @@ class MysqlConnection extends ServerConnection {
     await runTextQuery(this.#link, NO_SYNC_WAIT_PREFIX + PING_QUERY, [], timeoutMs, this.#destroy)
   }
 
-  /** Asks the node who it is. SHOW never waits for causality here: wsrep_sync_wait leaves its bit 8 out. */
+  /** SHOW never waits for causal consistency here, because bit 8 of wsrep_sync_wait is not set. */
   async fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo> {
     const { rows } = await runTextQuery(
       this.#link,

@@ -10,29 +10,33 @@ import { withStatementTimeout } from './statement-timeout.ts'
 import { buildTlsOptions, withOptionalTls } from './tls.ts'
 
 /**
- * What every session says, whatever the server's own settings and its `init_connect` are. A server may ignore the character
- * set of the handshake (`skip-character-set-client-handshake`). Messages in English, as a key's name is read from one.
+ * The settings of every MariaDB session, which override the server's own and its `init_connect`. The character set is
+ * repeated because a server may ignore the handshake's (`skip-character-set-client-handshake`). Messages are in English
+ * because a key's name is parsed from one.
  */
 export const SESSION_SETUP_SQL = `set session time_zone = '+00:00', autocommit = 1, sql_safe_updates = 0, lc_messages = 'en_US',
   character_set_client = utf8mb4, character_set_results = utf8mb4, collation_connection = utf8mb4_unicode_ci`
 
 /**
- * A connection and the socket under it, which is ours to destroy: that ends it at once, and its statement fails. The
- * driver's destroy() waits for a goodbye, and leaves the statement waiting too.
+ * A mysql2 connection together with its socket. Destroying the socket ends the connection at once and fails its
+ * statement; the driver's destroy() waits for the peer to close, and leaves the statement pending.
  */
 export interface MysqlLink {
   connection: Connection
   socket: Socket
 }
 
-/** @throws NoConnection, also when it leads to a server that carrinho cannot work with */
+/**
+ * Connects to a MariaDB server and checks its version.
+ * @throws NoConnection, also if the server is not MariaDB or is too old
+ */
 export async function openMysqlLink(database: ServerDatabaseConfig, limits: DatabaseLimits): Promise<MysqlLink> {
   const link = await withOptionalTls(database, settings => open(settings, limits))
   try {
-    // Asked first, as an old server refuses the session's settings, too. A greeting's version may be a proxy's.
+    // Checked first, as an old server would reject the session settings. The version in the greeting may be a proxy's.
     const { rows } = await runTextQuery(link, "show variables like 'version'", [], limits.connectMs)
     const version = String(rows[0]?.[1])
-    // Settings of the session and `add column if not exists`, which migrations use, are MariaDB's alone.
+    // The session settings and `add column if not exists`, which migrations use, exist only in MariaDB.
     if (!version.includes('MariaDB')) {
       throw new NoConnection('connect', `the server is MySQL or another variant (${version}), expects MariaDB`)
     }
@@ -62,9 +66,9 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Pro
     stream: socket,
     rowsAsArray: true,
     maxPreparedStatements: 500,
-    // MariaDB types a union of signed and unsigned ids as DECIMAL. Ours are whole numbers below 2^53.
+    // MariaDB types a union of signed and unsigned ids as DECIMAL. Ours are integers below 2^53.
     decimalNumbers: true,
-    // In a statement that is sent as text an object would otherwise be written as a piece of SQL.
+    // In a text query an object would otherwise be expanded into a SQL fragment.
     stringifyObjects: true,
     multipleStatements: false
   }
@@ -78,7 +82,7 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Pro
         new NoConnection('connect', 'cannot connect to the database', { cause: explainUnsupportedAuth(error) ?? error })
       )
     }
-    // connectTimeout covers TCP only; a frozen node accepts and then says nothing.
+    // connectTimeout covers TCP only; a frozen node accepts the connection and then hangs.
     const timer = setTimeout(() => fail(new StatementTimeout(limits.connectMs)), limits.connectMs)
     connection.on('error', () => {}) // without a listener a late error would end the process
     connection.once('connect', () => {
@@ -92,7 +96,7 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Pro
 /** Matches a statement that returns rows, with or without a comment before it. */
 export const RETURNS_ROWS_PATTERN = /^\s*(?:\/\*.*?\*\/\s*)?(?:select|show)\b/i
 
-/** One statement as text. */
+/** Runs one MariaDB statement over the text protocol, without preparing it. */
 export const runTextQuery = (
   { connection, socket }: MysqlLink,
   sql: string,
@@ -105,8 +109,10 @@ export const runTextQuery = (
 type DriverCallback = (error: QueryError | null, result: unknown) => void
 
 /**
- * Turns the driver's callback into an Answer or one of our errors. @throws like `bounded`|@param isSelect a bare OK then counts as a
- * lost connection: taking it for an empty result would sign people out
+ * Runs a mysql2 call with a timeout, and converts its callback into a QueryResult.
+ * @param isSelect treats an OK packet without rows as a lost connection: taking it for an empty result would sign users
+ * out
+ * @throws StatementTimeout, ConnectionLost or the server's error
  */
 export const awaitDriverResult = (
   timeoutMs: number,
@@ -116,7 +122,7 @@ export const awaitDriverResult = (
 ): Promise<QueryResult> =>
   withStatementTimeout(timeoutMs, destroy, (resolve, reject) =>
     start((error, result) => {
-      // What has a SQL state is the server's own; everything else means the connection broke.
+      // An error with a SQL state comes from the server; any other means that the connection broke.
       if (error) reject(error.sqlState === undefined ? new ConnectionLost(error) : error)
       else if (Array.isArray(result)) resolve({ rows: result as unknown[][], affectedRows: 0 })
       else if (isSelect) reject(new ConnectionLost(new Error('a SELECT returned no result set')))

@@ -7,12 +7,14 @@ import { withLeaseLock } from './lease-lock.ts'
 import { classifyMysqlError, isLockWaitTimeout } from './mysql-errors.ts'
 import { type MysqlLink, openMysqlLink, runTextQuery, SESSION_SETUP_SQL } from './mysql-link.ts'
 
-/** Altering a large table takes its time. */
+/** Altering a large table is slow. */
 const STATEMENT_TIMEOUT_MS = 30 * 60_000
-/** The longest wait for a lock that another program holds. */
+/** The longest wait for a lock that another client holds. */
 const LOCK_TIMEOUT_SECONDS = 60
 
-/** Strict, so that nothing is cut to fit; a row with the id 0 keeps it; foreign keys do not hold their columns' types. */
+/**
+ * Strict mode prevents truncation, a row with the id 0 keeps it, and foreign keys do not block changes to column types.
+ */
 const MIGRATION_SESSION_SQL = `${SESSION_SETUP_SQL}, foreign_key_checks = 0, lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS}, innodb_lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS},
   sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_AUTO_VALUE_ON_ZERO', max_statement_time = 0`
 
@@ -27,7 +29,7 @@ export const createMysqlMigrator = (database: ServerDatabaseConfig, limits: Data
     return rows.map(([name]) => String(name))
   },
   withConnection: work => withConnections(database, limits, 1, ([run]) => work(run as RawQueryRunner)),
-  // One alters tables for as long as that takes, the other keeps the lease meanwhile.
+  // One connection runs the migration, however long it takes, while the other renews the lease.
   withMigrationLock: (report, work) =>
     withConnections(database, limits, 2, ([runMigration, runLease]) =>
       withLeaseLock(runLease as RawQueryRunner, classifyMysqlError, report, () => work(runMigration as RawQueryRunner))

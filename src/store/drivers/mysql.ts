@@ -15,7 +15,7 @@ import { PooledDriver, SLOW_NODE_CONNECT_TIMEOUT_MS } from './pooled-driver.ts'
 interface MysqlOptions {
   database: ServerDatabaseConfig
   limits: DatabaseLimits
-  /** Read what was acknowledged before, on whichever Galera node one lands (wsrep_sync_wait). */
+  /** Makes reads on any Galera node wait for writes that were already acknowledged (wsrep_sync_wait). */
   causalReads: boolean
   events: StoreEvents
 }

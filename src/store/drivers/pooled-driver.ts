@@ -8,14 +8,16 @@ import { NoConnection } from '../pool/errors.ts'
 import { ConnectionPool } from '../pool/pool.ts'
 import type { QueryContext } from '../query-context.ts'
 
-/** The connect timeout while looking for a slow node, as the connection may lead to that very node. */
+/**
+ * The connect timeout while searching for slow nodes. It is long because the connection may reach the slow node itself.
+ */
 export const SLOW_NODE_CONNECT_TIMEOUT_MS = 3000
 
 interface PooledDriverOptions {
   connect(): Promise<DbConnection>
-  /** The node gave up waiting to see what was acknowledged before. */
+  /** Whether the error means that a causal read timed out waiting for the node to catch up. */
   isCausalTimeout(error: unknown): boolean
-  /** The server refused the statement but the connection is as good as before. */
+  /** Whether the server rejected only the statement, so that the connection is still usable. */
   isConnectionReusableAfter(error: unknown): boolean
   limits: DatabaseLimits
   events: StoreEvents
@@ -27,10 +29,16 @@ const tryRollback = (run: QueryRunner): Promise<boolean> =>
     () => false
   )
 
-/** What MariaDB and PostgreSQL share: a pool, and statements that are timed, bounded and accounted for. */
+/**
+ * The driver logic that MariaDB and PostgreSQL share: runs statements on a connection pool, with timeouts, and records
+ * their cost.
+ */
 export class PooledDriver {
   readonly pool: ConnectionPool<DbConnection>
-  /** Single statements that read causally, and their time on the connection, the wait for causality included. */
+  /**
+   * The count of causal reads outside transactions, and their time on the connection, including the wait for the node
+   * to catch up.
+   */
   readonly causalReads: CausalReadStats = { total: 0, ms: 0 }
   readonly #options: PooledDriverOptions
 
@@ -51,7 +59,7 @@ export class PooledDriver {
     })
   }
 
-  /** One statement on a connection of its own, once. */
+  /** Runs one statement on a pooled connection, without retries. */
   async run(context: QueryContext, sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult> {
     const start = performance.now()
     let causalSince: number | undefined
@@ -85,7 +93,10 @@ export class PooledDriver {
     }
   }
 
-  /** Statements of one transaction. After an error that may concern the connection it is destroyed, which also rolls back. */
+  /**
+   * Runs `operation` in a transaction. After an error that may concern the connection, it is destroyed, which also
+   * rolls back.
+   */
   async transaction<R>(context: QueryContext, operation: (run: QueryRunner) => Promise<R>): Promise<R> {
     const start = performance.now()
     const connection = await this.pool.acquire(context.deadline, context)
@@ -130,7 +141,7 @@ export class PooledDriver {
     return this.#probe(timeoutMs, (connection, ms) => connection.fetchNodeInfo(ms))
   }
 
-  /** The part of a Dialect that the pool implements. */
+  /** Returns the members of a Dialect that this class implements. */
   toDialectMethods() {
     return {
       run: this.run.bind(this),
@@ -144,7 +155,7 @@ export class PooledDriver {
     } satisfies Partial<Dialect>
   }
 
-  /** On a deadline of its own and without retries: the question is whether it answers now. */
+  /** Runs a probe with its own deadline and without retries, to learn whether the database responds right now. */
   async #probe<R>(
     timeoutMs: number,
     probe: (connection: DbConnection, timeoutMs: number) => Promise<R>,
@@ -170,7 +181,7 @@ export class PooledDriver {
     options: StatementOptions
   ): Promise<QueryResult> {
     const remainingMs = context.deadline - performance.now()
-    // Never sent, so the connection is as good as before; the deadline has passed, nobody runs this again.
+    // Nothing was sent, so the connection stays usable; and the deadline has passed, so there is no retry.
     if (remainingMs <= 0) return Promise.reject(new NoConnection('queue', 'no time left for the statement'))
     context.roundTrips++
     context.node = connection.node

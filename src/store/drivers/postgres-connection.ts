@@ -10,13 +10,13 @@ import { assertSupportedServerVersion } from './server-version.ts'
 import { withStatementTimeout } from './statement-timeout.ts'
 import { buildTlsOptions, withOptionalTls } from './tls.ts'
 
-/** pgpool keeps a statement that begins with a comment on the primary; to PostgreSQL it is only a comment. */
+/** A SQL comment that makes pgpool send the statement after it to the primary. PostgreSQL itself ignores it. */
 export const PGPOOL_PRIMARY_HINT = '/*NO LOAD BALANCE*/ '
 
 /**
- * A statement that makes the primary end a transaction which is idle for `ms`, or whose client is unreachable that long (a
- * half-received statement does not count as idle). It avoids `set`, which pgpool also sends to the standby: every transaction is idle
- * there, and ending that session would end the client's.
+ * Builds a statement that makes the primary end a transaction which is idle for `ms`, or whose client is unreachable
+ * that long (a half-received statement does not count as idle). It avoids `set`, which pgpool also sends to the
+ * standby: every transaction is idle there, and ending that session would end the client's.
  */
 export function buildIdleTimeoutSql(ms: number, scope: 'session' | 'transaction'): string {
   const settings = {
@@ -33,7 +33,7 @@ export function buildIdleTimeoutSql(ms: number, scope: 'session' | 'transaction'
 
 const SELECT_PATTERN = /^\s*select\b/i
 
-/** @throws NoConnection */
+/** Opens a PostgreSQL connection. With `onPrimary`, pgpool sends its reads to the primary. @throws NoConnection */
 export const connectPostgres = (
   database: ServerDatabaseConfig,
   limits: DatabaseLimits,
@@ -60,7 +60,7 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPr
     await client.connect()
     await connection.setTimeouts(limits)
     const { role } = await connection.fetchNodeInfo(limits.connectMs)
-    // pgpool sends even these statements to a standby while it has no primary, for a second or two as it makes up its mind.
+    // While pgpool has no primary, which lasts a second or two, it sends even these statements to a standby.
     if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be stale`)
     await connection.check(limits.connectMs)
     return connection
@@ -72,7 +72,10 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPr
   }
 }
 
-/** The driver throws from its socket listener at a message that it cannot parse. This ends the connection instead of the process. */
+/**
+ * Makes a protocol parse error end the connection. The driver throws it from its socket listener, which would end the
+ * process.
+ */
 function catchParserErrors(client: pg.Client): void {
   const { connection } = client
   connection.once(client.ssl ? 'sslconnect' : 'connect', () => {
@@ -92,7 +95,7 @@ function catchParserErrors(client: pg.Client): void {
 }
 
 const INT8_OID = 20
-/** int8 as a number: ours hold milliseconds and counts, far below 2^53. */
+/** Parses int8 as a number: ours hold milliseconds and counts, far below 2^53. */
 const getTypeParser = ((oid: number, format: 'text') =>
   oid === INT8_OID ? Number : pg.types.getTypeParser(oid, format)) as typeof pg.types.getTypeParser
 
@@ -124,7 +127,7 @@ class PostgresConnection extends ServerConnection {
   readonly #prefix: string
   readonly #namedStatements = new Map<string, NamedStatement>()
   readonly #destroy = () => this.destroy()
-  /** Follows every `begin`. Undefined unless a pooler is in between. */
+  /** The statement to run after every `begin`. Undefined unless the connection goes through a pooler. */
   #transactionSetup: string | undefined
 
   constructor(client: pg.Client, host: string, onPrimary: boolean) {
@@ -158,7 +161,8 @@ class PostgresConnection extends ServerConnection {
   }
 
   #query(text: string, params: unknown[], timeoutMs: number): Promise<QueryResult> {
-    // Named, the server parses and plans it once a connection. What has no values is sent as it is.
+    // The server parses and plans a named statement once per connection. Statements without parameters are sent
+    // unnamed.
     const statement =
       params.length > 0 && !areSessionsShared ? this.#toNamedStatement(text) : { text: this.#addRoutingHint(text) }
     return withStatementTimeout(timeoutMs, this.#destroy, (resolve, reject) =>
@@ -173,7 +177,7 @@ class PostgresConnection extends ServerConnection {
               areSessionsShared = true
             reject(isSqlState(code) ? error : new ConnectionLost(error))
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT_PATTERN.test(text)) {
-            // This answers some other statement. Taking it for an empty result would sign people out.
+            // This is the result of some other statement. Taking it for an empty result would sign users out.
             reject(new ConnectionLost(new Error('a SELECT returned no result set')))
           } else resolve({ rows: result.rows, affectedRows: result.rowCount ?? 0 })
         }
@@ -199,8 +203,8 @@ class PostgresConnection extends ServerConnection {
   }
 
   /**
-   * Asks the node for its name: `cluster_name` if set, otherwise its address. The query has no function that pgpool keeps on the
-   * primary, so it reaches the node that this connection's reads do.
+   * Queries the node's details. Its name is `cluster_name` if set, otherwise its IP address. The query has no function
+   * that pgpool keeps on the primary, so it reaches the same node as this connection's reads.
    */
   async fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo> {
     const { rows } = await this.run(

@@ -7,23 +7,26 @@ import {
   UnsupportedAuthError
 } from '../errors.ts'
 
-// SQLSTATEs: PostgreSQL's appendix A.
-/** What was prepared is no longer there, or no longer fits the tables, as after a migration: not begun, and sound on a new connection. */
+// The SQLSTATE codes are listed in appendix A of PostgreSQL's documentation.
+/**
+ * A prepared statement no longer exists, or no longer matches the tables, as after a migration. It did not run, and
+ * will work on a new connection.
+ */
 const STALE_PLAN_CODES = [
   '26000', // no such prepared statement
-  '42P05', // there is one of that name already
+  '42P05', // duplicate prepared statement
   '0A000' // "cached plan must not change result type"
 ]
-/** The server ended the session before it read what was asked of it, and took back what was begun. */
+/** The server ended the session before it read the statement, and rolled back any open transaction. */
 const IDLE_TIMEOUT_CODES = [
-  '25P03', // as this process had stood still in the middle of a transaction
-  '57P05' // as nothing had been asked for a while
+  '25P03', // idle in transaction: this process stalled in the middle of one
+  '57P05' // idle session timeout
 ]
 const RETRYABLE_CODES = new Set([
   '40001', // serialization failure
   '40P01', // deadlock
   '55P03', // lock not available
-  '57P03', // starting up or shutting down: no connection was made
+  '57P03', // starting up or shutting down: no connection was established
   '53300', // too many connections
   '08001',
   '08004',
@@ -31,25 +34,25 @@ const RETRYABLE_CODES = new Set([
   ...IDLE_TIMEOUT_CODES
 ])
 const UNKNOWN_OUTCOME_CODES = new Set([
-  '25P04', // the transaction took too long
-  '57000', // pgpool ends connections, as before a node comes back
+  '25P04', // transaction timeout
+  '57000', // pgpool ends connections, such as before a node rejoins
   '57P01', // ended by an administrator
-  '57P02', // a sibling crashed
+  '57P02', // another server process crashed
   '57014', // cancelled, statement_timeout included
   '08000',
   '08003',
   '08006',
   '08007', // transaction resolution unknown
-  '08P01', // PgBouncer, for whatever ends a connection
+  '08P01', // PgBouncer's code for any closed connection
   '58000', // pgpool: a backend failed
-  'XX000' // pgpool again, for whatever is its own: "unable to read data from DB node 1" as the primary dies
+  'XX000' // pgpool's code for its own errors, such as "unable to read data from DB node 1" when the primary dies
 ])
-const DISK_FULL = '53100' // disk full
-/** PostgreSQL has no code of its own for a quota and for a file that may not grow, and says them in the server's language. */
+const DISK_FULL = '53100'
+/** PostgreSQL has no code for an exceeded quota or file size limit, and reports them in the server's language. */
 const NO_SPACE_PATTERN = /(?:Disk quota exceeded|File too large)$/
 /** The routines in PostgreSQL that extend a table's file. */
 const FILE_EXTEND_ROUTINES = /^md(?:zero)?extend$/
-/** A standby, a primary that is one no longer, or a session that began while the database was closed to writes. */
+/** The node is a standby or a demoted primary, or the session began while the database was read-only. */
 const READ_ONLY_TRANSACTION = '25006'
 const UNIQUE_VIOLATION = '23505'
 const DISCARD_CONNECTION_CODES = new Set([
@@ -83,7 +86,7 @@ const CONSTRAINT_PATTERNS: Record<UniqueKey, RegExp> = {
   change: /^changes_key/
 }
 
-/** Whether the constraint that a duplicate broke is this one. */
+/** Whether a PostgreSQL unique violation concerns this key. */
 export const violatesPostgresKey = (error: unknown, key: UniqueKey): boolean =>
   CONSTRAINT_PATTERNS[key].test(readDriverErrorField(error, 'constraint'))
 
@@ -96,10 +99,16 @@ export const isConnectionReusableAfter = (error: unknown): boolean => {
 
 export const isLockTimeout = (error: unknown): boolean => findDriverCode(error) === '55P03'
 
-/** By the number in the server's request: https://www.postgresql.org/docs/current/protocol-message-formats.html */
+/**
+ * Keyed by the number in the server's authentication request:
+ * https://www.postgresql.org/docs/current/protocol-message-formats.html
+ */
 const UNSUPPORTED_AUTH_METHODS: Record<string, string> = { 2: 'Kerberos', 6: 'SCM credentials', 7: 'GSSAPI', 9: 'SSPI' }
 
-/** Explains a login that failed for an authentication method which the driver lacks; undefined for other errors. */
+/**
+ * Returns an error with instructions if a login failed because the driver lacks the authentication method; otherwise
+ * undefined.
+ */
 export function explainUnsupportedAuth(error: unknown): Error | undefined {
   const kind = /Unknown authenticationOk message type (\d+)/.exec(readDriverErrorField(error, 'message'))?.[1]
   if (kind === undefined) return undefined

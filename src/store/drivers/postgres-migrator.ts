@@ -7,10 +7,10 @@ import { buildIdleTimeoutSql, connectPostgres, PGPOOL_PRIMARY_HINT } from './pos
 import { isLockTimeout } from './postgres-errors.ts'
 
 const STATEMENT_TIMEOUT_MS = 30 * 60_000
-/** Longest wait for another migration, and for others to let go of a table. */
+/** The longest waits for another migration to finish, and for other clients to release a table. */
 const MIGRATION_LOCK_TIMEOUT_MS = 10 * 60_000
 const TABLE_LOCK_TIMEOUT_MS = 60_000
-/** Any number that no other program on the same database uses: "carrinho" on a telephone's keys. */
+/** An arbitrary advisory lock id that no other application should use: "carrinho" on a telephone keypad. */
 const MIGRATION_LOCK_ID = 22_777_446
 
 export const createPostgresMigrator = (database: ServerDatabaseConfig, limits: DatabaseLimits): Migrator => ({
@@ -28,7 +28,7 @@ export const createPostgresMigrator = (database: ServerDatabaseConfig, limits: D
     withConnection(database, limits, false, run => work((text, params) => inTransaction(run, () => run(text, params)))),
   withMigrationLock: (report, work) =>
     withConnection(database, limits, true, run =>
-      // One transaction holds every change, and a lock that ends with it whatever happens.
+      // All changes run in one transaction, whose advisory lock is released however it ends.
       inTransaction(run, async () => {
         await run(`set local lock_timeout = ${TABLE_LOCK_TIMEOUT_MS}`)
         const [acquired] = await run(`${PGPOOL_PRIMARY_HINT}select pg_try_advisory_xact_lock(${MIGRATION_LOCK_ID})`)
@@ -48,7 +48,7 @@ async function inTransaction<R>(run: RawQueryRunner, work: () => Promise<R>): Pr
   await run('begin')
   // A longer idle timeout than a web server's, so that a short stall does not undo minutes of work.
   await run(buildIdleTimeoutSql(TABLE_LOCK_TIMEOUT_MS, 'transaction'))
-  // A large table takes its time, also to be looked at.
+  // Even inspecting a large table is slow.
   await run('set local statement_timeout = 0')
   const result = await work()
   await run('commit')

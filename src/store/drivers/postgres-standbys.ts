@@ -12,8 +12,8 @@ const WAITING_COMMITS_QUERY = `select
   (select string_agg(distinct application_name, ',') from pg_stat_replication where sync_state in ('sync', 'quorum'))`
 
 /**
- * The standbys that commits waited for in most of ten samples within a second. `?` stands for one that is gone, or that this user may
- * not see.
+ * Returns the names of the PostgreSQL standbys that delay commits, judged by a majority of ten samples within a second.
+ * `?` stands for a standby that has disconnected, or that this user may not see.
  */
 export async function findSlowStandbys(connect: () => Promise<DbConnection>): Promise<string[]> {
   const connection = await connect()

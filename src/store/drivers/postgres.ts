@@ -15,7 +15,7 @@ import { findSlowStandbys } from './postgres-standbys.ts'
 interface PostgresOptions {
   database: ServerDatabaseConfig
   limits: DatabaseLimits
-  /** Keep pgpool from sending reads to a standby that may be behind. */
+  /** Keeps pgpool from sending reads to a standby that may lag. */
   causalReads: boolean
   events: StoreEvents
 }
@@ -24,7 +24,7 @@ export function createPostgresDialect(options: PostgresOptions): Dialect {
   const { database, limits } = options
   const driver = new PooledDriver({
     connect: () => connectPostgres(database, limits, options.causalReads),
-    isCausalTimeout: () => false, // the primary waits for nobody
+    isCausalTimeout: () => false, // reads on the primary never wait to catch up
     isConnectionReusableAfter,
     limits,
     events: options.events
@@ -48,8 +48,9 @@ export function createPostgresDialect(options: PostgresOptions): Dialect {
 }
 
 /**
- * Commits without changing a row, and so waits for the standbys. An earlier commit whose own wait was cut short is visible but may be
- * on no second host yet. This one follows it in the log, so a standby that confirms it has both.
+ * Commits without changing a row, and so waits for the standbys. An earlier commit whose own wait was interrupted is
+ * visible, but may not be replicated yet. This one follows it in the write-ahead log, so a standby that confirms it has
+ * both.
  */
 const DURABILITY_BARRIER_SQL = `select pg_logical_emit_message(true, 'carrinho', '')`
 

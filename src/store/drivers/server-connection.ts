@@ -2,18 +2,19 @@ import type { EventEmitter } from 'node:events'
 import type { DbConnection, DbNodeInfo, QueryResult, StatementOptions } from '../connection.ts'
 
 /**
- * The database ends a transaction whose web server says nothing for so long: a server that stands still between two statements
- * (SIGSTOP, a frozen virtual machine) would otherwise hold its locks, and everybody else's changes of that list, until it goes on.
+ * The database ends a transaction that has been idle this long. A web server that hangs between two statements
+ * (SIGSTOP, a frozen virtual machine) would otherwise keep its locks, and block all other changes to that list, until
+ * it resumes.
  */
 export const IDLE_TRANSACTION_TIMEOUT_SECONDS = 2
 
 /**
- * The query that checks a connection. It and its answer each fill a packet: behind a wrong MTU a short one would succeed while real
- * queries hang.
+ * The query that checks a connection. Both the query and its response fill a packet: with a misconfigured MTU a short
+ * one would succeed while real queries hang.
  */
 export const PING_QUERY = `select '${'.'.repeat(2000)}'`
 
-/** What the drivers' connections share: they tell the pool once when they close. */
+/** The base class of MariaDB and PostgreSQL connections. It notifies the pool once when the connection closes. */
 export abstract class ServerConnection implements DbConnection {
   node: string
   role = 'primary'
@@ -36,7 +37,7 @@ export abstract class ServerConnection implements DbConnection {
   abstract run(text: string, params: unknown[], timeoutMs: number, options?: StatementOptions): Promise<QueryResult>
   abstract check(timeoutMs: number): Promise<void>
   abstract fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
-  /** Destroys the socket: the driver's goodbye would wait for a frozen peer. */
+  /** Closes the socket at once: the driver's graceful close would wait for a frozen peer. */
   protected abstract destroySocket(): void
 
   isClosed(): boolean {

@@ -3,12 +3,15 @@ import { isReleaseAtLeast } from '../../shared/release.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /**
- * MariaDB 10.5 is the first with `insert … returning`, which web servers of release 0.2.0 use on the same database; PostgreSQL 14
- * the first with a setting that tells a standby from a primary.
+ * MariaDB 10.5 is the first with `insert … returning`, which web servers of release 0.2.0 use on the same database.
+ * PostgreSQL 14 is the first with a setting that distinguishes a standby from a primary.
  */
 const MIN_VERSIONS = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }
 
-/** @param version as the server tells it, with whatever it adds. @throws NoConnection when it is too old */
+/**
+ * Throws NoConnection if the database server is too old. `version` is the string that the server reports, with any
+ * suffix.
+ */
 export function assertSupportedServerVersion(product: keyof typeof MIN_VERSIONS, version: string): void {
   const minVersion = MIN_VERSIONS[product]
   if (isReleaseAtLeast(String(coerce(version)), minVersion)) return

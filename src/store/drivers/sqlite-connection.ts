@@ -8,15 +8,18 @@ import { findNetworkFileSystem } from './network-drive.ts'
 import { attachSqliteErrorCode, isStorageFullError } from './sqlite-errors.ts'
 import { areDatabaseFilesReadOnly, assertDatabaseFilesWritable, ensurePrivateDatabaseFile } from './sqlite-file.ts'
 
-/** The one node there is, in headers and pages. */
+/** The database node name that headers and pages show for SQLite, which has no nodes. */
 export const SQLITE_NODE_NAME = 'embedded'
 
-/** Longest a statement blocks this process for another's write; past that the unit is run again. */
+/** How long a statement may block this process while another process writes. After that the operation is retried. */
 const BUSY_TIMEOUT_MS = 100
 
 export type SqliteConnection = ReturnType<typeof connectSqlite>
 
-/** @throws ConfigError when the folder or file cannot be used */
+/**
+ * Opens a connection to the SQLite file, creating the file if needed.
+ * @throws ConfigError when the folder or file cannot be used
+ */
 export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
   const database = open(file, busyMs)
   const statements = new Map<string, StatementSyncInstance>()
@@ -58,8 +61,9 @@ export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
       if (database.isTransaction) database.exec('rollback')
     },
     /**
-     * Brings what is in the -wal into the file. Closing should, but the driver keeps a connection that ever prepared a statement.
-     * Where another server reads at this moment, the disk is full, or may only be read, it stays in the -wal, as safe as before.
+     * Moves the contents of the -wal into the main file. Closing should do that, but the driver keeps a connection open
+     * once it has prepared a statement. If another server is reading, or the disk is full or read-only, the data stays
+     * safely in the -wal.
      */
     checkpoint() {
       try {
@@ -72,7 +76,7 @@ export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
   }
 }
 
-/** An `insert … returning`. It returns at most one row, and is only run in a transaction. */
+/** Detects an `insert … returning`, which returns at most one row and is only run in a transaction. */
 const INSERT_PATTERN = /^\s*insert\b/i
 
 /** The driver's `all` throws without an error code, so a failed query is repeated with `get`, which gives one. */
@@ -102,10 +106,10 @@ function open(file: string, busyMs: number) {
     ensurePrivateDatabaseFile(file)
     assertDatabaseFilesWritable(file)
     const database = new DatabaseSync(file, { returnArrays: true, timeout: Math.max(5000, busyMs) })
-    // These hold for a connection, not for the file, so each sets its own.
+    // These pragmas apply per connection, not per file.
     database.exec('pragma journal_mode = wal')
     database.exec('pragma synchronous = full') // an acknowledged write survives a power cut,
-    database.exec('pragma fullfsync = on') // on macOS, too, where a plain flush leaves it in the drive's memory
+    database.exec('pragma fullfsync = on') // on macOS, too, where a plain fsync leaves it in the drive's cache
     database.exec(`pragma busy_timeout = ${busyMs}`)
     return database
   } catch (error) {

@@ -1,7 +1,7 @@
 import type { UniqueKey } from '../dialect.ts'
 import { type ErrorClass, findDriverCode, readDriverErrorField } from '../errors.ts'
 
-/** Result codes by their numbers, as of https://sqlite.org/rescode.html. One that is not here has the name of its family. */
+/** From https://sqlite.org/rescode.html. An extended code that is not listed gets the name of its primary code. */
 const RESULT_CODE_NAMES: Record<number, string> = {
   1: 'SQLITE_ERROR',
   3: 'SQLITE_PERM',
@@ -21,7 +21,10 @@ const RESULT_CODE_NAMES: Record<number, string> = {
   4874: 'SQLITE_IOERR_SHMSIZE'
 }
 
-/** Gives an error of the driver, which says only the number, SQLite's own name as its `code`: for verdicts, metrics and the log. */
+/**
+ * Sets a driver error's `code` to SQLite's name for it, for classification, metrics and the log. The driver gives only
+ * the number.
+ */
 export function attachSqliteErrorCode(error: unknown): unknown {
   if (error instanceof Error && 'errcode' in error) {
     const number = Number(error.errcode)
@@ -33,10 +36,10 @@ export function attachSqliteErrorCode(error: unknown): unknown {
 /** SQLite reports a quota or a limit on file size as an I/O error, not as SQLITE_FULL. */
 const STORAGE_FULL_CODES = new Set(['SQLITE_FULL', 'SQLITE_IOERR_WRITE', 'SQLITE_IOERR_SHMSIZE'])
 export const isStorageFullError = (error: unknown): boolean => STORAGE_FULL_CODES.has(String(findDriverCode(error)))
-/** These codes have many causes, so the file system is asked whether the files are read-only. */
+/** These codes have many causes, so the file system is checked to see whether the files are read-only. */
 const FILE_ERROR_PATTERN = /^SQLITE_(?:IOERR|CANTOPEN|PERM)/
 
-/** @param mayBeWritten asks the file system for the files of the database */
+/** Classifies a SQLite error for the retry logic. `isWritable` checks whether the database's files can be written. */
 export function classifySqliteError(error: unknown, isWritable: () => boolean = () => true): ErrorClass {
   const code = String(findDriverCode(error))
   if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'retryable'
@@ -46,7 +49,7 @@ export function classifySqliteError(error: unknown, isWritable: () => boolean = 
 }
 
 const CONSTRAINT_PATTERNS: Record<UniqueKey, RegExp> = {
-  // A table that was here before may keep its e-mails apart, too.
+  // An adopted table may also have a unique index on `email`.
   email: /: clientes\.email(_key)?$/,
   change: /: changes\.account_id, changes\.change_key/
 }

@@ -19,11 +19,11 @@ import { CliError, ConfigError } from '../../shared/errors.ts'
 const PRIVATE_FILE_MODE = 0o600
 
 /**
- * Makes the file, for this user alone, whatever the folder and the umask allow. SQLite gives its -wal and -shm the mode of the
- * file; those that are there already are tightened, too.
+ * Creates the SQLite file if it is missing, and restricts it to this user, whatever the folder and the umask allow.
+ * SQLite gives new -wal and -shm files the same mode; existing ones are restricted here too.
  */
 export function ensurePrivateDatabaseFile(file: string): void {
-  // Never opened when it exists: to close it would drop the locks that this process's own connections have on it.
+  // Never open an existing file: closing it would drop the locks that this process's own connections hold on it.
   if (!existsSync(file)) createPrivateFile(file)
   for (const name of [file, `${file}-wal`, `${file}-shm`]) {
     const mode = statSync(name, { throwIfNoEntry: false })?.mode ?? PRIVATE_FILE_MODE
@@ -31,7 +31,10 @@ export function ensurePrivateDatabaseFile(file: string): void {
   }
 }
 
-/** SQLite silently opens a read-only file, and then fails at each write. @throws Error of the file system */
+/**
+ * Throws the file system's error unless the SQLite files are writable. SQLite itself opens a read-only file silently,
+ * and then fails at each write.
+ */
 export function assertDatabaseFilesWritable(file: string): void {
   for (const name of [file, `${file}-wal`, `${file}-shm`]) {
     try {
@@ -65,7 +68,7 @@ function createPrivateFile(file: string): void {
   try {
     closeSync(openSync(file, 'wx', PRIVATE_FILE_MODE))
   } catch (error) {
-    if (getErrorCode(error) !== 'EEXIST') throw error // another server made it meanwhile
+    if (getErrorCode(error) !== 'EEXIST') throw error // another server created it meanwhile
   }
 }
 
@@ -73,7 +76,7 @@ function restrictMode(file: string): void {
   try {
     chmodSync(file, PRIVATE_FILE_MODE)
   } catch (error) {
-    // Somebody else's to decide, a file system that knows no modes, or gone by now.
+    // Ignores a file that another user owns, a file system without modes, and a file deleted meanwhile.
     if (!['EPERM', 'ENOTSUP', 'ENOSYS', 'ENOENT'].includes(String(getErrorCode(error)))) throw error
   }
 }
@@ -85,16 +88,16 @@ interface BackupSummary {
 }
 
 /**
- * Writes the whole database into one new file, as it is at one moment, while servers go on writing. The file has its name
- * only once it is complete, on the disk, and was read back.
- * @throws ConfigError when there is no database; Refusal when the file exists or cannot be written
+ * Writes a consistent snapshot of the SQLite database to a new file, while servers continue to write. The file gets its
+ * final name only once it is complete, flushed to disk and verified.
+ * @throws ConfigError when there is no database; `Refusal` when the target exists or cannot be written
  */
 export function backUpSqliteDatabase(file: string, target: string): BackupSummary {
   if (!existsSync(file)) throw new ConfigError([`DATA_DIR: there is no database ${file}, expects the folder of one`])
   if (existsSync(target)) throw targetExistsError(target)
   const tempFile = `${target}.${randomBytes(6).toString('hex')}.part`
   try {
-    // Made first, for this user alone; VACUUM INTO takes an empty file for a new one.
+    // Created first to give it a private mode; VACUUM INTO accepts an existing empty file.
     closeSync(openSync(tempFile, 'wx', PRIVATE_FILE_MODE))
     copyDatabase(file, tempFile)
     fsyncPath(tempFile)
@@ -136,7 +139,7 @@ function verifyBackup(tempFile: string): Pick<BackupSummary, 'accounts' | 'items
   }
 }
 
-/** Gives the draft its name, unless something has that name by now. */
+/** Gives the temporary file its final name, without overwriting a file that has appeared there meanwhile. */
 function moveIntoPlace(tempFile: string, target: string): void {
   try {
     linkSync(tempFile, target)
@@ -146,7 +149,7 @@ function moveIntoPlace(tempFile: string, target: string): void {
   }
 }
 
-/** A file's bytes, or a folder's names, onto the disk. */
+/** Flushes a file's contents, or a directory's entries, to disk. */
 function fsyncPath(path: string): void {
   const handle = openSync(path, 'r')
   try {

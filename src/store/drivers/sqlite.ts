@@ -19,8 +19,9 @@ interface SqliteOptions {
 }
 
 /**
- * The embedded database. Several servers may share the file: WAL lets reads go on beside a write, writes wait for each
- * other. Within this process writes go through one connection, one transaction at a time.
+ * Creates the dialect for the embedded SQLite database. Several servers may share the file: WAL lets reads run during a
+ * write, and writes wait for each other. Within this process writes go through one connection, one transaction at a
+ * time.
  * @throws ConfigError when the folder or file cannot be used
  */
 export function createSqliteDialect(options: SqliteOptions): Dialect {
@@ -88,7 +89,7 @@ export function createSqliteDialect(options: SqliteOptions): Dialect {
 
     findSlowNodes: async () => [],
     causalReads: { total: 0, ms: 0 },
-    // A file does not fall silent.
+    // A local file is never unresponsive.
     msSinceLastResponse: () => 0,
 
     gauges: () => ({ open: 2, idle: 2, waiting: 0, watching: 0 }),
@@ -127,12 +128,12 @@ const flavor: SqlFlavor<SqliteRemoteDatabase> = {
   },
   deleteWithLimit: (db, table, condition, limit) =>
     db.delete(table).where(sql`rowid in (select rowid from ${table} where ${condition} limit ${limit})`),
-  // Its transactions run one after the other.
+  // SQLite needs no row locks, as its write transactions run one at a time.
   forUpdate: select => select,
   toQuery: query => dialect.sqlToQuery(query)
 }
 
-/** A function that runs what it is given one after the other. */
+/** Returns a function that runs the tasks passed to it one at a time, in order. */
 function createSerialQueue() {
   let last: Promise<unknown> = Promise.resolve()
   return <R>(work: () => Promise<R>): Promise<R> => {

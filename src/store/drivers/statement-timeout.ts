@@ -1,8 +1,9 @@
 import { StatementTimeout } from '../pool/errors.ts'
 
 /**
- * What a driver answers, or StatementTimeout after `timeoutMs`; whatever it is busy with is then destroyed.
- * @param start asks the driver, and hands on what it says
+ * Turns a driver call into a promise. After `timeoutMs` it rejects with StatementTimeout and calls `destroy` to close
+ * the connection.
+ * @param start calls the driver and passes on its result or error
  */
 export function withStatementTimeout<R>(
   timeoutMs: number,
@@ -16,7 +17,8 @@ export function withStatementTimeout<R>(
       reject(new StatementTimeout(timeoutMs))
       destroy()
     }
-    // setImmediate lets an answer be read that arrived while this process was busy, so the node is not blamed for our delay.
+    // setImmediate lets a response be read that arrived while this process was busy, so the node is not blamed for our
+    // delay.
     const timer = setTimeout(() => setImmediate(onTimeout), timeoutMs)
     const settle = () => {
       isSettled = true

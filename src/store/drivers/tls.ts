@@ -4,13 +4,16 @@ import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { getRootCause } from '../errors.ts'
 import { NoConnection } from '../pool/errors.ts'
 
-/** Options of either driver. The files are read for each connection, as certificates are renewed. @throws NoConnection */
+/**
+ * Builds the TLS options for mysql2 or pg. The files are read for each connection, because certificates get renewed.
+ * @throws NoConnection if a file cannot be read
+ */
 export function buildTlsOptions(tls: DatabaseTlsConfig) {
   try {
     return {
       ...readTlsFiles(tls),
       rejectUnauthorized: tls.verify,
-      // The former is for mysql2; the latter for Node, to which pg passes it on.
+      // `verifyIdentity` is for mysql2; `checkServerIdentity` is for Node, to which pg passes it.
       verifyIdentity: tls.verifyHost,
       checkServerIdentity: tls.verifyHost ? checkServerIdentity : () => undefined
     }
@@ -19,10 +22,10 @@ export function buildTlsOptions(tls: DatabaseTlsConfig) {
   }
 }
 
-/** Neither driver has an error code for this. */
+/** Matches the message, because neither driver has an error code for a server without TLS. */
 const NO_TLS_PATTERN = /server does not support (?:SSL|secure) connection/i
 
-/** What `open` opens; where TLS is optional and the server has none, without it. */
+/** Connects with `open`. If TLS is optional and the server does not support it, connects again without TLS. */
 export async function withOptionalTls<C>(
   database: ServerDatabaseConfig,
   open: (database: ServerDatabaseConfig) => Promise<C>

@@ -7,14 +7,17 @@ import { loadMigrations, type Migration } from './files.ts'
 
 export type AppliedMigration = Pick<Migration, 'version' | 'name' | 'serves'>
 
-/** A schema as one release sees it. Several releases can serve on one: each migration says which. */
+/**
+ * The compatibility of the database schema with one release. Several releases can share a schema; each migration states
+ * which.
+ */
 export interface SchemaStatus {
-  /** 0: never migrated. */
+  /** The version of the latest applied migration; 0 if the database was never migrated. */
   found: number
   known: number
-  /** Why this release cannot serve on it, and what to do; undefined when it can. */
+  /** Why this release cannot run on the schema, and what to do about it; undefined if it can. */
   problem: string | undefined
-  /** The contract migrations that are not applied yet. */
+  /** The names of the contract migrations that are not applied yet. */
   pendingContracts: string[]
 }
 
@@ -38,7 +41,9 @@ export function evaluateSchemaStatus(
   }
 }
 
-/** Why this release is too old for the schema; undefined if every newer migration allows it. */
+/**
+ * Returns an error message if this release is too old for the schema, or undefined if every newer migration allows it.
+ */
 export function explainSchemaTooNew(
   known: readonly Migration[],
   applied: readonly AppliedMigration[],
@@ -52,7 +57,7 @@ export function explainSchemaTooNew(
   return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} supports ${serves}: use a newer carrinho than ${ownRelease}`
 }
 
-/** What another release applied, and this one does not know. */
+/** Returns the applied migrations that this release does not include, because another release applied them. */
 export const findUnknownMigrations = (
   known: readonly Migration[],
   applied: readonly AppliedMigration[]
@@ -61,7 +66,7 @@ export const findUnknownMigrations = (
 const getLatestVersion = (migrationList: readonly AppliedMigration[]) =>
   Math.max(0, ...migrationList.map(({ version }) => version))
 
-/** The schema in the database, as this release sees it. */
+/** Creates a function that reads the applied migrations and evaluates them for this release. */
 export function createSchemaStatusReader(dialect: Dialect): (db: Db) => Promise<SchemaStatus> {
   const known = loadMigrations(dialect.migrator.folder)
   const { version, name, serves } = migrations

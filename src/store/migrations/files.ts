@@ -7,17 +7,20 @@ const MIGRATIONS_DIR = resolveReleasePath('migrations')
 export interface Migration {
   version: number
   name: string
-  /** `expand`: this release needs it. `contract`: it takes away what this release, with or without it, does not use. */
+  /**
+   * `expand`: this release needs the migration. `contract`: it drops something unused, and this release works with or
+   * without it.
+   */
   kind: 'expand' | 'contract'
-  /** The oldest release that can serve on the schema after it; null: only releases that have this migration. */
+  /** The oldest release that can run on the schema after this migration; null means only releases that include it. */
   serves: string | null
   statements: string[]
 }
 
 /**
- * The migrations that this release knows for a database, in order: files named `0001-what-it-does.sql`, whose first comment
- * may hold the lines `-- contract` and `-- serves: 0.2.0`.
- * @throws Error for a file that says it wrongly
+ * Reads this release's migrations for one engine, in order. Files are named like `0001-what-it-does.sql`, and their
+ * first comment may contain the lines `-- contract` and `-- serves: 0.2.0`.
+ * @throws Error for a file with an invalid header
  */
 export function loadMigrations(folder: string): Migration[] {
   return readdirSync(join(MIGRATIONS_DIR, folder))

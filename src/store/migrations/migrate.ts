@@ -16,35 +16,35 @@ import { repairStuckLists } from './stuck-lists.ts'
 interface DeferredMigration {
   name: string
   serves: string
-  /** Who could not serve after it, as in `web01 (0.1.0)`. */
+  /** The running servers that are too old for this migration, as in `web01 (0.1.0)`. */
   servers: string[]
 }
 
 interface MigrationReport extends AdoptionReport {
-  /** What was mended before and after, as found. */
+  /** Descriptions of the schema problems that were repaired, before or after the migrations. */
   repaired: string[]
   applied: string[]
-  /** Lists that refused every change. */
+  /** The number of lists whose version counter was repaired. They had rejected every change. */
   repairedLists: number
-  /** Contract steps left for the next time, as servers of older releases were seen. */
+  /** Contract migrations left for a later run, because servers of older releases were seen recently. */
   deferred: DeferredMigration[]
-  /** Migrations that a newer release applied, and that allow this one. */
+  /** Migrations applied by a newer release that are compatible with this one. */
   newer: string[]
   version: number
 }
 
 /**
- * Brings the schema up to date, mends what is in the way of tables that were there before, and adopts accounts that were
- * put into `clientes` by other means. Takes nothing away that a server which was seen of late still needs. Safe to run from
- * several places at once, and again after being killed halfway.
- * @param say is told what it waits for, and who stops serving
- * @throws the database's error; Refusal, with nothing changed, when the schema has left this release behind or when something
- *   has to be done by hand first
+ * Brings the schema up to date, repairs pre-existing tables, and adopts accounts that were inserted into `clientes` by
+ * other means. Drops nothing that a recently seen server still needs. Safe to run concurrently, and again after an
+ * interruption.
+ * @param report receives messages about waiting for the lock, and about servers that will stop serving
+ * @throws the database's error; `Refusal`, with nothing changed, when the schema is too new for this release or needs a
+ * manual fix first
  */
 export async function migrate(dialect: Dialect, report: (line: string) => void = () => {}): Promise<MigrationReport> {
   const { migrator } = dialect
   const known = loadMigrations(migrator.folder)
-  // Before the lock, which takes a table in some databases.
+  // Checked before locking, because the lock creates a table on some engines.
   await migrator.withConnection(run => assertNoBlockers(dialect, run))
   return migrator.withMigrationLock(report, async run => {
     const alreadyApplied = await readApplied(dialect, run)
@@ -55,7 +55,7 @@ export async function migrate(dialect: Dialect, report: (line: string) => void =
     const isNewestRelease = newer.length === 0
     const repaired = isNewestRelease ? await applyRepairs(dialect, run) : []
     const { applied, deferred } = await applyMigrations(dialect, run, known, alreadyApplied, report)
-    // A migration that was killed halfway and run again may have changed what it made the first time.
+    // Rerunning an interrupted migration may have altered what its first run created.
     if (isNewestRelease && applied.length > 0) repaired.push(...(await applyRepairs(dialect, run)))
     const adoption = isNewestRelease
       ? await assignEmailKeys(dialect, run)
@@ -66,14 +66,17 @@ export async function migrate(dialect: Dialect, report: (line: string) => void =
   })
 }
 
-/** Makes the tables of an embedded database that has none yet: no server of another release can be on it. */
+/**
+ * Creates the tables of an embedded database that has none yet. This is safe, as no server of another release can be
+ * using it.
+ */
 export async function migrateIfEmptySqlite(dialect: Dialect): Promise<void> {
   if (dialect.engine !== 'sqlite') return
   const tables = await dialect.migrator.withConnection(run => run('select name from sqlite_master limit 1'))
   if (tables.length === 0) await migrate(dialect)
 }
 
-/** The migrations applied so far, by any release. Creates or completes their table first. */
+/** Returns the migrations applied so far, by any release. Creates or upgrades their table first. */
 async function readApplied({ migrator }: Dialect, run: RawQueryRunner): Promise<AppliedMigration[]> {
   await run(
     'create table if not exists schema_migrations (version integer not null primary key, name varchar(100) not null, applied_at bigint not null, serves varchar(64) null)'
@@ -106,7 +109,7 @@ async function applyMigrations(
     const servesSql = serves === null ? 'null' : `'${serves}'`
     const existing = alreadyApplied.find(other => other.version === version)
     if (existing) {
-      // Applied before a migration said whom it serves, or by a release that said it wrongly.
+      // Corrects a row that was written before `serves` existed, or by a release with a wrong value.
       if (existing.serves !== serves)
         await run(`update schema_migrations set serves = ${servesSql} where version = ${version}`)
       continue
@@ -122,7 +125,7 @@ async function applyMigrations(
       )
     }
     for (const statement of statements) await run(statement)
-    // Every part is ours: a number, a name and a release from a file, and the clock.
+    // Safe to interpolate: the version, name and release come from our own file, and the time from the clock.
     await run(
       `insert into schema_migrations (version, name, applied_at, serves) values (${version}, '${name}', ${Date.now()}, ${servesSql})`
     )
@@ -131,13 +134,13 @@ async function applyMigrations(
   return { applied, deferred }
 }
 
-/** The servers that were seen of late and are older than a release, as in `web01 (0.1.0)`. */
+/** Lists the recently seen servers that are older than `minRelease`, as in `web01 (0.1.0)`. */
 async function findOlderServers(
   { engine, migrator }: Dialect,
   run: RawQueryRunner,
   minRelease: string
 ): Promise<string[]> {
-  // The first steps of all come before there are servers.
+  // The first migrations run before the `servers` table exists.
   if ((await migrator.listColumns(run, 'servers')).length === 0) return []
   const rows = await run(
     `select name, release_version from servers where seen_at >= ${Date.now() - getHeartbeatTimeoutMs(engine)} order by name, id`
@@ -147,7 +150,7 @@ async function findOlderServers(
     .map(([name, serverRelease]) => `${name} (${serverRelease})`)
 }
 
-/** What is in the way of using this database, and what `migrate` would mend; reads only. */
+/** Reports the schema problems that block using this database, and those that `migrate` would repair. Read-only. */
 export const inspectSchema = (dialect: Dialect): Promise<SchemaInspection> =>
   dialect.migrator.withConnection(run => dialect.migrator.inspectSchema(run))
 

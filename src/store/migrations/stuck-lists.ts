@@ -4,9 +4,9 @@ const IS_STUCK_SQL =
   'exists (select 1 from changes where changes.list_id = lists.id and changes.version = lists.version + 1)'
 
 /**
- * How many lists refuse every change: the table of changes has the number after the list's own, so that the next change would need
- * a number that is taken. Galera leaves such a list when it rolls a transaction back without saying so and then commits the
- * transaction's last statement alone. This release lets neither happen, older ones did.
+ * Counts the lists that reject every change, because `changes` already has a row with the list's next version. Galera
+ * causes this when it silently rolls a transaction back and then commits the transaction's last statement alone. This
+ * release prevents both; older ones did not.
  */
 export async function countStuckLists(run: RawQueryRunner): Promise<number> {
   const [row] = await run(`select count(*) from lists where ${IS_STUCK_SQL}`)
@@ -14,16 +14,16 @@ export async function countStuckLists(run: RawQueryRunner): Promise<number> {
 }
 
 /**
- * Raises each stuck list's version to that of its last change. It goes by id, one at a time: an update that searched for them would
- * lock every list, and Galera would abort it for anybody's change.
- * @returns how many there were
+ * Raises each stuck list's version to that of its last change. Lists are updated one at a time by id: an update that
+ * searched for them would lock every list, and Galera would abort it for any concurrent change.
+ * @returns the number of stuck lists
  */
 export async function repairStuckLists({ classifyError }: Dialect, run: RawQueryRunner): Promise<number> {
   const stuck = await run(`select id from lists where ${IS_STUCK_SQL}`)
   for (const [id] of stuck) {
     const [last] = await run(`select max(version) from changes where list_id = ${Number(id)}`)
     const update = `update lists set version = ${Number(last?.[0])} where id = ${Number(id)} and version < ${Number(last?.[0])}`
-    // Galera may abort it, and it is then run once more.
+    // Galera may abort the update, so it is retried once.
     await run(update).catch(error => {
       if (classifyError(error) !== 'retryable') throw error
       return run(update)

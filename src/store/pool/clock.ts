@@ -1,13 +1,13 @@
-/** The time, and what happens later. Tests hand in one that they move on themselves. */
+/** A source of time and timers. Tests inject one that they advance manually. */
 export interface Clock {
-  /** Milliseconds from some fixed point, never set back. */
+  /** Returns monotonic milliseconds since an arbitrary origin. */
   now(): number
   after(ms: number, callback: () => void): Timer
 }
 
 export interface Timer {
   cancel(): void
-  /** The process need not stay for it. */
+  /** Lets the process exit while the timer is pending. */
   unref(): Timer
 }
 

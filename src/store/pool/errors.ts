@@ -1,4 +1,7 @@
-/** No connection could be had: refused, timed out, or none free in time. Nothing was sent. */
+/**
+ * No database connection was available: it was refused, timed out, or none became free in time. The statement was not
+ * sent.
+ */
 export class NoConnection extends Error {
   readonly reason: 'connect' | 'queue' | 'closed'
 
@@ -9,7 +12,7 @@ export class NoConnection extends Error {
   }
 }
 
-/** The node did not answer a statement in time; its connection was destroyed. */
+/** The database node did not respond to a statement in time, and its connection was destroyed. */
 export class StatementTimeout extends Error {
   constructor(ms: number) {
     super(`no response within ${Math.round(ms)} ms`)
@@ -17,7 +20,7 @@ export class StatementTimeout extends Error {
   }
 }
 
-/** The connection broke under a statement: it may have been carried out. */
+/** The connection broke while a statement was in flight, so the statement may have been executed. */
 export class ConnectionLost extends Error {
   constructor(cause: unknown) {
     super(cause instanceof Error ? cause.message : 'connection lost', { cause })

@@ -6,22 +6,22 @@ interface NodeMonitorOptions<C extends PoolConnection> {
   clock: Clock
   intervalMs: number
   timeoutMs: number
-  /** Takes an idle connection to a wanted node out of the pool, for the watch to keep. */
+  /** Removes an idle connection to a matching node from the pool, for the monitor to keep. */
   takeIdleConnection(matchesNode: (node: string) => boolean): C | undefined
-  /** The clock's time at which the node last answered on another connection. */
+  /** Returns the clock time at which the node last responded on another connection. */
   getLastResponseAt(node: string): number
-  /** The node gave a sign of life. */
+  /** Called when a node has responded to a ping. */
   onHeartbeat(): void
-  /** The watch's own connection to the node broke. */
+  /** Called when the monitor's own connection to the node has broken. */
   onConnectionLost(node: string): void
-  /** The node no longer answers, on any connection. */
+  /** Called when the node no longer responds on any connection. */
   onUnresponsive(node: string): void
 }
 
 /**
- * Keeps one connection to each node aside and asks on it, over and over, for a sign of life. Only so can a node that is dead be
- * told from one that takes its time: behind a balancer a new connection leads anywhere, and on a busy connection nothing can
- * be asked. A node is silent when the question got no answer and no other connection to it has had one lately either.
+ * Pings each database node regularly on a dedicated connection. Only this distinguishes a dead node from a slow one:
+ * behind a load balancer a new connection may reach any node, and a busy connection cannot be pinged. A node is
+ * unresponsive when a ping times out and no other connection to it has had a recent response.
  */
 export class NodeMonitor<C extends PoolConnection> {
   readonly #options: NodeMonitorOptions<C>
@@ -33,7 +33,7 @@ export class NodeMonitor<C extends PoolConnection> {
     this.#options = options
   }
 
-  /** How many nodes it watches. */
+  /** The number of monitored nodes. */
   get size(): number {
     return this.#connections.size
   }

@@ -4,16 +4,18 @@ import type { PoolConnection } from './types.ts'
 interface ConnectionOpenerOptions<C extends PoolConnection> {
   clock: Clock
   connect(): Promise<C>
-  /** After so long another connection is asked for beside one that is still to come: it may lead to another node. */
+  /**
+   * A connection attempt is late after this long, and another is started beside it, which may reach a different node.
+   */
   lateAfterMs: number
-  /** Callers that wait for a connection now. */
+  /** Returns the number of callers that are waiting for a connection. */
   countWaiters(): number
-  /** The pool has fewer than it keeps open for itself. */
+  /** Whether the pool has fewer connections than its minimum size. */
   isBelowMinimum(): boolean
-  /** The pool may hold one more than it has and will get. */
+  /** Whether the pool may open another connection, counting those still connecting. */
   hasCapacity(): boolean
   onOpened(connection: C): void
-  /** `stillToCome` others are being opened. */
+  /** Called when an attempt fails. `pendingCount` other attempts are still in progress. */
   onFailed(error: unknown, pendingCount: number): void
 }
 
@@ -23,19 +25,19 @@ const LATE_FACTOR = 5
 const INITIAL_LATE_FACTOR = 4
 
 /**
- * Decides when a pool opens connections: one for each waiting caller as far as there is room, and those that it always keeps. While
- * connections are late or refused it opens one at a time, and only for callers. After refusals it also backs off, so as not to swamp a
- * database that is starting, or a pgpool that forks for each connection.
+ * Decides when a pool opens connections: one for each waiting caller, up to the pool's size, and enough to reach its
+ * minimum. While attempts are late or failing it opens one at a time, and only for callers. After failures it also
+ * backs off, so as not to overload a database that is starting, or a pgpool that forks for each connection.
  */
 export class ConnectionOpener<C extends PoolConnection> {
   readonly #options: ConnectionOpenerOptions<C>
   /** How many connections are being opened. A late one moves from this count to `#late`. */
   #opening = 0
   readonly #late = new Set<object>()
-  /** Connections in a row that could not be had, and the time until the next is tried. */
+  /** The number of failed attempts in a row, which determines the backoff. */
   #consecutiveFailures = 0
   #backoffTimer: Timer | undefined
-  /** What opening a connection takes, as a sliding mean. */
+  /** The moving average of the time needed to open a connection. */
   #averageConnectMs: number | undefined
   #stopped = false
 
@@ -43,12 +45,15 @@ export class ConnectionOpener<C extends PoolConnection> {
     this.#options = options
   }
 
-  /** Connections on their way, without those that are late. */
+  /** The number of connection attempts in progress, not counting late ones. */
   get opening(): number {
     return this.#opening
   }
 
-  /** Call it when a caller begins to wait, and when a connection was lost. */
+  /**
+   * Starts any connection attempts that are needed. Call it when a caller begins to wait, and when a connection is
+   * lost.
+   */
   openAsNeeded(): void {
     if (this.#backoffTimer !== undefined) return
     const { countWaiters, isBelowMinimum, hasCapacity } = this.#options
@@ -57,7 +62,7 @@ export class ConnectionOpener<C extends PoolConnection> {
     while (!this.#stopped && hasCapacity() && (this.#opening < count || (!isDegraded && isBelowMinimum()))) this.#open()
   }
 
-  /** Opens no more. What is on its way still arrives. */
+  /** Stops opening connections. Attempts in progress still complete. */
   stop(): void {
     this.#stopped = true
     this.#backoffTimer?.cancel()
@@ -88,7 +93,7 @@ export class ConnectionOpener<C extends PoolConnection> {
         const elapsedMs = clock.now() - startedAt
         this.#averageConnectMs =
           this.#averageConnectMs === undefined ? elapsedMs : 0.8 * this.#averageConnectMs + 0.2 * elapsedMs
-        // The way is open again: those that are late need not hold anybody up.
+        // Connecting works again, so late attempts need no longer limit new ones.
         this.#late.clear()
         this.#consecutiveFailures = 0
         this.#backoffTimer?.cancel()
@@ -105,7 +110,7 @@ export class ConnectionOpener<C extends PoolConnection> {
     )
   }
 
-  /** After a connection was refused, the next is tried a little later. */
+  /** Delays the next attempt after a failure, with exponential backoff and jitter. */
   #backOff(): void {
     this.#consecutiveFailures++
     const backoffMs = Math.min(MAX_BACKOFF_MS, INITIAL_BACKOFF_MS * 2 ** (this.#consecutiveFailures - 1))
@@ -119,8 +124,8 @@ export class ConnectionOpener<C extends PoolConnection> {
   }
 
   /**
-   * Several times what a connection usually takes: on a busy machine all are slow, and opening more would make it worse. Until the
-   * first has opened, a fixed longer time is used.
+   * Returns the time after which an attempt is late: several times the average, because on a busy machine all attempts
+   * are slow, and opening more would make it worse. Until the first connection has opened, a fixed longer time is used.
    */
   #lateAfterMs(): number {
     const { lateAfterMs } = this.#options

@@ -7,44 +7,51 @@ import type { AcquireOrigin, PoolConnection, PoolEvents, PoolGauges } from './ty
 export interface ConnectionPoolOptions<C extends PoolConnection = PoolConnection> {
   connect(): Promise<C>
   events: PoolEvents
-  /** Connections at most. */
+  /** The maximum number of connections. */
   maxSize: number
-  /** Connections that are kept once one could be had: two lead to two nodes, whatever the load, when a balancer is between. */
+  /**
+   * The number of connections kept open after the first succeeds. Behind a load balancer, two reach two nodes whatever
+   * the load.
+   */
   minSize: number
-  /** Callers that may wait at most; the next one is refused at once. */
+  /** The maximum number of waiting callers; any more are rejected at once. */
   queueLimit: number
-  /** A connection idle for longer is asked before it is handed out. */
+  /** A connection that has been idle for longer is pinged before it is handed out. */
   checkAfterIdleMs: number
-  /** How long that question may take. */
+  /** The timeout of the ping before a connection is handed out. */
   checkTimeoutMs: number
-  /** After so long another connection is asked for beside one that is still to come: it may lead to another node. */
+  /**
+   * A connection attempt is late after this long, and another is started beside it, which may reach a different node.
+   */
   lateAfterMs: number
-  /** How often each node is asked for a sign of life, on a connection that is kept for this. */
+  /** How often each node is pinged, on a dedicated connection. */
   heartbeatIntervalMs: number
-  /** A node that says nothing for so long, on any connection, is given up. Its connections are destroyed, busy or not. */
+  /**
+   * A node that responds on no connection for this long is considered dead. Its connections are destroyed, busy or not.
+   */
   unresponsiveAfterMs: number
   /**
-   * A connection older than about this, give or take a quarter, is closed when it comes back: not all of them at one moment. A
-   * balancer shares out new connections only, so it is also how long a node that returned waits for its share.
+   * A connection older than this is closed on release; 25% of jitter keeps them from all closing at once. A load
+   * balancer distributes only new connections, so this is also how long a recovered node waits for its share.
    */
   maxAgeMs: number
-  /** For tests; the real one when left out. */
+  /** Injected by tests; defaults to the real clock. */
   clock?: Clock
 }
 
 interface Slot<C extends PoolConnection> {
   connection: C
-  /** The clock's time from which on it is closed when it comes back. */
+  /** The clock time after which the connection is closed on release. */
   expiresAt: number
   idleSince: number
-  /** The pool's count of disturbances when this connection was last known good. */
+  /** The pool's failure count when this connection was last known to work. */
   verifiedAtFailureCount: number
-  /** The node was given up while this connection was in use. */
+  /** The node was found unresponsive while this connection was in use. */
   isNodeUnresponsive: boolean
 }
 
 const WAIT_GRANULARITY_MS = 50
-/** With less time than this a connection is not asked for a sign of life: the answer would say nothing about it. */
+/** With less time left than this, a connection is not pinged: a timeout would prove nothing about it. */
 const MIN_CHECK_MS = 50
 
 interface Waiter<C extends PoolConnection> {
@@ -54,10 +61,12 @@ interface Waiter<C extends PoolConnection> {
 }
 
 /**
- * A pool for a cluster that falls apart. What the drivers' own pools leave out: every wait has a deadline, the queue has
- * a limit, a connection that was idle for a while or that lived through another connection's loss is asked before it is used, connections
- * are used in turn (so that each node behind a balancer answers its share), a connection in doubt is destroyed, never handed
- * back, and whoever waits on a node that fell silent is told within a second.
+ * A database connection pool for a cluster whose nodes fail. Unlike the drivers' own pools:
+ * - every wait has a deadline, and the queue has a limit;
+ * - a connection is pinged before use if it was idle for a while, or if another connection has failed since;
+ * - connections are used in rotation, so that each node behind a load balancer gets its share;
+ * - a suspect connection is destroyed, never reused;
+ * - callers waiting on an unresponsive node fail within a second.
  */
 export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   readonly #options: ConnectionPoolOptions<C>
@@ -68,9 +77,9 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   readonly #monitor: NodeMonitor<C>
   readonly #opener: ConnectionOpener<C>
   #failureCount = 0
-  /** The clock's time at which any node last did what it was asked. */
+  /** The clock time of the last successful response from any node. */
   #lastResponseAt = Number.NEGATIVE_INFINITY
-  /** Why the last connection could not be had; none since one could. */
+  /** The error of the last connection attempt; undefined if that succeeded. */
   #lastConnectError: unknown
   #closed = false
   #onDrained: (() => void) | undefined
@@ -115,12 +124,15 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     }
   }
 
-  /** Milliseconds since any node was last heard of; infinite before the first. */
+  /** Returns the milliseconds since any node last responded; Infinity before the first response. */
   msSinceLastResponse(): number {
     return this.#clock.now() - this.#lastResponseAt
   }
 
-  /** A connection that is idle and trusted, without waiting, to `node` if there is one; else undefined. As `acquire` otherwise. */
+  /**
+   * Like `acquire`, but never waits: returns an idle connection, preferably to `node`, or undefined if there is none or
+   * it needs a ping first.
+   */
   tryAcquire(node?: string): C | undefined {
     const index = node === undefined ? -1 : this.#idle.findLastIndex(({ connection }) => connection.node === node)
     const slot = this.#idle[Math.max(0, index)]
@@ -131,9 +143,9 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   }
 
   /**
-   * A connection that was good a moment ago. Give it back with `release` or `discard`.
-   * @param deadline by the clock, which is `performance.now()`, after which the caller no longer wants it
-   * @throws NoConnection when none could be had by then
+   * Returns a connection that was recently known to work. The caller must pass it to `release` or `discard`.
+   * @param deadline the clock time (`performance.now()`) at which to stop waiting
+   * @throws NoConnection if none is available by then
    */
   async acquire(deadline: number, origin?: AcquireOrigin): Promise<C> {
     let hadCheckTimeout = false
@@ -144,18 +156,18 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
       if (this.#isTrusted(slot)) return slot.connection
       const remainingMs = deadline - this.#clock.now()
       if (remainingMs < MIN_CHECK_MS) {
-        // Too late to learn anything about the connection: the caller has no time left, the next one may.
+        // Too little time is left to check the connection, so it goes to the next caller.
         this.#handOver(slot)
         throw this.#timeoutError()
       }
       const result = await this.#check(slot, remainingMs, origin)
       if (result === 'sound') return slot.connection
-      // One such wait is enough: the next connection may be as dead, a new one is not.
+      // After one timeout, skip unverified connections: the next may be dead too, but a new one is not.
       if (result === 'silent') hadCheckTimeout = true
     }
   }
 
-  /** The connection did what it was asked: it goes to the back of the line. */
+  /** Returns a working connection to the pool, where it goes to the end of the idle queue. */
   release(connection: C): void {
     const slot = this.#busy.get(connection)
     if (!slot) return
@@ -172,7 +184,10 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     }
   }
 
-  /** The connection is in doubt, or old: it is destroyed. When in doubt, so is the trust in its idle siblings. */
+  /**
+   * Destroys a connection that is suspect or too old. Unless the reason is `age`, all idle connections are pinged
+   * before their next use.
+   */
   discard(connection: C, reason: string, origin?: AcquireOrigin): void {
     const slot = this.#busy.get(connection)
     if (!slot) return
@@ -184,7 +199,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     this.#notifyIfDrained()
   }
 
-  /** Refuses new callers, waits for the busy connections at most `waitMs`, closes everything. */
+  /** Rejects new callers, waits up to `waitMs` for the busy connections, and then closes all connections. */
   async close(waitMs: number): Promise<void> {
     this.#closed = true
     this.#monitor.stop()
@@ -244,7 +259,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     } catch (error) {
       this.#options.events.connectionChecked('failed')
       this.discard(slot.connection, 'check', origin)
-      // A caller in a hurry did not wait long enough to call the node silent.
+      // A timeout shortened by the caller's deadline does not show that the node is unresponsive.
       if (!(error instanceof StatementTimeout) || remainingMs < this.#options.checkTimeoutMs) return 'lost'
       this.#dropIdle(other => other.connection.node === slot.connection.node && other.idleSince < startedAt, 'check')
       return 'silent'
@@ -273,12 +288,12 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     })
   }
 
-  /** Tells why none could be opened, where that is known. */
+  /** Creates the error for a missed deadline, with the last connection error, if any, as its cause. */
   #timeoutError(): NoConnection {
     return new NoConnection('queue', 'no free connection in time', { cause: this.#lastConnectError })
   }
 
-  /** Open, and on their way. */
+  /** Counts open connections and those still connecting. */
   #total(): number {
     return this.#busy.size + this.#idle.length + this.#opener.opening
   }
@@ -287,7 +302,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     return this.#total() < this.#options.maxSize
   }
 
-  /** Fails the longest-waiting caller, unless enough connections are still on their way for all. */
+  /** Fails the longest-waiting caller, unless enough attempts are still in progress for all callers. */
   #onConnectFailed(error: unknown, pendingCount: number): void {
     this.#failureCount++
     this.#lastConnectError = error
@@ -298,13 +313,13 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     )
   }
 
-  /** Whoever waited longest gets it, or a connection that came free meanwhile. */
+  /** Adds a new connection to the pool, and gives it to the longest-waiting caller if there is one. */
   #onOpened(connection: C): void {
     const { events, maxAgeMs } = this.#options
     events.connectionOpened(connection.node)
     this.#lastResponseAt = this.#clock.now()
     this.#lastConnectError = undefined
-    // One that was late may find its place taken.
+    // The pool may have filled up while a late attempt was connecting.
     if (this.#closed || this.#busy.size + this.#idle.length >= this.#options.maxSize) {
       connection.destroy()
       events.connectionDiscarded('surplus', connection.node, undefined)
@@ -325,11 +340,11 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     this.#monitor.start()
   }
 
-  /** Gives the connection to the longest-waiting caller, or puts it at the end of the idle ones. */
+  /** Gives the connection to the longest-waiting caller, or puts it at the end of the idle queue. */
   #handOver(slot: Slot<C>): void {
     const waiter = this.#nextWaiter()
     if (waiter) {
-      waiter.resolve(slot) // stays counted as busy, so that nobody opens one in its place
+      waiter.resolve(slot) // stays counted as busy, so that no replacement is opened
     } else {
       this.#busy.delete(slot.connection)
       this.#idle.push(slot)
@@ -346,7 +361,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     this.#opener.openAsNeeded()
   }
 
-  /** Takes an idle connection out of the pool for good. */
+  /** Removes an idle connection from the pool permanently, for the node monitor. */
   #takeForMonitor(matchesNode: (node: string) => boolean): C | undefined {
     const index = this.#idle.findIndex(({ connection }) => matchesNode(connection.node) && !connection.isClosed())
     if (index === -1) return undefined
@@ -355,7 +370,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     return slot?.connection
   }
 
-  /** When a connection to this node last did what it was asked. */
+  /** Returns the clock time of the last successful response on any pooled connection to this node. */
   #getLastResponseAt(node: string): number {
     let latest = Number.NEGATIVE_INFINITY
     for (const slot of [...this.#idle, ...this.#busy.values()]) {
@@ -364,14 +379,14 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     return latest
   }
 
-  /** Destroys all connections to a silent node, so that their callers fail now and not at their deadlines. */
+  /** Destroys all connections to an unresponsive node, so that their callers fail now and not at their deadlines. */
   #dropNode(node: string): void {
     this.#options.events.nodeUnresponsive(node)
     this.#dropIdle(slot => slot.connection.node === node, 'silent')
     for (const slot of this.#busy.values()) {
       if (slot.connection.node !== node) continue
       slot.isNodeUnresponsive = true
-      slot.connection.destroy() // its statement fails, and who sent it discards it
+      slot.connection.destroy() // its statement fails, and the caller then discards it
     }
   }
 

@@ -1,18 +1,21 @@
-/** One connection to a database node, as the pool sees it. */
+/** A connection to a database node, reduced to what the pool needs. */
 export interface PoolConnection {
-  /** The node at the other end, as it names itself. */
+  /** The name that the connected node reports for itself. */
   readonly node: string
-  /** Asks for a sign of life. @throws StatementTimeout after `timeoutMs`, else the driver's error; it is then destroyed */
+  /**
+   * Pings the node.
+   * @throws StatementTimeout after `timeoutMs`, or the driver's error; the connection is then destroyed
+   */
   check(timeoutMs: number): Promise<void>
-  /** Closed, broken or destroyed. */
+  /** Whether the connection is closed, broken or destroyed. */
   isClosed(): boolean
-  /** Ends it at once, whatever it is doing; an open transaction is rolled back by the server. */
+  /** Closes the connection at once, even during a statement. The server rolls back any open transaction. */
   destroy(): void
-  /** Called once when the connection breaks while idle. */
+  /** Registers a listener that is called once if the connection breaks while idle. */
   onClose(listener: () => void): void
 }
 
-/** The request or job that wants a connection. The pool only passes it on to its events. */
+/** The request or job that is acquiring a connection. The pool only passes it on to its events. */
 export interface AcquireOrigin {
   readonly requestId: string | undefined
   readonly job: string | undefined
@@ -20,11 +23,11 @@ export interface AcquireOrigin {
 
 export interface PoolEvents {
   connectionOpened(node: string): void
-  /** `asker` is undefined for what the pool found out by itself. */
+  /** `origin` is undefined if the pool discarded the connection on its own. */
   connectionDiscarded(reason: string, node: string, origin: AcquireOrigin | undefined): void
-  /** A connection was asked for a sign of life before it was handed out. */
+  /** A connection was pinged before it was handed out. */
   connectionChecked(result: 'ok' | 'failed'): void
-  /** A node stopped answering; every connection to it was given up. */
+  /** A node stopped responding, and all connections to it were destroyed. */
   nodeUnresponsive(node: string): void
 }
 
@@ -32,6 +35,6 @@ export interface PoolGauges {
   open: number
   idle: number
   waiting: number
-  /** Connections beside the pool's, one a node, on which only signs of life are asked for. */
+  /** The number of dedicated heartbeat connections, one per node. They are not included in `open`. */
   watching: number
 }

@@ -22,7 +22,7 @@ export interface DeviceOptions {
 }
 
 export class Tab {
-  /** Undefined while the tab is empty or shows the browser's own error page. */
+  /** The current page; undefined while the tab is empty or shows the browser's own error page. */
   page?: Page
   /** The URL that the tab is loading. */
   target?: string
@@ -33,7 +33,7 @@ export class Tab {
     this.device = device
   }
 
-  /** The current page goes on running until the response arrives. */
+  /** Loads a URL. The current page keeps running until the response arrives. */
   async navigate(request: HttpRequest): Promise<void> {
     const { device } = this
     const { worker, network } = device
@@ -71,7 +71,7 @@ export class Tab {
   }
 }
 
-/** A phone with a browser. One of its tabs is visible. */
+/** A simulated phone with a browser that has two tabs, one of which is visible. */
 export class Device implements PageHost {
   readonly options: DeviceOptions
   readonly clock: VirtualClock

@@ -7,7 +7,7 @@ const HEARTBEAT_INTERVAL_MS = 3_000
 export const EVENT_SOURCE_CLOSED = 2
 
 /**
- * Stands in for the stream `/eventos`, whose server side runs on real timers. It sends the same events, from the JSON form of
+ * Replaces the `/eventos` stream, whose server side runs on real timers. It emits the same events from the JSON form of
  * that route, which it requests whenever `writeCount` has changed.
  */
 export class FakeEventSource extends EventTarget {
@@ -39,7 +39,7 @@ export class FakeEventSource extends EventTarget {
     const response = await this.network.fetch(request).catch(() => undefined)
     if (this.readyState === EVENT_SOURCE_CLOSED || !this.realm.isAlive) return
     if (response?.ok && response.content.startsWith('{"lists"')) return this.emitChanges(response)
-    // A browser reconnects after a network error, but not after a response that is no stream.
+    // A browser reconnects after a network error, but not after a response that is not an event stream.
     if (response) this.close()
     this.versions = undefined
     this.dispatchEvent(new Event('error'))

@@ -3,7 +3,7 @@ interface LockRequest {
   grant(): void
 }
 
-/** Web Locks for a single exclusive lock. The first request in the queue holds it. */
+/** Implements Web Locks for a single exclusive lock. The first request in the queue holds it. */
 export class FakeLockManager {
   private queue: LockRequest[] = []
 

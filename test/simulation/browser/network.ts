@@ -7,7 +7,7 @@ const json = { 'content-type': 'application/json' }
 const cdn = { 'x-served-by': 'cache-lis1490045-LIS' }
 const LOGIN_PAGE = '<!doctype html><title>Single sign-on</title><body><form><input name="user"></form>'
 
-/** What a proxy returns in place of the application. */
+/** The responses that a proxy returns in place of the application. */
 const PROXY_RESPONSES = {
   'proxy 404': () => new HttpResponse('404 page not found', { status: 404 }),
   'proxy 502': () => new HttpResponse('<h1>Bad Gateway</h1>', { status: 502, headers: html }),
@@ -27,11 +27,14 @@ export const NETWORK_FAULTS = [
 export type NetworkMode = 'online' | (typeof NETWORK_FAULTS)[number]
 
 export interface SimulatedServer {
-  /** `onDelivery` is called if the response reaches the device. */
+  /** Handles a request. The returned `onDelivery` is called if the response reaches the device. */
   handle(request: HttpRequest, cookie: string): Promise<{ response: HttpResponse; onDelivery(): void }>
 }
 
-/** One device's connection. The mode applies to a request and to its response separately, at the time that each travels. */
+/**
+ * A device's network connection. The mode applies to a request and to its response separately, at the time that each
+ * travels.
+ */
 export class Network {
   mode: NetworkMode = 'online'
   readonly cookies = new CookieJar()
@@ -46,7 +49,7 @@ export class Network {
     this.server = server
   }
 
-  /** Follows redirects, except for a navigation. */
+  /** Sends a request. It follows redirects, except for a navigation. */
   async fetch(request: HttpRequest): Promise<HttpResponse> {
     const response = await this.exchange(request)
     const { location } = response

@@ -7,7 +7,7 @@ import type { ServiceWorkerHost } from './worker.ts'
 
 export interface PageHost extends DevicePlatform {
   readonly network: Network
-  /** Undefined on plain HTTP. */
+  /** The device's service worker; undefined on plain HTTP. */
   readonly worker: ServiceWorkerHost | undefined
   writeCount(): number
   reportError(error: unknown): void
@@ -17,20 +17,20 @@ interface PageOptions {
   url: string
   html: string
   requestedAt: number
-  /** The service worker handled the navigation. */
+  /** True if the service worker handled the navigation. */
   isControlled: boolean
   isHidden(): boolean
   navigate(request: HttpRequest): void
   onKilled(): void
 }
 
-/** One loaded document, in jsdom, with its scripts. */
+/** A document loaded in jsdom, with its scripts. */
 export class Page {
   readonly window: DOMWindow
   readonly document: Document
   readonly realm: Realm
   readonly url: URL
-  /** When the page's script ran; undefined if it has not loaded. */
+  /** The virtual time at which the page's script ran; undefined if it has not loaded. */
   startedAt?: number
   private isControlled: boolean
   private readonly host: PageHost

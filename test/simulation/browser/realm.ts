@@ -6,11 +6,11 @@ import type { Random } from '../random.ts'
 import type { FakeLockManager } from './locks.ts'
 import type { DeviceStorage } from './storage.ts'
 
-/** What the tabs and the worker of one device share. */
+/** The resources that the tabs and the service worker of one device share. */
 export interface DevicePlatform {
   readonly clock: VirtualClock
   readonly storage: DeviceStorage
-  /** Undefined on plain HTTP. */
+  /** The device's Web Locks; undefined on plain HTTP. */
   readonly locks: FakeLockManager | undefined
   readonly realms: Set<Realm>
   random(): Random
@@ -38,7 +38,7 @@ const indexedDbClasses = Object.fromEntries(Object.entries(fake).filter(([name])
  */
 export class Realm {
   isAlive = true
-  /** The random bytes that scripts drew, as hexadecimal. Each is an idempotency key. */
+  /** The random bytes that scripts have generated, in hexadecimal. Each value is an idempotency key. */
   readonly generatedKeys: string[] = []
   readonly globals: Record<string, unknown>
   private readonly platform: DevicePlatform
@@ -121,7 +121,7 @@ export class Realm {
     })
   }
 
-  /** Kills this realm after it has begun so many more network and storage operations. */
+  /** Kills this realm after it has started this many more network and storage operations. */
   killAfter(operations: number): void {
     this.operationsLeft = operations
     if (operations === 0) this.kill()

@@ -3,7 +3,7 @@ import { type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
 
 export type StorageMode = 'working' | 'failing' | 'full'
 
-/** Called before each operation. It returns false once the tab or worker is dead. */
+/** Called before each operation. Returns false once the tab or worker is dead. */
 type Checkpoint = () => boolean
 type CacheKey = HttpRequest | string
 
@@ -20,13 +20,13 @@ const withoutQuery = (url: string): string => url.replace(/\?.*/, '')
 /** A device's IndexedDB and Cache Storage. */
 export class DeviceStorage {
   mode: StorageMode = 'working'
-  /** When a record with this `key` was first committed. */
+  /** For each record's `key`, the time at which it was first committed. */
   readonly storedAt = new Map<string, number>()
   readonly caches = new Map<string, Map<string, HttpResponse>>()
   private factory = new fake.IDBFactory()
   private connections: IDBDatabase[] = []
 
-  /** Safari does this to pages in the background. */
+  /** Closes all IndexedDB connections, as Safari does to pages in the background. */
   closeConnections(): void {
     for (const connection of this.connections.splice(0)) connection.close()
   }

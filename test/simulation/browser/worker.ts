@@ -37,7 +37,7 @@ export class ServiceWorkerHost {
     this.isSyncRegistered = true
   }
 
-  /** Fires Background Sync, if a page asked for it. It stays registered until the worker succeeds. */
+  /** Fires Background Sync if a page has registered it. It stays registered until the worker succeeds. */
   sync(): void {
     if (!this.isSyncRegistered || !this.isActive) return
     void this.dispatch('sync').then(isDone => {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { getClientNetwork } from '../../../src/http/request/client-network.ts'
 import { fc } from '../../helper/fast-check.ts'
 
-test('an IPv4 address is counted as it is, in whatever clothes it comes', () => {
+test('getClientNetwork returns the IPv4 address for plain, IPv4-mapped and NAT64 addresses', () => {
   for (const address of [
     '192.0.2.7',
     '::ffff:192.0.2.7',
@@ -18,7 +18,7 @@ test('an IPv4 address is counted as it is, in whatever clothes it comes', () => 
   assert.notEqual(getClientNetwork('::ffff:192.0.2.7'), getClientNetwork('::ffff:192.0.2.8'))
 })
 
-test('all addresses of one /64 are one, however they are written', () => {
+test('getClientNetwork maps all addresses of one IPv6 /64 to one network, in any notation', () => {
   const network = getClientNetwork('2001:db8:0:1::1')
   for (const address of [
     '2001:db8:0:1:ffff:ffff:ffff:ffff',
@@ -33,7 +33,7 @@ test('all addresses of one /64 are one, however they are written', () => {
   assert.equal(getClientNetwork('fe80::1%eth0'), getClientNetwork('fe80::2'))
 })
 
-test('whatever the last half of an IPv6 address is, its network is the same, and no other first half has it', () => {
+test('getClientNetwork depends only on the first 64 bits of an IPv6 address, and distinguishes adjacent prefixes', () => {
   const group = fc.integer({ min: 0, max: 0xffff })
   const half = fc.tuple(group, group, group, group)
   const format = (groups: number[]) => groups.map(value => value.toString(16)).join(':')
@@ -49,6 +49,6 @@ test('whatever the last half of an IPv6 address is, its network is the same, and
   )
 })
 
-test('what is no address is counted as it is, without an error', () => {
+test('getClientNetwork returns an invalid IP address unchanged', () => {
   for (const text of ['', 'unknown', '1.2.3', '::g', '[::1]', '1.2.3.4:5']) assert.equal(getClientNetwork(text), text)
 })

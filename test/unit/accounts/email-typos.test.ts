@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { detectEmailTypo } from '../../../src/accounts/email-typos.ts'
 
-test('an email that was mistyped is asked about with what was probably meant', () => {
+test('detectEmailTypo suggests a correction for a misspelt domain', () => {
   for (const [entered, suggestion] of [
     ['rui@gmail', 'rui@gmail.com'],
     ['rui@gmial.com', 'rui@gmail.com'],
@@ -15,11 +15,11 @@ test('an email that was mistyped is asked about with what was probably meant', (
   }
 })
 
-test('of a domain without a dot that nobody knows it is asked whether something is missing', () => {
+test('detectEmailTypo flags an unknown domain without a dot, with no suggestion', () => {
   for (const email of ['user@localhost', 'lia@escola']) assert.deepEqual(detectEmailTypo(email), { email })
 })
 
-test('an email that may be right is not asked about', () => {
+test('detectEmailTypo returns undefined for plausible addresses and for text that is not an address', () => {
   for (const email of [
     'a@gmail.com',
     'a@yahoo.co.uk',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { createFairQueue, createPerKeyQueue } from '../../../src/accounts/passwords/fair-queue.ts'
 
-/** Work that runs until it is told to end. */
+/** Creates a task that runs until its `end` is called. */
 function createTask(log: string[], name: string) {
   let end: () => void = () => {}
   const ended = new Promise<void>(resolve => {
@@ -18,8 +18,8 @@ function createTask(log: string[], name: string) {
 
 const nextTick = () => new Promise(resolve => setImmediate(resolve))
 
-describe('turns', () => {
-  test('no more run at a time than there are places, and each gets its turn', async () => {
+describe('fair queue', () => {
+  test('runs every task, at most `concurrency` at a time', async () => {
     const queue = createFairQueue(3)
     let running = 0
     let maxRunning = 0
@@ -38,7 +38,7 @@ describe('turns', () => {
     assert.deepEqual(results, [...results.keys()])
   })
 
-  test('a crowd of one kind makes another wait for one of them at most', async () => {
+  test('alternates between kinds, so a flood of one kind does not starve another', async () => {
     const queue = createFairQueue(1)
     const log: string[] = []
     const signups = Array.from({ length: 200 }, (_, index) => createTask(log, `crowd ${index}`))
@@ -52,7 +52,7 @@ describe('turns', () => {
     assert.equal(new Set(log).size, 205)
   })
 
-  test('whose queue is full is told so at once, and the other kinds are not', async () => {
+  test("rejects a task as busy when its kind's queue is full, and still accepts other kinds", async () => {
     const queue = createFairQueue(1)
     const log: string[] = []
     const first = createTask(log, 'first')
@@ -65,7 +65,7 @@ describe('turns', () => {
     assert.equal(await queue('a', async () => 'free again'), 'free again')
   })
 
-  test('work that fails gives its place on', async () => {
+  test('releases the slot of a task that throws', async () => {
     const queue = createFairQueue(1)
     await assert.rejects(
       queue('a', async () => {
@@ -76,7 +76,7 @@ describe('turns', () => {
     assert.equal(await queue('b', async () => 7), 7)
   })
 
-  test('work under one key runs in its order, beside that of others', async () => {
+  test('createPerKeyQueue runs tasks with the same key in order, and other keys concurrently', async () => {
     const queue = createPerKeyQueue(1)
     const log: string[] = []
     const [first, second, other] = [createTask(log, 'first'), createTask(log, 'second'), createTask(log, 'other')]

@@ -8,18 +8,18 @@ const { allowance: networkAllowance } = throttleSubjects.network('192.0.2.1', { 
 const now = 1_000_000_000
 const failures = (count: number, latest = now) => Array.from({ length: count }, (_, i) => latest - i)
 
-test('a few failures cost nothing, more of them a wait that doubles up to a quarter of an hour', () => {
+test('login backoff starts at 30 s after five failures and doubles up to 15 minutes', () => {
   assert.equal(getBackoffMs(failures(4), accountAllowance, now), 0)
   const seconds = [5, 6, 7, 8, 9, 10, 11].map(count => getBackoffMs(failures(count), accountAllowance, now) / 1000)
   assert.deepEqual(seconds, [30, 60, 120, 240, 480, 900, 900])
 })
 
-test('the wait runs from the latest failure', () => {
+test('login backoff is measured from the latest failure', () => {
   assert.equal(getBackoffMs(failures(5, now - 10_000), accountAllowance, now), 20_000)
   assert.equal(getBackoffMs(failures(5, now - 30_000), accountAllowance, now), 0)
 })
 
-test('an address, behind which there may be a classroom, is allowed more than an account', () => {
+test('a network never waits longer than an account after the same number of failures', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 60 }), count => {
       assert.ok(
@@ -29,7 +29,7 @@ test('an address, behind which there may be a classroom, is allowed more than an
   )
 })
 
-test('a clock that was ahead makes nobody wait longer than the wait itself', () => {
+test('failures dated in the future do not lengthen the login backoff', () => {
   fc.assert(
     fc.property(fc.integer({ min: 5, max: 20 }), fc.integer({ min: 0, max: 100 * 86_400_000 }), (count, aheadMs) => {
       const expected = getBackoffMs(failures(count), accountAllowance, now)

@@ -11,7 +11,7 @@ import { forEachEngine } from '../../helper.ts'
 
 const HOUR_MS = 60 * 60_000
 
-test('all aliases of a mailbox have one key, which is not that of its canonical address', () => {
+test("all aliases of a mailbox share one rate-limit key, which differs from the canonical address's", () => {
   for (const [canonical, ...aliases] of [
     ['ana@example.org', 'ana+1@example.org', 'ANA+a+b@Example.org', 'ana@example.org.', 'ana@ｅxample.org'],
     ['ana@example.org', 'ana+@example.org', '<<ana@example.org>', '"a\\na"@example.org', 'ana@example.org(1)'],
@@ -28,7 +28,7 @@ test('dots distinguish mailboxes outside Gmail', () => {
   assert.equal(getMailboxKey('ana.silva@example.org'), 'ana.silva@example.org')
 })
 
-forEachEngine('the mail limit', engine => {
+forEachEngine('mail rate limit', engine => {
   const servers = sharedTwoStores(engine)
   const reserve = (address: string, kind: MailKind = 'password', id = generateUniqueKey(), server: 0 | 1 = 0) =>
     reserveMailSlot(servers.stores[server], servers.dbSessions[server], { id, kind }, address)
@@ -41,7 +41,7 @@ forEachEngine('the mail limit', engine => {
   }
   const shiftSlots = (ms: number) => servers.database.query(`update login_failures set failed_at = failed_at + ${ms}`)
 
-  test('admits exactly three concurrent notices, and three more after an hour', async () => {
+  test('admits exactly three concurrent notifications, and three more after an hour', async () => {
     assert.equal(await reserveMany(10, 'ana@example.org'), 3)
     await shiftSlots(-HOUR_MS / 2)
     assert.equal(await reserveMany(10, 'ana@example.org'), 0)
@@ -49,7 +49,7 @@ forEachEngine('the mail limit', engine => {
     assert.equal(await reserveMany(10, 'ana@example.org'), 3)
   })
 
-  test('admits every reset link that the throttle allows in an hour, after any number of notices', async () => {
+  test('admits every reset link that the throttle allows in an hour, after any number of notifications', async () => {
     for (const kind of ['password', 'email', 'formerEmail'] as const) await reserveMany(5, 'bia@example.org', kind)
     const requests: number[] = []
     for (let now = 0; now < HOUR_MS; now += getBackoffMs(requests, { freeFailures: 5 }, now)) requests.unshift(now)

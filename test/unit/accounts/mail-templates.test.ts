@@ -13,7 +13,7 @@ const mail = (kind: MailKind, language = SUPPORTED_LANGUAGES[0] ?? 'pt') => ({
   queuedAt: 0
 })
 
-test('a mail says the same as text and as HTML, in each language', () => {
+test('every mail has the same content in text and HTML, and its own subject in each language', () => {
   const subjects = new Set<string>()
   for (const language of SUPPORTED_LANGUAGES) {
     for (const kind of KINDS) {
@@ -28,7 +28,7 @@ test('a mail says the same as text and as HTML, in each language', () => {
   assert.equal(subjects.size, SUPPORTED_LANGUAGES.length * KINDS.length)
 })
 
-test('a name is text in a mail, and never a link', () => {
+test("a recipient's name is HTML-escaped, and omitted if it could become a link", () => {
   const renderFor = (name: string) => renderMail(mail('reset'), { name, site: SITE, link: `${SITE}/there` })
   assert.ok(renderFor('Ana & "Rui" <3').html.includes('Olá, Ana &amp; &quot;Rui&quot; &lt;3.'))
   assert.ok(renderFor('J. Sousa').text.startsWith('Olá, J. Sousa.'))

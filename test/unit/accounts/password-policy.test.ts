@@ -7,8 +7,8 @@ import { REPO_ROOT } from '../../helper.ts'
 
 const ana = { name: 'Inês Magalhães', email: 'ines.m.compras@padaria.example.pt' }
 
-describe('a new password', () => {
-  test('is none of the most common ones, however they are written', () => {
+describe('password policy', () => {
+  test('rejects common passwords regardless of case, accents, width and punctuation', () => {
     for (const password of [
       ...['password', '12345678', '123456789', 'qwertyuiop', 'iloveyou', 'password1', 'password123', 'qwerty123'],
       ...['1q2w3e4r', '1qaz2wsx', 'abcd1234', 'sunshine', 'football', 'trustno1', 'passw0rd', 'p@ssw0rd', 'welcome1'],
@@ -37,7 +37,7 @@ describe('a new password', () => {
     }
   })
 
-  test('is none of the thousands that are both common and long enough, each of them looked up', () => {
+  test('rejects every entry of the common-password list, which has at least 3000 sorted, unique entries', () => {
     const words = readFileSync(join(REPO_ROOT, 'resources/common-passwords.txt'), 'utf8').split('\n').filter(Boolean)
     assert.ok(words.length >= 3000, 'ASVS 6.2.4 requires 3000')
     assert.deepEqual(words, [...new Set(words)].sort(), 'the list must be sorted and unique')
@@ -47,7 +47,7 @@ describe('a new password', () => {
     }
   })
 
-  test('is not one thing again and again, nor a row of the alphabet', () => {
+  test('rejects repeated characters and consecutive letters or digits', () => {
     for (const password of [
       'aaaaaaaaaaa',
       'ababababab',
@@ -61,7 +61,7 @@ describe('a new password', () => {
     }
   })
 
-  test("is not its owner's e-mail or name, nor made of their parts and some digits", () => {
+  test("rejects passwords built from the owner's name or e-mail address and a few digits", () => {
     for (const password of [
       ...['ines.m.compras@padaria.example.pt', 'INES.M.COMPRAS@PADARIA.EXAMPLE.PT', 'ines.m.compras', 'inescompras'],
       ...[
@@ -79,7 +79,7 @@ describe('a new password', () => {
     }
   })
 
-  test('is anything else: nothing has to be in it, and everything may be', () => {
+  test('accepts other passwords, without character-class rules', () => {
     for (const password of [
       ...['uma frase curta', 'pão com manteiga', 'correct horse battery staple', 'ines gosta de maçãs', 'x7Fq!p2z'],
       ...['magalhaes e o forno velho', 'só ovos e azeite', '日本語のパスワード', '🍊🥖🧀🍇🍋🥑🥔🥚', '4821973560417']

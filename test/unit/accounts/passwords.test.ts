@@ -18,7 +18,7 @@ test('a password is stored as argon2id with the parameters that OWASP recommends
   assert.equal(passwords.needsUpgrade(hash), false)
 })
 
-test("Werkzeug's hashes verify, and ask to be replaced", async () => {
+test("Werkzeug's pbkdf2 and scrypt hashes verify and need an upgrade", async () => {
   const scrypt = `scrypt:32768:8:1$sal$${scryptSync(PASSWORD, 'sal', 64, { N: 32768, r: 8, p: 1, maxmem: 1 << 26 }).toString('hex')}`
   for (const hash of [pbkdf2(150_000), pbkdf2(260_000), pbkdf2(150_000, 'pbkdf2:sha256'), scrypt]) {
     assert.equal(await passwords.verify(hash, PASSWORD), true, hash)
@@ -27,8 +27,8 @@ test("Werkzeug's hashes verify, and ask to be replaced", async () => {
   }
 })
 
-test("the quick hashes of Werkzeug's first releases verify, and ask to be replaced", async () => {
-  // By generate_password_hash('uma palavra-passe', method=…), and with salt_length=0.
+test('fast hashes from early Werkzeug releases verify and need an upgrade', async () => {
+  // Generated with generate_password_hash('uma palavra-passe', method=…), one of them with salt_length=0.
   const hashes = [
     'sha256$aB3dEf9h$830a0f81a8beea3cf4773f58f302d91a15c62670031a1ecd7a4dfecfb2be85a3',
     'sha1$aB3dEf9h$54f7072c738003a3c57db62499483c075d222888',
@@ -45,7 +45,7 @@ test("the quick hashes of Werkzeug's first releases verify, and ask to be replac
   }
 })
 
-test('what is no hash is never accepted, not even by its own text', async () => {
+test('a plaintext or malformed stored hash never verifies, even against its own text', async () => {
   const invalidHashes = [
     'passwordsegura',
     '',
@@ -78,7 +78,7 @@ test('a wrong password costs one full argon2 check, also for an unknown account 
 describe('a password with accents', () => {
   const password = 'pão com maçã'
 
-  test('is the same composed, decomposed, and pasted with something invisible', async () => {
+  test('verifies in composed form, in decomposed form and with pasted invisible characters', async () => {
     for (const form of ['NFC', 'NFD'] as const) {
       const stored = await passwords.hash(password.normalize(form))
       for (const entered of [password.normalize('NFC'), password.normalize('NFD'), `\u200e${password}\u200b`]) {
@@ -88,7 +88,7 @@ describe('a password with accents', () => {
     }
   })
 
-  test('hashed as it came, by a release before, still opens its account from any keyboard', async () => {
+  test('verifies in any normal form against a legacy hash of the unnormalised text', async () => {
     for (const original of [password.normalize('NFD'), password.normalize('NFC'), 'pala\u200bvra passe']) {
       const stored = await argon2.hash(original, {
         type: argon2.argon2id,

@@ -6,7 +6,7 @@ import { freePort, type Scope } from '../../helper.ts'
 
 const mail = { subject: 'Olá', text: 'Olá', html: '<p>Olá</p>' }
 
-/** A mail server that takes what is sent with this password; the certificate is of nobody that is known. */
+/** Starts an SMTP server with an untrusted certificate that accepts the password `pass`. */
 async function startSmtpServer(t: Scope, pass: string, options: ConstructorParameters<typeof SMTPServer>[0] = {}) {
   const port = await freePort()
   const receivedPasswords: string[] = []
@@ -38,12 +38,12 @@ const createSender = (
   return () => send(mail, { id: 'a', to }, AbortSignal.timeout(20_000))
 }
 
-test('a mail goes to a server on this machine, whose certificate nobody vouches for', async t => {
+test('without a login, mail is sent to an SMTP server with an untrusted certificate', async t => {
   const { port } = await startSmtpServer(t, '-')
   await createSender('localhost', port)()
 })
 
-test('a password does not, and the mail is tried again once that is mended', async t => {
+test('the SMTP password is not sent to a server with an untrusted certificate, and the failure is retryable', async t => {
   const { port, receivedPasswords } = await startSmtpServer(t, 'secret')
   await assert.rejects(createSender('127.0.0.1', port, { user: 'ana', pass: 'secret' }), error => {
     const { isUndeliverable, logFields } = classifySmtpError(error)
@@ -54,7 +54,7 @@ test('a password does not, and the mail is tried again once that is mended', asy
   assert.deepEqual(receivedPasswords, [])
 })
 
-// The replies that name a reason after a colon, and 5.1.3, are those of Postfix 3.7.
+// The replies with a reason after a colon, and 5.1.3, come from Postfix 3.7.
 for (const [reply, isDropped] of [
   ['550 5.1.1 <ana@example.org>: Recipient address rejected: User unknown in local recipient table', true],
   ['501 5.1.3 Bad recipient address syntax', true],

@@ -5,7 +5,7 @@ import type { Env } from '../../helper.ts'
 
 export const TEST_SECRET = 'a-secret-of-many-letters'
 
-/** The lines that a server would end with in this environment; none where it would start. */
+/** Returns the configuration errors that would stop a server from starting in this environment, or an empty array. */
 export function getConfigErrors(env: Env): string[] {
   try {
     readConfig(env)

@@ -18,7 +18,7 @@ function readDatabaseConfig(env: Env): ServerDatabaseConfig {
 }
 
 describe('DB_HOST', () => {
-  test('is understood as the lab guide writes it', () => {
+  test('accepts a legacy SQLAlchemy URL', () => {
     const { tls, ...database } = readDatabaseConfig({
       DB_HOST: 'mysql+pymysql://brun0:toor@192.168.1.250:3306/carrinho'
     })
@@ -33,7 +33,7 @@ describe('DB_HOST', () => {
     })
   })
 
-  test('may be a bare host or address, and takes the rest from its own variables', () => {
+  test('accepts a bare host name or IP address, with the other settings from the DB_* variables', () => {
     const baseEnv = { DB_USER: 'ana', DB_PW: 'p@ss:w/rd#1' }
     for (const host of ['db', 'db.example.org', '192.168.1.250', '::1', '[::1]', 'db_1']) {
       const database = readDatabaseConfig({ DB_HOST: host, ...baseEnv })
@@ -50,25 +50,25 @@ describe('DB_HOST', () => {
     assert.equal(readDatabaseConfig({ DB_HOST: 'db', ...baseEnv, DB_PORT: '3307' }).port, 3307)
   })
 
-  test('a password from a file comes with its line break, which is no part of it', () => {
+  test('strips a trailing line break from DB_PW', () => {
     const baseEnv = { DB_HOST: 'db', DB_USER: 'ana' }
     for (const end of ['\n', '\r\n'])
       assert.equal(readDatabaseConfig({ ...baseEnv, DB_PW: ` a b ${end}` }).password, ' a b ')
   })
 
-  test('a port as Kubernetes has it for a service called db is understood', () => {
+  test('accepts DB_PORT in the tcp://host:port form that Kubernetes sets', () => {
     const baseEnv = { DB_HOST: 'db', DB_USER: 'ana', DB_PW: 'x' }
     assert.equal(readDatabaseConfig({ ...baseEnv, DB_PORT: 'tcp://10.96.0.10:3307' }).port, 3307)
     assert.equal(readDatabaseConfig({ ...baseEnv, DB_PORT: 'tcp://[fd00::a]:3307' }).port, 3307)
     assert.equal(getConfigErrors({ ...baseEnv, SESSION_SECRET: TEST_SECRET, DB_PORT: 'tcp://10.96.0.10' }).length, 1)
   })
 
-  test('without what it needs, all that is missing is told', () => {
+  test('reports every missing variable', () => {
     const errors = getConfigErrors({ DB_HOST: 'db' }).map(line => line.split(':')[0])
     assert.deepEqual(errors.sort(), ['DB_PW', 'DB_USER', 'SESSION_SECRET'])
   })
 
-  test('an empty value is the embedded database, as in compose files', () => {
+  test('selects SQLite when empty, as compose files may set it', () => {
     assert.equal(readConfig({ DB_HOST: '' }).database.engine, 'sqlite')
   })
 
@@ -82,7 +82,7 @@ describe('DB_HOST', () => {
   const scheme = fc.constantFrom('mysql', 'mariadb', 'postgres', 'postgresql', 'MySQL', 'POSTGRES')
   const driver = fc.constantFrom('', '+pymysql', '+mysqldb', '+psycopg2', '+asyncpg')
 
-  test('a database named by dots is not mistaken for a step in a path', () => {
+  test('does not treat a database name of dots as a relative path', () => {
     for (const name of ['.', '..', '%2e', '%2E%2e']) {
       assert.equal(readDatabaseConfig({ DB_HOST: `mysql://u:p@db/${name}` }).name, decodeURIComponent(name))
       assert.equal(
@@ -92,7 +92,7 @@ describe('DB_HOST', () => {
     }
   })
 
-  test('any user, password and name survive being written as a URL', () => {
+  test('round-trips any URL-encoded user, password and database name', () => {
     fc.assert(
       fc.property(
         scheme,
@@ -118,7 +118,7 @@ describe('DB_HOST', () => {
     )
   })
 
-  test('any text at all is either understood or told in whole lines, never an exception of another kind', () => {
+  test('parses any text or reports one-line configuration errors, and throws nothing else', () => {
     const pieces = fc.array(
       fc.oneof(
         fc.constantFrom(
@@ -159,8 +159,8 @@ describe('DB_HOST', () => {
     )
   })
 
-  test('a password in a URL that is wrong, anywhere, is never repeated, nor a part of it', () => {
-    // Each piece can be told from all that a message says by itself.
+  test('never repeats any part of the password in an error about an invalid URL', () => {
+    // These characters keep each piece distinct from the fixed text of any message.
     const piece = fc.string({ unit: fc.constantFrom(...'QXZ0123456789'), minLength: 6, maxLength: 12 })
     const separator = fc.constantFrom(
       ...'/?#@:%\\[]&=+ \t\n;,!|',
@@ -216,7 +216,7 @@ describe('DB_HOST', () => {
     )
   })
 
-  test('a password that was not escaped is taken whole or refused, never cut short', () => {
+  test('accepts an unescaped password in full or rejects it, but never truncates it', () => {
     const piece = fc.string({ unit: fc.constantFrom(...'abcXYZ019/?#@:\\[]&=+ \t!|'), minLength: 1, maxLength: 12 })
     fc.assert(
       fc.property(piece, fc.constantFrom('/x', '', '?sslmode=disable', ':3306/x'), (password, end) => {
@@ -230,17 +230,25 @@ describe('DB_HOST', () => {
     )
   })
 
-  test('a mistake in it is told without the secret by every command', needsOwnProcess, async () => {
-    for (const command of [['serve'], ['migrate'], ['status'], ['user', 'passwd', 'a@b.pt', '--password-stdin']]) {
-      const DB_HOST = 'mysql://u:12/geheim99@db/x'
-      const { code, stdout, stderr } = await runCli(command, { DB_HOST, SESSION_SECRET: TEST_SECRET }, 'long enough\n')
-      assert.equal(code, 2, stderr)
-      assert.match(stderr, /^DB_HOST: .*%2F/)
-      assert.ok(!`${stdout}${stderr}`.includes('geheim'), stderr)
+  test(
+    'makes serve, migrate, status and user passwd exit with 2 without printing the password, if invalid',
+    needsOwnProcess,
+    async () => {
+      for (const command of [['serve'], ['migrate'], ['status'], ['user', 'passwd', 'a@b.pt', '--password-stdin']]) {
+        const DB_HOST = 'mysql://u:12/geheim99@db/x'
+        const { code, stdout, stderr } = await runCli(
+          command,
+          { DB_HOST, SESSION_SECRET: TEST_SECRET },
+          'long enough\n'
+        )
+        assert.equal(code, 2, stderr)
+        assert.match(stderr, /^DB_HOST: .*%2F/)
+        assert.ok(!`${stdout}${stderr}`.includes('geheim'), stderr)
+      }
     }
-  })
+  )
 
-  test('TLS is asked for by parameters, in the spelling of either engine', async t => {
+  test('reads TLS settings from MySQL-style and PostgreSQL-style parameters, and rejects invalid ones', async t => {
     const url = 'mysql://u:p@db/x'
     const files = { caFile: undefined, certFile: undefined, keyFile: undefined }
     for (const [queries, isOptional, verify, verifyHost] of [

@@ -4,13 +4,13 @@ import { readConfig } from '../../../src/config/config.ts'
 import type { Env } from '../../helper.ts'
 import { getConfigErrors } from './config-errors.ts'
 
-describe('mail', () => {
+describe('mail configuration', () => {
   const SMTP_URL = 'smtps://ana:hunter2-very-secret@mail.example'
   const MAIL_FROM = 'carrinho <lista@example.org>'
   const PUBLIC_URL = 'https://lista.example'
   const readMailConfig = (env: Env) => readConfig({ SMTP_URL, MAIL_FROM, PUBLIC_URL, ...env }).mail
 
-  test('needs a server, a sender and the site’s address: each that is missing is a mistake', () => {
+  test('requires SMTP_URL, MAIL_FROM and PUBLIC_URL together, and reports each that is missing', () => {
     assert.equal(readConfig({ PUBLIC_URL }).mail, undefined)
     const getInvalidVariables = (env: Env) => getConfigErrors(env).map(line => line.split(':')[0])
     assert.deepEqual(getInvalidVariables({ SMTP_URL }), ['MAIL_FROM', 'PUBLIC_URL'])
@@ -18,7 +18,7 @@ describe('mail', () => {
     assert.deepEqual(getInvalidVariables({ MAIL_FROM, SMTP_URL, PUBLIC_URL: 'lista.example' }), ['PUBLIC_URL'])
   })
 
-  test('is sent by the server that the URL names, with its password as it was meant', () => {
+  test('parses the host, port and percent-encoded login from SMTP_URL', () => {
     const login = { user: 'ana', pass: 'hunter2-very-secret' }
     assert.deepEqual(readMailConfig({})?.server, { host: 'mail.example', port: 465, secure: true, login })
     const noTlsNoLogin = { secure: false, login: undefined }
@@ -32,7 +32,7 @@ describe('mail', () => {
     assert.deepEqual(decoded, { user: 'ana@x.pt', pass: 'p/w#%' })
   })
 
-  test('is refused where the URL or the sender are none, and never shows the password', () => {
+  test('rejects an invalid SMTP_URL or MAIL_FROM without printing the password', () => {
     const password = 'hunter2-very-secret'
     for (const url of [
       `ana:${password}@mail`,

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { readConfig } from '../../../src/config/config.ts'
 import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
 
-test('a provider to sign in with has all of its variables, or none, and its secret is told nobody', () => {
+test('OpenID configuration requires all of its variables or none, and errors never show the secret', () => {
   const completeEnv = {
     PUBLIC_URL: 'https://lista.example',
     OIDC_ISSUER: 'https://id.example/realms/familia',

@@ -15,8 +15,8 @@ import {
 } from '../../helper.ts'
 import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
 
-describe('a wrong value', () => {
-  test('ends the start with 2 and one line per mistake, naming the variable', needsOwnProcess, async t => {
+describe('invalid environment variables', () => {
+  test('serve exits with 2 and prints one line per invalid variable', needsOwnProcess, async t => {
     const DATA_DIR = await createTempFolder(t)
     const invalidEnv = {
       DATA_DIR,
@@ -44,7 +44,7 @@ describe('a wrong value', () => {
     assert.deepEqual(await readdir(DATA_DIR), [], 'no file was created')
   })
 
-  test('of each variable names it, and a right one does not', () => {
+  test('each invalid value gives one error that names the variable, and valid values give none', () => {
     for (const [name, invalidValues, validValues] of [
       ['PORT', ['x', '-1', '65536', '1.5', '0x50'], ['0', '5000', '65535']],
       ['HOST', ['a b', '/tmp/s', 'http://x'], ['0.0.0.0', '::', 'localhost', '127.0.0.1']],
@@ -89,7 +89,7 @@ describe('a wrong value', () => {
     }
   })
 
-  test('that is wrong for its quotes is told so; where they may be meant, they are a part of it', () => {
+  test('quoted values are reported, except for credentials, where the quotes are part of the value', () => {
     const quotesRejected = { DB_HOST: 'db', DB_PORT: '3306', PORT: '5000', DATA_DIR: '/a' }
     const quotesAllowed = { DB_USER: 'ana', DB_PW: 'hunter2', SESSION_SECRET: TEST_SECRET }
     for (const quote of ['"', "'"]) {
@@ -98,13 +98,13 @@ describe('a wrong value', () => {
       const errors = getConfigErrors({ ...wrapInQuotes(quotesRejected), ...wrapInQuotes(quotesAllowed) })
       assert.deepEqual(errors.map(line => line.split(':')[0]).sort(), Object.keys(quotesRejected).sort())
       for (const line of errors) assert.match(line, /^\w+: is in quotes/)
-      // An installation that began so has sessions signed by it.
+      // An installation that started with a quoted secret has sessions signed with it.
       const config = readConfig({ ...quotesRejected, ...wrapInQuotes(quotesAllowed) })
       assert.deepEqual(config.sessionSecrets, [quote + TEST_SECRET + quote])
     }
   })
 
-  test('of a folder is one that only a shell would understand, unless a server has kept its data there', async t => {
+  test('a folder path that needs shell expansion is rejected, unless a DATA_DIR of that name exists', async t => {
     for (const name of ['DATA_DIR', 'FILES_DIR']) {
       assert.match(
         getConfigErrors({ [name]: '~/carrinho' }).join(),
@@ -121,7 +121,7 @@ describe('a wrong value', () => {
     }
   })
 
-  test('never shows a secret', () => {
+  test('error messages never contain a secret', () => {
     const password = 'hunter2-very-secret'
     for (const env of [
       { SESSION_SECRET: `${password},x` },
@@ -143,28 +143,24 @@ describe('a wrong value', () => {
     }
   })
 
-  test('shows no secret of it where the start ends', needsOwnProcess, async () => {
+  test('serve does not print the database password when it exits on an invalid DB_HOST', needsOwnProcess, async () => {
     const password = 'hunter2-very-secret'
     const { code, stdout, stderr } = await runCli(['serve'], { DB_HOST: `mysql://ana:${password}@db:99999/carrinho` })
     assert.equal(code, 2)
     assert.ok(!`${stdout}${stderr}`.includes(password))
   })
 
-  test(
-    'an address that is none to listen on ends the start with a line, not a stack trace',
-    needsOwnProcess,
-    async t => {
-      const DATA_DIR = await createTempFolder(t)
-      // The first wants a zone, the second is of documentation, the third is nobody's.
-      for (const HOST of ['fe80::1', '192.0.2.77', 'carrinho.invalid']) {
-        const { code, stderr } = await runCli(['serve'], { DATA_DIR, HOST, PORT: '0' })
-        assert.equal(code, 2, stderr)
-        assert.match(stderr, /^HOST: .+\n$/)
-      }
+  test('a HOST that cannot be bound gives a one-line error instead of a stack trace', needsOwnProcess, async t => {
+    const DATA_DIR = await createTempFolder(t)
+    // The first needs a zone id, the second is reserved for documentation, and the third does not resolve.
+    for (const HOST of ['fe80::1', '192.0.2.77', 'carrinho.invalid']) {
+      const { code, stderr } = await runCli(['serve'], { DATA_DIR, HOST, PORT: '0' })
+      assert.equal(code, 2, stderr)
+      assert.match(stderr, /^HOST: .+\n$/)
     }
-  )
+  })
 
-  test('a port in use ends the start with a line, not a stack trace', needsOwnProcess, async t => {
+  test('a port in use gives an error message instead of a stack trace', needsOwnProcess, async t => {
     const folder = await createTempFolder(t)
     const first = await startServer(t, { DATA_DIR: join(folder, 'a') })
     const second = await runCli(['serve'], { DATA_DIR: join(folder, 'b'), HOST: '127.0.0.1', PORT: String(first.port) })
@@ -174,8 +170,8 @@ describe('a wrong value', () => {
   })
 })
 
-describe('without any variable', () => {
-  test('it is embedded, open, and listens on 5000 on every address', () => {
+describe('default configuration', () => {
+  test('uses SQLite, allows sign-up and listens on 0.0.0.0:5000', () => {
     const config = readConfig({})
     const defaults: Partial<Config> = {
       host: config.host,
@@ -205,7 +201,7 @@ describe('without any variable', () => {
   })
 
   test(
-    'the address is printed, and the data folder and its secret are made for the owner only',
+    'serve prints its URL, and creates the data folder and secret with owner-only permissions',
     needsOwnProcess,
     async t => {
       const folder = join(await createTempFolder(t), 'deep', 'data')

@@ -7,8 +7,8 @@ const text = 'Artigo;Preço\r\nPão;1 €\r\nAçúcar “fino”;2 €'
 const swapBytes = (bytes: Buffer) => Buffer.from(bytes).swap16()
 const utf16 = Buffer.from(text, 'utf16le')
 
-describe('a file’s bytes', () => {
-  test('become text, however Windows, Macs and spreadsheets save it', async () => {
+describe('decodeFile', () => {
+  test('decodes UTF-8 and UTF-16, with or without a BOM, and Windows-1252', async () => {
     const windows = Buffer.from(
       text.replace(/[€“”]/g, char => ({ '€': '\x80', '“': '\x93', '”': '\x94' })[char] ?? ''),
       'latin1'
@@ -26,7 +26,7 @@ describe('a file’s bytes', () => {
     }
   })
 
-  test('become text also as Excel saves it for MS-DOS and for a Mac, and with a byte that does not belong there', async () => {
+  test("decodes Excel's MS-DOS and Mac encodings, and UTF-8 with a stray byte", async () => {
     const decodeBytes = (bytes: string) => decodeFile(Buffer.from(bytes, 'latin1'))
     assert.deepEqual(await decodeBytes('P\xc6o;A\x87\xa3car;Caf\x82'), { text: 'Pão;Açúcar;Café' })
     assert.deepEqual(await decodeBytes('P\x8bo;A\x8d\x9ccar;Caf\x8e'), { text: 'Pão;Açúcar;Café' })
@@ -35,7 +35,7 @@ describe('a file’s bytes', () => {
     })
   })
 
-  test('that are none are refused with what they are', async () => {
+  test('rejects binary, empty and oversized files with a specific reason', async () => {
     for (const [key, magicBytes] of Object.entries({
       'file.pdf': '%PDF-1.7\n',
       'file.picture': '\x89PNG\r\n\x1a\n',

@@ -16,7 +16,7 @@ const koffan = [
   'Festa: 1 Bolo (Doces; ?)'
 ]
 
-/** What is in each file, and what is said of it. */
+/** The expected items and remarks for each sample file. */
 const files: Record<string, [items: string[], remarks?: string[]]> = {
   'excel-portugal.csv': [
     [
@@ -57,9 +57,9 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
   ]
 }
 
-describe('a file', () => {
+describe('sample import files', () => {
   for (const [name, [items, remarks = []]] of Object.entries(files)) {
-    test(`is read whole: ${name}`, async () => {
+    test(`parses ${name}`, async () => {
       const decoded = await decodeFile(readFileSync(join(folder, name)))
       assert.ok('text' in decoded, JSON.stringify(decoded))
       const file = parseOrFail(decoded.text)
@@ -68,11 +68,11 @@ describe('a file', () => {
     })
   }
 
-  test('is tried here wherever there is one', () => {
+  test('every sample file has a test case', () => {
     assert.deepEqual(readdirSync(folder).sort(), Object.keys(files).sort())
   })
 
-  test('of products and recipes is no list', () => {
+  test('rejects an export of products or recipes', () => {
     const products = { items: [{ name: 'Leite', icon: 'milk' }] }
     for (const json of [products, { recipes: [{ name: 'Bolo', items: [] }] }]) {
       assert.throws(() => parseOrFail(JSON.stringify(json)), /file.products/)

@@ -8,7 +8,7 @@ import { countCodePoints, hasVisibleCharacters, MAX_TEXT_LENGTH } from '../../..
 import { fc } from '../../helper/fast-check.ts'
 import { scaledCaseCount } from '../../helper/quick-run.ts'
 
-/** `W` is a word of its own each time. */
+/** Line templates. Each `W` is replaced with a random word. */
 const shapes = {
   text:
     'W|2 W|W 2 kg|- [ ] W|- [x] W W|* W|1. W||W:|# W|# W\n|## W|### W\n|[W]|  > W|*Modelo*|W @W|@W: W|☑ W|```|> W|Compras|Artigo|W, W|W, W e W|-----|' +
@@ -36,13 +36,13 @@ const arbitraryFile = fc
       .map(words => shape.replace(/W/g, () => String(words.next().value)))
   )
 
-test('no word of a file is lost: each is in a list, or in what is said of the file', () => {
+test('import loses no word: each appears in a list or in a remark', () => {
   fc.assert(
     fc.property(arbitraryFile, text => {
       const file = parseLists(text)
       if ('why' in file) return
       const serialised = JSON.stringify(file)
-      // What is said of a long text has its beginning.
+      // A remark quotes only the start of a long text.
       if (serialised.includes('…')) return
       for (const [word] of text.matchAll(/[bcfjnpqrtvz]{4,8}/g))
         assert.ok(serialised.includes(word), `${word} of ${text}\n${serialised}`)
@@ -51,7 +51,7 @@ test('no word of a file is lost: each is in a list, or in what is said of the fi
   )
 })
 
-test('any text gives lists within their limits, or is refused', () => {
+test('any text is either rejected or imported within the field limits', () => {
   const piece = fc.constantFrom(
     ...'a|1,5|2|;|,|\t|\n|"|\'|#|# |## |- [ ] |[|]|{|}|:|"name":|"items":|null|Artigo|Quantidade|Lista|=|\f|\0|x|✓|  > |[abc]'.split(
       '|'

@@ -5,8 +5,8 @@ import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
 
 const readJson = (json: unknown) => parseOrFail(JSON.stringify(json, null, 2))
 
-describe('JSON', () => {
-  test('is read as the API has lists and items', () => {
+describe('JSON import', () => {
+  test("parses lists and items in the API's format", () => {
     const items = [
       {
         id: 'a',
@@ -41,7 +41,7 @@ describe('JSON', () => {
     assert.deepEqual(formatItems(readJson(items)).length, 2)
   })
 
-  test('is read as `GET /carrinho/` answers, which may be a part', () => {
+  test('parses the response of `GET /carrinho/`, and warns if it is only one page', () => {
     const item = {
       id: 1,
       tipo: 'Maçãs',
@@ -57,7 +57,7 @@ describe('JSON', () => {
     assert.deepEqual(formatRemarks(readJson({ ...response, next: '/carrinho/?before=1' }).doubts), ['file.part'])
   })
 
-  test('is read as the copy of an account has its lists, without those that were removed', () => {
+  test('parses an account data export, skipping deleted lists', () => {
     const listDefaults = {
       version: 3,
       createdAt: '2026-11-26T18:30:00.000Z',
@@ -98,18 +98,18 @@ describe('JSON', () => {
     )
   })
 
-  test('may be names alone, and says what it has no item of', () => {
+  test('accepts plain strings, and reports entries without a valid item', () => {
     const file = readJson(['leite', '2 kg arroz', { quantity: 2 }, { name: 'sal', quantity: 0 }])
     assert.deepEqual(formatItems(file), [': 1 leite', ': 2 kg arroz'])
     assert.deepEqual(formatRemarks(file.unread), ['file.noName', 'field.amount'])
   })
 
-  test('that is cut off, or about something else, is refused', () => {
+  test('rejects truncated or unrelated JSON', () => {
     assert.deepEqual(parseLists('{"lists":[{"name":"Fes'), { why: { key: 'file.cutOff' } })
     assert.deepEqual(parseLists('{"compilerOptions":{}}'), { why: { key: 'file.noLists' } })
   })
 
-  test('keeps the shop and the tick that are written in a name, and an unusable unit as a note', () => {
+  test('reads a shop and a tick from the name, and keeps an invalid unit as a note', () => {
     const items = [{ name: '[x] 2 pães @Lidl' }, { name: 'atum', quantity: 2, unit: 'embalagens familiares' }]
     assert.deepEqual(formatItems(parseOrFail(JSON.stringify(items))), [
       ': 2 pães @Lidl ✓',

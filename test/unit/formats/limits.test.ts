@@ -12,8 +12,8 @@ const rejectionKey = (text: string) => {
   return 'why' in file ? file.why.key : undefined
 }
 
-describe('a file that is', () => {
-  test('as long as a list may be is read whole, and one of more items refused in every format', () => {
+describe('import limits', () => {
+  test('accepts MAX_ITEMS items and rejects one more, in every format', () => {
     const names = Array.from({ length: MAX_ITEMS + 1 }, (_, index) => `sal ${index}.`)
     for (const write of [
       (itemNames: string[]) => itemNames.join('\n'),
@@ -26,7 +26,7 @@ describe('a file that is', () => {
     }
   })
 
-  test('too large, too long or too deep is refused in words', () => {
+  test('rejects a file that is too large, too long, too deeply nested or empty', () => {
     assert.equal(rejectionKey('a'.repeat(MAX_IMPORT_SIZE + 1)), 'file.tooLarge')
     assert.equal(rejectionKey(`a${'\n'.repeat(MAX_IMPORT_LINES)}a`), 'file.tooManyLines')
     assert.equal(rejectionKey('{"a":'.repeat(100_000)), 'file.noLists')
@@ -34,7 +34,7 @@ describe('a file that is', () => {
     assert.equal(rejectionKey(' \n\t;;\n'), 'file.empty')
   })
 
-  test('one long line of anything is told to be none of an item, and read no longer than that takes', () => {
+  test('a 1 MB line is reported in a remark and does not inflate the result', () => {
     for (const token of ['a', '"a";', '[', 'a @', '1 ', '\\*']) {
       for (const prefix of ['', '# ', 'Artigo;Quantidade\nsal;', 'Artigo;Quantidade\n']) {
         const text = prefix + token.repeat(1_000_000 / token.length)
@@ -46,7 +46,7 @@ describe('a file that is', () => {
     }
   })
 
-  test('one row of two million cells is cut to 101 cells before they are interpreted', () => {
+  test('a row of two million cells is cut to 101 cells before they are interpreted', () => {
     const table = detectTable(`Artigo;Quantidade\n${'a;'.repeat(2_000_000)}`)
     assert.deepEqual(
       table?.rows.map(row => row.length),
@@ -54,11 +54,11 @@ describe('a file that is', () => {
     )
   })
 
-  test('full of values that are no items is refused in words', () => {
+  test('rejects a JSON array of 300,000 values that are not items', () => {
     assert.equal(rejectionKey(JSON.stringify(Array(300_000).fill(1))), 'file.tooMany')
   })
 
-  test('careless with the names of its lists gives names that the form for a list takes', () => {
+  test('sanitises list names so that the list form accepts them', () => {
     for (const text of [
       '# Casa\0\n\nsal',
       '{"name":"Casa\\u0000\\ud800","items":["sal"]}',

@@ -8,7 +8,7 @@ export function parseOrFail(text: string, options?: ImportOptions): ParsedFile {
   return file
 }
 
-/** Lists as lines: `Festa: 2 kg batatas @Lidl (nota) ✓`. */
+/** Formats each item as one line: `Festa: 2 kg batatas @Lidl (nota) ✓`. */
 export const formatItems = ({ lists }: ParsedFile): string[] =>
   lists.flatMap(({ name, items }) =>
     items.map(({ type, thousandths, unit, shop, note, done }) =>
@@ -26,6 +26,6 @@ export const formatItems = ({ lists }: ParsedFile): string[] =>
     )
   )
 
-/** Remarks as lines: `3 file.noName`. */
+/** Formats each remark as its line number and message key: `3 file.noName`. */
 export const formatRemarks = (remarks: ImportRemark[]): string[] =>
   remarks.map(({ line, why }) => `${line ?? ''} ${why.key}`.trim())

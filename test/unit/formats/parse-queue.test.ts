@@ -6,14 +6,14 @@ import { MAX_QUEUED_IMPORTS, parseListsQueued } from '../../../src/lists/import-
 
 const largeFile = `Artigo;Quantidade\n${'arroz;1.500\n'.repeat(6000)}`
 
-test('the event loop goes on while a long file is parsed, with the same result', async () => {
+test('parsing a large file does not block the event loop, and gives the same result', async () => {
   const parsing = parseListsQueued(largeFile, { decimal: 'point' })
   assert.equal(await Promise.race([parsing, setImmediate('went on')]), 'went on')
   assert.deepEqual(await parsing, parseLists(largeFile, { decimal: 'point' }))
 })
 
-test('a full queue refuses long files only, and files that fail give their places back', async () => {
-  // A function cannot be sent to a thread.
+test('a full queue rejects only large files, and failed jobs free their slots', async () => {
+  // A function cannot be sent to a worker thread, so these jobs fail.
   const failing = Array.from({ length: MAX_QUEUED_IMPORTS }, () =>
     assert.rejects(parseListsQueued(largeFile, { shops: String as never }))
   )

@@ -17,7 +17,7 @@ const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
 })
 const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })
 
-/** Markdown has units as one says them: `1 lata`, `2 latas`. */
+/** Markdown inflects units for their quantity: `1 lata`, `2 latas`. */
 const asWritten = (lists: ListData[], format: ExportFormat): ListData[] =>
   format !== 'md'
     ? lists
@@ -32,7 +32,7 @@ function assertRoundTrips(lists: ListData[], format: ExportFormat, language: Lan
   assert.deepEqual(parseLists(file), expected, `${format} ${language}\n${file}`)
 }
 
-test('what was written comes back unchanged, whatever things are called', () => {
+test('export and import round-trip names that look like syntax, in every format and language', () => {
   const trickyLists = [
     list('Semana', [
       item('Laranjas', { thousandths: 1500, unit: 'kg', shop: 'Mercado', note: 'sem caroço\n\ndoces' }),
@@ -67,7 +67,7 @@ test('what was written comes back unchanged, whatever things are called', () => 
   }
 })
 
-test('what was written comes back unchanged, whatever it holds', () => {
+test('export and import round-trip arbitrary lists', () => {
   const piece = fc.constantFrom(
     ...'2|1,5|1.500|½|3x|kg|de|@Lidl|Lidl:|:|;|,|"|\'|=|+|-|@|\\|*|**|#|##|(|)|[x]|[ ]|leite|Lista|Artigo|*Modelo*|1.|>|✓|~|true|{|}|<|&|sep=;|\u200f|ક'.split(
       '|'

@@ -5,8 +5,8 @@ import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
 
 const rows = (...lines: string[]) => lines.join('\r\n')
 
-describe('a spreadsheet', () => {
-  test('is read as Excel saves it in Portugal, with a title and empty rows, and columns that nobody expects', () => {
+describe('spreadsheet import', () => {
+  test('parses Portuguese Excel CSV with a title, empty rows and unknown columns', () => {
     const file = parseOrFail(
       rows(
         'Compras de sábado;;;;',
@@ -26,7 +26,7 @@ describe('a spreadsheet', () => {
     assert.deepEqual([...file.unread, ...file.doubts], [])
   })
 
-  test('is read as it is saved in Spain, England and the United States, and as it is copied', () => {
+  test('parses Spanish, British and US CSV, and pasted tab-separated cells', () => {
     for (const text of [
       rows('Artículo;Cantidad;Unidad;Tienda', 'Naranjas;1,5;kg;Mercado', 'Leche;2;;'),
       rows('Quantity,Unit,Item,Store', '1.5,kg,Naranjas,Mercado', '2,,Leche,'),
@@ -37,12 +37,12 @@ describe('a spreadsheet', () => {
     }
   })
 
-  test('may have one column that is known, and others of its own', () => {
+  test('needs only one known column, and keeps the others as a note', () => {
     assert.deepEqual(formatItems(parseOrFail('Artigo;Cor;Mesa\nBalões;azul;2')), [': 1 Balões (Cor: azul; Mesa: 2)'])
     assert.deepEqual(formatItems(parseOrFail('Artigo\nBalões\n2 kg gelo')), [': 1 Balões', ': 2 kg gelo'])
   })
 
-  test('needs no header', () => {
+  test('infers the columns when there is no header', () => {
     assert.deepEqual(formatItems(parseOrFail('Milk,2,Tesco\nBread,1,Tesco\nEggs,12,\n')), [
       ': 2 Milk @Tesco',
       ': 1 Bread @Tesco',
@@ -51,7 +51,7 @@ describe('a spreadsheet', () => {
     assert.deepEqual(formatItems(parseOrFail('2;kg;Batatas\n6;;Ovos\n')), [': 2 kg Batatas', ': 6 Ovos'])
   })
 
-  test('is read also where each row was saved as one cell', () => {
+  test('parses a file in which each row was saved as one cell', () => {
     assert.deepEqual(formatItems(parseOrFail('"Artigo;Quantidade;Nota"\n"Pão;2;""de forma"""')), [': 2 Pão (de forma)'])
     assert.deepEqual(formatItems(parseOrFail('"Leite, meio gordo"\n"Pão, de forma"')), [
       ': 1 Leite, meio gordo',
@@ -59,12 +59,12 @@ describe('a spreadsheet', () => {
     ])
   })
 
-  test('has rows named that are longer than its header, as where a decimal comma stands between commas', () => {
+  test('warns about a row with more cells than the header, as an unquoted decimal comma causes', () => {
     const file = parseOrFail('Artigo,Quantidade,Loja\nSal,1,Lidl\nPão,1,5,Aldi')
     assert.deepEqual(formatRemarks(file.doubts), ['3 file.moreCells'])
   })
 
-  test('has its items on the lists that it names, in whatever order', () => {
+  test('groups items by the list column, in any row order', () => {
     assert.deepEqual(formatItems(parseOrFail('Lista;Artigo\nFesta;Balões\nCasa;Sal\nFesta;Bolo')), [
       'Festa: 1 Balões',
       'Festa: 1 Bolo',
@@ -72,7 +72,7 @@ describe('a spreadsheet', () => {
     ])
   })
 
-  test('names the rows without an item by their numbers, and loses nothing that a row says', () => {
+  test('reports rows without a name by line number, and keeps invalid cells as a note', () => {
     const file = parseOrFail('Artigo;Quantidade;Comprado\nPão;muito;talvez\n;3;\n"Leite\nmeio gordo";0;x')
     assert.deepEqual(formatItems(file), [
       ': 1 Pão (Quantidade: muito; Comprado: talvez)',
@@ -82,13 +82,13 @@ describe('a spreadsheet', () => {
     assert.deepEqual(formatRemarks(file.doubts), ['2 file.quantity', '2 file.tick', '4 file.quantity'])
   })
 
-  test('may stand between the strokes of Markdown, and end with its sum', () => {
+  test('parses CSV in a Markdown code fence, and skips a final total row', () => {
     const file = parseOrFail('Aqui está:\n```csv\nArtigo,Quantidade\nSal,1\nOvos,6\nTotal,7\n```')
     assert.deepEqual(formatItems(file), ['Aqui está: 1 Sal', 'Aqui está: 6 Ovos'])
     assert.deepEqual(formatRemarks(file.unread), ['6 file.aside'])
   })
 
-  test('has thousands and decimals as its other rows suggest, and asks where they do not', () => {
+  test('infers the decimal separator from other rows, and warns when it is ambiguous', () => {
     const amounts = (text: string, decimal?: 'point' | 'comma') => {
       const file = parseOrFail(`Artigo\tQuantidade\n${text}`, decimal && { decimal })
       return [
@@ -106,7 +106,7 @@ describe('a spreadsheet', () => {
     assert.deepEqual(amounts('Arroz\t1.234,5\nSal\t1 500'), [[1234.5, 1500], 0, undefined])
   })
 
-  test('may tick with a cross, unless it crosses out with it', () => {
+  test('treats x as ticked, unless the column also has check marks', () => {
     const ticks = (...cells: string[]) => {
       const file = parseOrFail(`Artigo;Feito\n${cells.map(cell => `Sal;${cell}`).join('\n')}`)
       return [file.lists[0]?.items.map(item => item.done), file.doubts.length]
@@ -117,14 +117,14 @@ describe('a spreadsheet', () => {
     assert.deepEqual(ticks('☑', '☐', 'não'), [[true, false, false], 0])
   })
 
-  test('of ours is known by its columns in each language', () => {
+  test('recognises the column names of our export in every language', () => {
     for (const t of SUPPORTED_LANGUAGES.map(getTranslatorForLanguage)) {
       const names = (['name', 'shop', 'list', 'done'] as const).map(column => t(`file.column.${column}`))
       assert.deepEqual(formatItems(parseOrFail(`${names.join(';')}\nSal;Lidl;Casa;x`)), ['Casa: 1 Sal @Lidl ✓'])
     }
   })
 
-  test('makes no template of a list whose column for that says no', () => {
+  test('marks a list as a template only if the template column says so', () => {
     const { lists } = parseOrFail('Artigo;Lista;Modelo\nsal;Casa;não\npão;Casa;FALSE\nbolo;Festa;x')
     assert.deepEqual(
       lists.map(({ isTemplate }) => isTemplate),
@@ -132,7 +132,7 @@ describe('a spreadsheet', () => {
     )
   })
 
-  test('takes “Total” for an item where its row names a list, as in our own files', () => {
+  test('treats “Total” as an item when its row names a list, as in our exports', () => {
     assert.deepEqual(formatItems(parseOrFail('Artigo;Quantidade;Lista\nTotal;2;Casa\nTotal;2;')), ['Casa: 2 Total'])
   })
 })

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
 
-describe('a text', () => {
-  test('is read as one writes items, with its title as the name of the list', () => {
+describe('text import', () => {
+  test('parses lines like quick entry, with the title as the list name', () => {
     assert.deepEqual(formatItems(parseOrFail('Lista de compras\n2 kg batatas\n\nLidl:\n- leite\n- [x] pão')), [
       'Lista de compras: 2 kg batatas',
       'Lista de compras: 1 leite @Lidl',
@@ -11,7 +11,7 @@ describe('a text', () => {
     ])
   })
 
-  test('may have several lists, with shops and notes below their names', () => {
+  test('parses several lists, with shop headings and notes', () => {
     const file = parseOrFail(
       '# Festa\n\n- [ ] 2 balões\n  > azuis\n\n## Lidl\n\n* [x] bolo\n\n# **Casa**\n\n1. sal\n2. arroz\n'
     )
@@ -23,11 +23,11 @@ describe('a text', () => {
     ])
   })
 
-  test('has headings without an empty line for shops, as one writes them', () => {
+  test('treats a heading with no blank line after it as a shop', () => {
     assert.deepEqual(formatItems(parseOrFail('# Lidl\n- leite\n\n# Aldi\n- pão')), [': 1 leite @Lidl', ': 1 pão @Aldi'])
   })
 
-  test('has its name in a first line above bullets, whichever they are; a line among others is an item', () => {
+  test('treats a plain first line as the list name only if the other lines are bulleted', () => {
     for (const bullet of ['-', '*', '•', '·', '–', '—', '1.']) {
       assert.deepEqual(formatItems(parseOrFail(`Festa\n${bullet} laranjas\n${bullet} sumo`)), [
         'Festa: 1 laranjas',
@@ -37,7 +37,7 @@ describe('a text', () => {
     assert.deepEqual(formatItems(parseOrFail('leite\n– pão\nsumo')), [': 1 leite', ': 1 pão', ': 1 sumo'])
   })
 
-  test('is read as assistants write it, and has its headings for shops where they are known', () => {
+  test('parses AI assistant output, treating bold headings as shops only if they are known', () => {
     const text = 'Aqui está a lista:\n\n**Talho**\n- Frango (2)\n\n**Legumes:**\n* 1 kg cenouras\n'
     assert.deepEqual(formatItems(parseOrFail(text)), [
       'Aqui está a lista: 2 Frango (Talho)',
@@ -49,7 +49,7 @@ describe('a text', () => {
     ])
   })
 
-  test('has lines that are no items named by their numbers, and the others read', () => {
+  test('reports invalid lines by number and parses the rest', () => {
     const file = parseOrFail(`leite\n  > gordo\n${'a'.repeat(700)}\n  > desta\npão\n${'b '.repeat(100)}\n`)
     assert.deepEqual(formatItems(file), [': 1 leite (gordo)', ': 1 pão'])
     assert.deepEqual(formatRemarks(file.unread), ['3 field.tooLong', '6 field.tooLong', '4 file.aside'])

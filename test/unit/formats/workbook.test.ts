@@ -14,8 +14,8 @@ async function readWorkbook(...sheets: { name: string; rows: CellValue[][]; hidd
   return parseOrFail(decoded.text)
 }
 
-describe('a workbook', () => {
-  test('has its sheets as lists by their names, but for those that are hidden or that nobody named', async () => {
+describe('XLSX import', () => {
+  test('imports each visible sheet as a list, ignoring default sheet names', async () => {
     const file = await readWorkbook(
       {
         name: 'Folha1',
@@ -43,14 +43,14 @@ describe('a workbook', () => {
     assert.deepEqual(file.doubts, [])
   })
 
-  test('has rows at the numbers that the spreadsheet shows, and no quantity where it made a day of it', async () => {
+  test("reports the spreadsheet's row numbers, and does not read a date as a quantity", async () => {
     const rows = [[], ['Artigo', 'Quantidade', 'Feito'], [], ['Sal', new Date('2026-02-01'), true], [null, 3]]
     const file = await readWorkbook({ name: 'Casa', rows })
     assert.deepEqual(formatItems(file), ['Casa: 1 Sal (Quantidade: 2026-02-01) ✓'])
     assert.deepEqual(formatRemarks([...file.unread, ...file.doubts]), ['5 file.noName', '4 file.quantity'])
   })
 
-  test('that is damaged, too long, or would unpack to more than it says is refused', async () => {
+  test('rejects a truncated workbook, too many rows, or a huge declared size', async () => {
     const bytes = readFileSync(join(REPO_ROOT, 'test/unit/formats/files/workbook.xlsx'))
     const entry = bytes.indexOf('PK\x01\x02', 'latin1')
     const withDeclaredSize = (size: number) => {
@@ -66,7 +66,7 @@ describe('a workbook', () => {
     assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
   })
 
-  test('that is small, but has very many sheets or repeats a long text, is refused', async () => {
+  test('rejects a small workbook with too many sheets or a long repeated text', async () => {
     const manySheets = Array.from({ length: 51 }, (_, index) => ({ name: `Casa ${index}`, rows: [['Sal']] }))
     const repeating = [{ name: 'Casa', rows: Array.from({ length: 400 }, () => ['sal '.repeat(4000)]) }]
     for (const sheets of [manySheets, repeating]) assert.ok('why' in (await decodeFile(await writeXlsx({ sheets }))))

@@ -25,7 +25,10 @@ function readBack(text: string): TextItem[] {
   return result.entries.map(({ explicit: _said, line: _line, ...rest }) => rest)
 }
 
-/** As the text has them: those of one shop together, those of none first, each unit in the form that goes with its quantity. */
+/**
+ * Normalises items as the text does: grouped by shop, those without a shop first, and with units inflected for their
+ * quantity.
+ */
 const groupByShop = (items: TextItem[]): TextItem[] => {
   const shops = new Map([['', '']])
   for (const { shop } of items) shops.set(shopsKey(shop), pickShopSpelling(shops.get(shopsKey(shop)) ?? shop, shop))
@@ -36,7 +39,7 @@ const groupByShop = (items: TextItem[]): TextItem[] => {
   )
 }
 
-describe('a list as text', () => {
+describe('formatting a list as text', () => {
   const week = [
     item('laranjas', { thousandths: 1500, unit: 'kg', shop: 'Pingo Doce' }),
     item('leite', { thousandths: 6000, shop: 'Lidl', note: 'meio gordo\n\n  o azul' }),
@@ -46,7 +49,7 @@ describe('a list as text', () => {
     item('pão', { shop: 'Lidl, Pingo Doce' })
   ]
 
-  test('is plain, by shop, and has names in quotes only where they would be read otherwise', () => {
+  test('groups items by shop, and quotes a name only if it would be misread', () => {
     assert.equal(
       formatListAsText(week, 'pt'),
       [
@@ -71,7 +74,7 @@ describe('a list as text', () => {
     assert.equal(formatListAsText([], 'pt'), '')
   })
 
-  test('has what may be a thousand written so that it is read as it was, in every language', () => {
+  test('writes numbers that could be read as thousands unambiguously, in every language', () => {
     const trickyItems = [
       item('açafrão', { thousandths: 1250, unit: 'g' }),
       item('arroz', { thousandths: 1_500_000, unit: 'g' }),
@@ -90,7 +93,7 @@ describe('a list as text', () => {
       assert.deepEqual(readBack(formatListAsText(trickyItems, language)), trickyItems)
   })
 
-  test('has units as one says them, however they are stored, and one heading for a shop with and without a capital', () => {
+  test('inflects units, and uses one heading for shop names that differ only in case', () => {
     const stored = [
       item('leite', { thousandths: 3000, unit: 'pacote', shop: 'continente' }),
       item('atum', { unit: 'latas', shop: 'Continente' })
@@ -98,12 +101,12 @@ describe('a list as text', () => {
     assert.equal(formatListAsText(stored, 'pt'), '# Continente\n- 3 pacotes leite\n- 1 lata atum')
   })
 
-  test('is read back as the same items', () => {
+  test('parses back to the same items', () => {
     for (const language of SUPPORTED_LANGUAGES)
       assert.deepEqual(readBack(formatListAsText(week, language)), groupByShop(week))
   })
 
-  test('is read back as the same items, whatever they are called', () => {
+  test('parses back to the same items for arbitrary names', () => {
     const tricky = fc
       .array(
         fc.constantFrom(

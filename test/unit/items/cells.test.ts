@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
-/** As in `2 l|leite|Pingo Doce|a note`; `x` before what is ticked. */
+/** Parses the text and formats each entry as `2 l|leite|Pingo Doce|a note`, with `x` before a ticked one. */
 function parse(text: string): string[] {
   const result = parseQuickEntryText(text)
   assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
@@ -11,7 +11,7 @@ function parse(text: string): string[] {
   )
 }
 
-describe('cells of a spreadsheet', () => {
+describe('spreadsheet cells in quick entry', () => {
   const rows: Record<string, string> = {
     'leite\t2': '2 |leite',
     'leite\t2\tl\tPingo Doce': '2 l|leite|Pingo Doce',
@@ -41,10 +41,10 @@ describe('cells of a spreadsheet', () => {
     'leite; meio gordo; bom': '1 |leite; meio gordo; bom'
   }
   for (const [row, expected] of Object.entries(rows)) {
-    test(`are read in “${row.replace(/\t/g, '⇥')}”`, () => assert.deepEqual(parse(row), [expected]))
+    test(`parses “${row.replace(/\t/g, '⇥')}”`, () => assert.deepEqual(parse(row), [expected]))
   }
 
-  test('are what the line above them says, in any order and language, also saved as text', () => {
+  test('maps cells by the header row, in any order, language and separator', () => {
     for (const [headings, ...row] of [
       [['Artigo', 'Quantidade', 'Unidade', 'Loja'], 'leite', '2', 'l', 'Lidl'],
       [['Loja', 'Qtd.', 'Un.', 'PRODUTO'], 'Lidl', '2', 'l', 'leite'],
@@ -66,13 +66,13 @@ describe('cells of a spreadsheet', () => {
     assert.deepEqual(parse('| Artigo | Qtd |\n|---|---:|\n| leite | 2 L |\n| ovos | 12 |'), ['2 l|leite', '12 |ovos'])
   })
 
-  test('that count the rows are no quantities', () => {
+  test('does not read row numbers as quantities', () => {
     assert.deepEqual(parse('1\tleite\t2\n2\tpão\t1'), ['2 |leite', '1 |pão'])
     assert.deepEqual(parse('1.\tleite\n2.\tpão'), ['1 |leite', '1 |pão'])
     assert.deepEqual(parse('Nº\tArtigo\tQtd\n1\tleite\t6'), ['6 |leite'])
   })
 
-  test('are under the shop above them, and of no table where only commas are', () => {
+  test('applies a shop heading to rows, and does not treat commas alone as a table', () => {
     assert.deepEqual(parse('Lidl:\nleite\t2\npão\t1\tAldi'), ['2 |leite|Lidl', '1 |pão|Aldi'])
     assert.deepEqual(parse('leite, pão'), ['1 |leite', '1 |pão'])
     assert.deepEqual(parse('Artigo\nleite'), ['1 |Artigo', '1 |leite'])

@@ -11,10 +11,10 @@ function parse(text: string): { items: string[]; left: string[] } {
   return { items, left: result.ignored }
 }
 
-describe('messages that were copied with who wrote them and when', () => {
-  test('are items, from any phone, browser and export', () => {
+describe('chat messages pasted into quick entry', () => {
+  test('strips the sender and timestamp in every known format', () => {
     for (const stamp of [
-      // Copied from WhatsApp: the browser, a telephone, one that writes the day first.
+      // Copied from WhatsApp, in the browser and on phones, with different date orders.
       '[10:33, 18/12/2026] #: ',
       '[10:33 AM, 12/18/2026] #: ',
       '[10:33, 18.12.2026] #: ',
@@ -57,7 +57,7 @@ describe('messages that were copied with who wrote them and when', () => {
     assert.deepEqual(parse('[10:33, 18/12/2026] Ana: Lidl:\nleite'), { items: ['1 leite Lidl'], left: ['Ana'] })
   })
 
-  test('are told apart from what the program says itself', () => {
+  test("skips the chat app's system messages", () => {
     const { items, left } = parse(
       [
         '18/12/2026, 10:30 - As mensagens e as chamadas são encriptadas ponto a ponto.',
@@ -81,7 +81,7 @@ describe('messages that were copied with who wrote them and when', () => {
     ])
   })
 
-  test('are none where no time, or nothing else, is beside a name', () => {
+  test('does not treat a line as a chat message unless it has both a time and a sender', () => {
     for (const name of ['[leite] bom', 'jantar — 20:30', 'missa 10:30', '18/12/2026 bolo', '[10:33] leite']) {
       assert.deepEqual(parse(name), { items: [`1 ${name.replace('[10:33] ', '')}`], left: [] })
     }

@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
-/** As in `2000 kg batatas`; `x` before what is ticked. */
+/** Parses the text and formats each entry as `2000 kg batatas`, with `x` before a ticked one. */
 const parse = (text: string): string[] => {
   const result = parseQuickEntryText(text)
   assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
   return result.entries.map(({ done, thousandths, unit, name }) => `${done ? 'x ' : ''}${thousandths} ${unit} ${name}`)
 }
 
-describe('what other programs put before an item', () => {
-  test('is taken off whatever the sign, and the amount behind it is read', () => {
+describe('list markers in quick entry', () => {
+  test('strips any bullet and parses the quantity after it', () => {
     const bullets =
       '-|–|—|*|•|·|➤|►|▶|▶️|▸|‣|→|➜|➡️|➔|⇒|■|□|◆|◇|❖|★|☆|⭐|✦|✱|⬤|●|○|⚪|🔴|🟢|🔹|🔸|🔘|👉|➕|§|>|»|①|1️⃣|\uf0b7|\uf0a7|\uf0d8|· \t|o\t|o   |§\t|Ø\t|ü\t|q\t|v\t'
     for (const bullet of bullets.split('|')) {
@@ -19,7 +19,7 @@ describe('what other programs put before an item', () => {
     }
   })
 
-  test('is a number, a letter or a stroke only where all lines count', () => {
+  test('strips numbers and letters only if the lines are numbered in sequence', () => {
     const numbers = '1. |1) |(1) |1 - |1 – |1- |1º |1.º |1: |1.|#1. |[1] |a) |A. |1.\t|1.  '
     for (const number of numbers.split('|')) {
       const [first, second] = [number, number.replace('1', '2').replace('a', 'b').replace('A', 'B')]
@@ -38,7 +38,7 @@ describe('what other programs put before an item', () => {
     assert.deepEqual(parse('1.500 kg carne\n2.500 kg peixe'), ['1500 kg carne', '2500 kg peixe'])
   })
 
-  test('may have no space behind it in several lines', () => {
+  test('strips a bullet without a space only if several lines have it', () => {
     for (const bullet of '-–—*') {
       assert.deepEqual(parse(`${bullet}leite\n${bullet}2 kg arroz`), ['1000  leite', '2000 kg arroz'])
       assert.deepEqual(parse(`${bullet}leite`), [`1000  ${bullet}leite`])
@@ -47,11 +47,11 @@ describe('what other programs put before an item', () => {
     assert.deepEqual(parse('*Leite* 2 L\n*Pão* x3'), ['2000 l Leite', '3000  Pão'])
   })
 
-  test('is a stroke between lines, which is none', () => {
+  test('ignores horizontal rules', () => {
     assert.deepEqual(parse('leite\n-----\npão\n=====\n***\nmel'), ['1000  leite', '1000  pão', '1000  mel'])
   })
 
-  test('is a tick of what one has, but not where each line has one', () => {
+  test('treats a check mark as ticked, unless every line has one', () => {
     for (const tick of '✅|☑|☑️|✔|✔️|✓'.split('|')) {
       assert.deepEqual(parse(`${tick} leite\n${tick} 2 kg batatas`), ['1000  leite', '2000 kg batatas'], tick)
       assert.deepEqual(parse(`# Lidl\n- leite ${tick}\n\n# Aldi\n${tick} pão`), ['1000  leite', '1000  pão'], tick)
@@ -60,13 +60,13 @@ describe('what other programs put before an item', () => {
       assert.deepEqual(parse(`${tick} leite\n☐ pão`), ['x 1000  leite', '1000  pão'], tick)
       assert.deepEqual(parse(`${tick} leite`), ['x 1000  leite'], tick)
     }
-    // These say so of each line.
+    // These markers mean ticked even when every line has one.
     for (const done of ['- [x] ', '☒ ', '[✓] '])
       assert.deepEqual(parse(`${done}leite\n${done}pão`), ['x 1000  leite', 'x 1000  pão'])
     assert.deepEqual(parse('~~leite~~\n~~pão~~'), ['x 1000  leite', 'x 1000  pão'])
   })
 
-  test('is no part of a shop above the lines', () => {
+  test('strips markers and emphasis from a shop heading', () => {
     for (const heading of [
       '*Lidl:*',
       '**Lidl**:',

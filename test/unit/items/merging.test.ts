@@ -9,7 +9,7 @@ const item = (type: string, overrides: Partial<ItemContent> = {}): ItemContent =
   ...{ uid: null, type, thousandths: 1000, unit: '', shop: '', note: '', doneAt: null, pictures: null },
   ...overrides
 })
-/** As in `2 Leite @Lidl`; `x` before what is in the basket. */
+/** Formats an item as `2 Leite @Lidl`, with `x` before a ticked one. */
 const formatItem = ({ type, thousandths, shop, doneAt }: ItemContent) =>
   `${doneAt === null ? '' : 'x '}${thousandths / 1000} ${type}${shop && ` @${shop}`}`
 
@@ -19,7 +19,7 @@ function listAfter(existing: ItemContent[], added: ItemContent[]): string[] {
   return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(formatItem)
 }
 
-describe('adding what is on the list already', () => {
+describe('merging added items into a list', () => {
   const cases: [title: string, existing: ItemContent[], added: ItemContent[], after: string[]][] = [
     [
       'sums quantities for the same name and shop',
@@ -81,7 +81,7 @@ describe('adding what is on the list already', () => {
   for (const [title, existing, added, after] of cases)
     test(title, () => assert.deepEqual(listAfter(existing, added), after))
 
-  test('keeps both notes, and makes another row where there is no room for them', () => {
+  test('combines notes, or adds a separate row if they would be too long', () => {
     const notes = (existing: string, added: string) => {
       const plan = planMerge([item('Leite', { note: existing })], [item('Leite', { note: added })], content => content)
       return [
@@ -100,7 +100,7 @@ describe('adding what is on the list already', () => {
     assert.deepEqual(notes('a'.repeat(400), 'b'.repeat(100)), ['a'.repeat(400), 'b'.repeat(100)])
   })
 
-  test('adds one and several of a unit that is known up, and names the sum as it is said', () => {
+  test('merges the singular and plural of a known unit, and inflects the sum', () => {
     const sum = (existing: string, ...added: string[]) => {
       const [first, ...additions] = [existing, ...added].map(text => {
         const [number = '', unit = '', done] = text.split(' ')
@@ -128,7 +128,7 @@ describe('adding what is on the list already', () => {
     assert.equal(sum('1 ', '2 '), '3')
   })
 
-  test('knows one and several of every container that quick entry reads', () => {
+  test('knows the singular and plural of every container unit that quick entry parses', () => {
     const words =
       'caixas pacotes latas garrafas garrafões frascos boiões embalagens packs cuvetes grades maços cajas paquetes botellas botes ' +
       'tarros manojos boxes packets cans tins bottles jars cartons tubs bunches'
@@ -142,7 +142,7 @@ describe('adding what is on the list already', () => {
     }
   })
 
-  test('keeps all pictures, and makes another row where there is no room for them', () => {
+  test('combines pictures, or adds a separate row if there would be too many', () => {
     const hash = (digit: string) => digit.repeat(64)
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(hash) as [string, string, string, string]
     const row = (...pictures: string[]) => item('Leite', { pictures: pictures.join(' ') || null })
@@ -166,7 +166,7 @@ describe('adding what is on the list already', () => {
     assert.equal(planMerge([row()], [row()], content => content)?.changed[0]?.content.pictures, null)
   })
 
-  test('is refused where it comes to more than there can be', () => {
+  test('returns undefined when the sum exceeds the maximum quantity', () => {
     assert.equal(
       planMerge([item('Leite', { thousandths: 9_999_000 })], [item('Leite')], content => content),
       undefined

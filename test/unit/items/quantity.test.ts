@@ -16,7 +16,7 @@ import { scaledCaseCount } from '../../helper/quick-run.ts'
 
 const validQuantity = fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
 
-describe('a quantity', () => {
+describe('quantities', () => {
   const validTexts: Record<string, number> = {
     '1': 1000,
     '3': 3000,
@@ -40,7 +40,7 @@ describe('a quantity', () => {
     '9998,999': 9_998_999
   }
   for (const [text, thousandths] of Object.entries(validTexts)) {
-    test(`“${text}” is exactly ${thousandths} thousandths`, () => assert.equal(parseThousandths(text), thousandths))
+    test(`parses “${text}” as ${thousandths} thousandths`, () => assert.equal(parseThousandths(text), thousandths))
   }
 
   const invalidTexts = (
@@ -49,19 +49,19 @@ describe('a quantity', () => {
     '1'.repeat(400)
   ).split('|')
   for (const text of invalidTexts) {
-    test(`“${text.slice(0, 20)}” is none`, () => {
+    test(`rejects “${text.slice(0, 20)}”`, () => {
       assert.equal(parseThousandths(text), undefined)
       assert.equal(parseQuantityField(text).error?.key, 'field.amount')
     })
   }
 
-  test('in a field is read without what was pasted along unseen', () => {
+  test('ignores invisible characters pasted into the field', () => {
     for (const text of ['\u200b1,5', '1,5\u200f', ' \ufeff1,5\u2060 '])
       assert.deepEqual(parseQuantityField(text), { value: 1500 })
     assert.equal(parseQuantityField('\u200b').error?.key, 'field.required')
   })
 
-  test('is read from JSON numbers too, if they are exact', () => {
+  test('accepts JSON numbers that are exact in thousandths', () => {
     assert.deepEqual(
       [1, 1.5, 0.125].map(value => parseQuantityField(value).value),
       [1000, 1500, 125]
@@ -71,13 +71,13 @@ describe('a quantity', () => {
     }
   })
 
-  test('that is missing, sent twice or no text is said to be so', () => {
+  test('reports a missing, non-text or repeated value', () => {
     for (const raw of [undefined, null, '', '  ', true, {}])
       assert.equal(parseQuantityField(raw).error?.key, 'field.required')
     assert.equal(parseQuantityField(['1', '2']).error?.key, 'field.repeated')
   })
 
-  test('is written as the language has it, and read back as it was', () => {
+  test('formats for each language and parses back to the same value', () => {
     assert.equal(formatQuantity(1500, 'pt'), '1,5')
     assert.equal(formatQuantity(1500, 'en'), '1.5')
     assert.equal(formatQuantity(20, 'es'), '0,02')
@@ -103,7 +103,7 @@ describe('a quantity', () => {
     )
   })
 
-  test('never throws, and is never outside of its limits', () => {
+  test('parsing never throws or returns a value out of range', () => {
     const text = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: fc.constantFrom(...'0123456789,./½⁄ -e') }))
     fc.assert(
       fc.property(text, raw => {
@@ -116,12 +116,12 @@ describe('a quantity', () => {
     )
   })
 
-  test('is rounded up to at least one for those who know only whole ones', () => {
+  test('rounds up to a whole number for clients that support only integers', () => {
     assert.deepEqual([1, 333, 1000, 1001, 9_999_000].map(toLegacyQuantity), [1, 1, 1, 2, 9999])
   })
 })
 
-describe('a unit', () => {
+describe('units', () => {
   const aliases: Record<string, string[]> = {
     kg: ['kg', 'Kg', 'KG', ' kg ', 'kg.', 'quilo', 'Quilos', 'kilos', 'kilogramos'],
     g: ['g', 'gr', 'gramas', 'GRAMS', 'gramos'],
@@ -135,13 +135,13 @@ describe('a unit', () => {
     })
   }
 
-  test('may be a word of one’s own, as it was typed', () => {
+  test('keeps an unknown unit as typed', () => {
     for (const word of ['pacotes', 'Dúzia', 'cl', 'fl oz', 'pão-de-ló', 'm2', 'cx.']) {
       assert.deepEqual(parseUnitField(word), { value: word })
     }
   })
 
-  test('has at most 12 characters, begins with a letter, and is one text', () => {
+  test('must be a single string of at most 12 characters that starts with a letter', () => {
     assert.deepEqual(parseUnitField('á'.repeat(12)), { value: 'á'.repeat(12) })
     assert.deepEqual(parseUnitField('a'.repeat(13)).error, { key: 'field.tooLong', params: { max: 12 } })
     for (const word of ['2kg', '½', '(kg)', '"', '@', '<b>', 'a\nb', 'a\u0000']) {

@@ -18,8 +18,8 @@ const buildOrdering = (shops: string[], names: Record<string, string[]> = {}): S
   names: new Map(Object.entries(names))
 })
 
-describe('a list by shop', () => {
-  test('has an item of several shops under each, and shops without a place by their names', () => {
+describe('grouping a list by shop', () => {
+  test('lists an item under each of its shops, and sorts unordered shops by name', () => {
     assert.deepEqual(formatGroups(EMPTY_ORDERING), [
       ': Sal',
       'Lidl: Leite Ovos',
@@ -30,7 +30,7 @@ describe('a list by shop', () => {
     assert.equal(lidl?.items[0], pingo?.items[1])
   })
 
-  test('is in the order of the account, whatever accents and capitals the names have', () => {
+  test("follows the account's order, ignoring accents and case", () => {
     assert.deepEqual(formatGroups(buildOrdering(['TALHO', '', 'Lidl'], { lidl: ['Óvos', 'manteiga', 'LEITE'] })), [
       'Talho: Frango',
       ': Sal',
@@ -39,17 +39,17 @@ describe('a list by shop', () => {
     ])
   })
 
-  test('has what has no place yet after the rest, as it came', () => {
+  test('puts items without a position last, in their original order', () => {
     const listItems = ['a', 'b', 'c', 'd'].map((type, id) => ({ id, type, shop: 'Lidl' }))
     assert.deepEqual(formatGroups(buildOrdering([], { lidl: ['d', 'b'] }), listItems), ['Lidl: d b a c'])
   })
 
-  test('has no group of a shop where nothing is to be bought', () => {
+  test('omits shops that have no items', () => {
     assert.deepEqual(formatGroups(buildOrdering(['Aldi', 'Lidl']), []), [])
     assert.deepEqual(formatGroups(buildOrdering(['Aldi', 'Lidl']), items.slice(4)), ['Talho: Frango'])
   })
 
-  test('can be seen one shop at a time', () => {
+  test("selects a single shop's group by name", () => {
     const groups = groupByShop(items, EMPTY_ORDERING)
     assert.deepEqual(
       findShopGroup(groups, 'LIDL')?.items.map(({ id }) => id),

@@ -14,7 +14,7 @@ const MINUTE_MS = 60_000
 const DAY_MS = 24 * 60 * MINUTE_MS
 const now = Date.UTC(2026, 10, 27)
 
-/** `a b (c d)`: c and d at one moment. */
+/** Builds a trip from `a b (c d)`, where c and d were ticked at the same time. */
 const trip = (names: string, daysAgo = 1): ShoppingTrip => ({
   shop: 'lidl',
   at: now - daysAgo * DAY_MS,
@@ -23,11 +23,11 @@ const trip = (names: string, daysAgo = 1): ShoppingTrip => ({
 const learnOrder = (known: string, trips: ShoppingTrip[], hold: number = REORDER_THRESHOLDS.learned) =>
   learnItemOrder(known ? known.split(' ') : [], trips, now, hold).join(' ')
 
-describe('trips', () => {
+describe('deriving trips from ticks', () => {
   const at = (minutes: number) => now + minutes * MINUTE_MS
   const tick = (name: string, shops: string, minutes: number) => ({ name, shops: shops.split(','), at: at(minutes) })
 
-  test('are what was ticked in one shop, in the order of the ticks, until a long pause', () => {
+  test("orders a shop's ticks by time, and starts a new trip after a long pause", () => {
     const ticks = [
       tick('leite', 'lidl', 3),
       tick('pao', 'lidl', 1),
@@ -40,7 +40,7 @@ describe('trips', () => {
     ])
   })
 
-  test('of two shops are apart, also when they were ticked in turns', () => {
+  test('separates two shops even if their ticks are interleaved', () => {
     const ticks = [tick('a', 'x', 1), tick('b', 'y', 2), tick('c', 'x', 3), tick('d', 'y', 4)]
     assert.deepEqual(
       groupTicksIntoTrips(ticks).map(({ shop, stops }) => [shop, stops.flat().join('')]),
@@ -51,7 +51,7 @@ describe('trips', () => {
     )
   })
 
-  test('have what can be bought in several shops where its neighbours were', () => {
+  test('assigns an item with several shops to the shop of the neighbouring ticks', () => {
     const ticks = [tick('a', 'x', 1), tick('b', 'x,y', 2), tick('c', 'x', 3), tick('d', 'y', 60), tick('e', 'x,y', 61)]
     assert.deepEqual(
       groupTicksIntoTrips([...ticks, tick('f', 'x,y', 500)]).map(({ shop, stops }) => [shop, stops.flat().join('')]),
@@ -62,7 +62,7 @@ describe('trips', () => {
     )
   })
 
-  test('say nothing of what was ticked at one moment, or alone', () => {
+  test('yields no trip for a single tick or for simultaneous ticks', () => {
     assert.deepEqual(groupTicksIntoTrips([tick('a', 'x', 1), tick('b', 'x', 1)]), [])
     assert.deepEqual(groupTicksIntoTrips([tick('a', 'x', 1)]), [])
     assert.deepEqual(groupTicksIntoTrips([tick('a', '', 1), tick('b', 'x', 1), tick('c', 'x', 2)])[0]?.stops, [
@@ -73,28 +73,28 @@ describe('trips', () => {
   })
 })
 
-describe('the way through a shop', () => {
-  test('begins as the first trip went', () =>
+describe("learning a shop's order", () => {
+  test('starts with the order of the first trip', () =>
     assert.equal(learnOrder('', [trip('pao fruta leite sal')]), 'pao fruta leite sal'))
 
-  test('that was learned is turned by two trips of three', () => {
+  test('reverses a learned order when two of three trips contradict it', () => {
     const first = trip('a b c', 21)
     assert.equal(learnOrder('a b c', [first, trip('c b a', 14)]), 'a b c')
     assert.equal(learnOrder('a b c', [first, trip('c b a', 14), trip('c b a', 7)]), 'c b a')
   })
 
-  test('that a person set is turned by no single trip, and by two', () => {
+  test('changes a manual order after two contradicting trips, but not after one', () => {
     assert.equal(learnOrder('a b c', [trip('c a b')], REORDER_THRESHOLDS.byHand), 'a b c')
     assert.equal(learnOrder('a b c', [trip('c a b', 8), trip('c a b', 1)], REORDER_THRESHOLDS.byHand), 'c a b')
   })
 
-  test('takes new names in where the trip had them', () => {
+  test('inserts new names where the trip had them', () => {
     assert.equal(learnOrder('a u v b', [trip('a x b')]), 'a x u v b')
     assert.equal(learnOrder('a u v b', [trip('x b')]), 'a u v x b')
     assert.equal(learnOrder('a b', [trip('x y')]), 'a b x y')
   })
 
-  test('leaves what no trip had where it is', () => {
+  test('keeps the order of names that no trip includes', () => {
     assert.equal(
       learnOrder('u a v b w', [trip('b a'), trip('b a', 3)], REORDER_THRESHOLDS.byHand).replace(/[ab ]/g, ''),
       'uvw'
@@ -102,26 +102,26 @@ describe('the way through a shop', () => {
     assert.equal(learnOrder('u v w', [trip('a b')]), 'u v w a b')
   })
 
-  test('moves one thing past all that lies between', () => {
+  test('moves one name past all the names in between', () => {
     const trips = [trip('z a b c d'), trip('z a b c d', 2)]
     assert.equal(learnOrder('a b c d z', trips, REORDER_THRESHOLDS.byHand), 'z a b c d')
   })
 
-  test('forgets: lately counts more than long ago', () => {
+  test('weights recent trips more than old ones', () => {
     const old = [trip('a b', 400), trip('a b', 390), trip('a b', 380), trip('a b', 370)]
     assert.equal(learnOrder('a b', [...old, trip('b a', 2)]), 'b a')
   })
 
-  test('makes the best of trips that contradict one another', () => {
+  test('yields an order even from contradictory trips', () => {
     assert.equal(learnOrder('', [trip('a b'), trip('b c'), trip('c a')]).length, 5)
     assert.equal(learnOrder('a b', [trip('(a b)'), trip('b')]), 'a b')
   })
 
-  test('counts a name that was ticked twice where it was first', () => {
+  test('uses the first position of a name that was ticked twice', () => {
     assert.equal(learnOrder('', [trip('a b a c')]), 'a b c')
   })
 
-  test(`holds ${MAX_ORDERED_NAMES} names, those bought lately`, () => {
+  test(`keeps at most ${MAX_ORDERED_NAMES} names, preferring recently bought ones`, () => {
     const fullOrder = Array.from({ length: MAX_ORDERED_NAMES }, (_, index) => `n${index}`)
     const order = learnItemOrder(fullOrder, [trip('x y')], now, REORDER_THRESHOLDS.learned)
     assert.equal(order.length, MAX_ORDERED_NAMES)
@@ -136,7 +136,7 @@ describe('the way through a shop', () => {
   const anyTrips = fc.array(anyTrip, { maxLength: 12 })
   const anyOrder = fc.uniqueArray(fc.constantFrom(...'abcdefghuvw'), { maxLength: 11 })
 
-  test('has every name once, loses none, ends, and is the same each time', () => {
+  test('is deterministic, and returns every name exactly once', () => {
     fc.assert(
       fc.property(anyOrder, anyTrips, fc.constantFrom(...Object.values(REORDER_THRESHOLDS)), (known, trips, hold) => {
         const order = learnItemOrder(known, trips, now, hold)
@@ -153,7 +153,7 @@ describe('the way through a shop', () => {
     )
   })
 
-  test('does not move when the trips go along it', () => {
+  test('leaves the order unchanged when the trips follow it', () => {
     const orderAndWalks = fc.tuple(anyOrder, fc.array(fc.array(fc.boolean(), { maxLength: 11 }), { maxLength: 6 }))
     fc.assert(
       fc.property(orderAndWalks, ([known, walks]) => {
@@ -166,7 +166,7 @@ describe('the way through a shop', () => {
     )
   })
 
-  test('is found again from trips through a part of it each, whatever the order was', () => {
+  test('recovers the true order from partial trips, whatever the starting order', () => {
     const permutations = fc.shuffledSubarray([...'abcdefgh'], { minLength: 8 })
     fc.assert(
       fc.property(

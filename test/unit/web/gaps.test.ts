@@ -13,7 +13,7 @@ const INTERVAL_MS = 250
 const TIMEOUT_MS = 1250
 const NEVER = Number.POSITIVE_INFINITY
 
-/** The gaps that are found when each question, sent every 250 ms, is answered after so long. */
+/** Returns the gaps found for probes that are sent every 250 ms and have these response times. */
 function findGaps(...latenciesMs: number[]): { ms: number; failures: number }[] {
   const finder = createGapDetector<Probe>(probe => probe.server !== undefined, 600)
   const probes = latenciesMs.map((latencyMs, index): Probe & { settledAt: number } => {
@@ -31,30 +31,30 @@ function findGaps(...latenciesMs: number[]): { ms: number; failures: number }[] 
   return gaps
 }
 
-describe('gaps', () => {
-  test('there are none while answers keep coming', () => {
+describe('gap detection on the cluster page', () => {
+  test('finds no gap while responses keep arriving', () => {
     assert.deepEqual(findGaps(10, 12, 300, 9, 590, 10, 10), [])
   })
 
-  test('one lasts from the last good answer before a failure to the first after it', () => {
+  test('a gap lasts from the last successful response before a failure to the first after it', () => {
     assert.deepEqual(findGaps(10, NEVER, 10), [{ ms: 500, failures: 1 }])
     assert.deepEqual(findGaps(10, 10, NEVER, NEVER, NEVER, NEVER, 40, 10), [{ ms: 1280, failures: 4 }])
   })
 
-  test('a standstill without a failure is one, and only one', () => {
-    // Everything stands still from 250 to 1400 ms.
+  test('a stall without a failed request counts as exactly one gap', () => {
+    // The server hangs from 250 to 1400 ms.
     assert.deepEqual(findGaps(10, 1150, 900, 650, 400, 150, 10), [{ ms: 1390, failures: 0 }])
   })
 
-  test('answers that overtake one another end it at the first to arrive', () => {
+  test('when responses arrive out of order, the first to arrive ends the gap', () => {
     assert.deepEqual(findGaps(10, NEVER, 700, 20, 10), [{ ms: 760, failures: 1 }])
   })
 
-  test('what was never answered before is no gap', () => {
+  test('failures before the first response are not a gap', () => {
     assert.deepEqual(findGaps(NEVER, NEVER, 10, 10), [])
   })
 
-  test('after a pause it begins anew', () => {
+  test('the time of a pause is not a gap after the finder is reset', () => {
     const finder = createGapDetector<Probe>(probe => probe.server !== undefined, 600)
     const good = (sentAt: number) => ({ sentAt, isSettled: true, arrivedAt: sentAt + 5, server: 'web01' })
     finder.add(good(0))
@@ -66,14 +66,14 @@ describe('gaps', () => {
   })
 })
 
-describe('a server that no longer answers', () => {
+describe('detection of a server that stops responding', () => {
   const recordResponses = (...names: string[]) => {
     const finder = createAbsenceDetector()
     return names.flatMap(name => finder.recordResponse(name)).map(({ change, name }) => `${change} ${name}`)
   }
   const repeat = (names: string[], times: number) => Array.from({ length: times }, () => names).flat()
 
-  test('is missed once, and its return is noticed', () => {
+  test('reports its absence once, and then its return', () => {
     const rotation = ['web01', 'web02']
     assert.deepEqual(recordResponses(...repeat(rotation, 20), ...repeat(['web01'], 30), ...repeat(rotation, 10)), [
       'gone web02',
@@ -81,7 +81,7 @@ describe('a server that no longer answers', () => {
     ])
   })
 
-  test('is not missed while it has its turns, nor when it rarely had one', () => {
+  test('does not report a server that keeps responding in turn, or one that rarely responded', () => {
     assert.deepEqual(recordResponses(...repeat(['web01', 'web02', 'web03'], 30)), [])
     assert.deepEqual(recordResponses(...repeat(['web01'], 20), 'web02', ...repeat(['web01'], 40)), [])
   })

@@ -13,8 +13,8 @@ import {
 
 const rows = (...names: string[]): ListedItem[] => names.map((tipo, index) => ({ id: index + 1, tipo }))
 
-describe('comparing what was acknowledged with the list', () => {
-  test('finds nothing wrong when everything is there once', () => {
+describe('comparing acknowledged writes with the list', () => {
+  test('the verdict is good when every acknowledged item is present once', () => {
     assert.deepEqual(compareWritesWithList(['a', 'b', 'c'], ['a'], [], rows('c', 'b')), {
       acknowledged: 2,
       present: 2,
@@ -26,7 +26,7 @@ describe('comparing what was acknowledged with the list', () => {
     })
   })
 
-  test('finds what is ticked off where it was', () => {
+  test('a ticked item counts as present', () => {
     const list = rows('a', 'b').map(row => ({ ...row, done: row.tipo === 'b' }))
     const { verdict, present } = compareWritesWithList(['a', 'b'], [], [], list)
     assert.deepEqual([verdict, present], ['good', 2])
@@ -37,32 +37,32 @@ describe('comparing what was acknowledged with the list', () => {
     )
   })
 
-  test('proves nothing while nothing has to be there', () => {
+  test('the verdict is "nothing" while no item is required to be present', () => {
     assert.equal(compareWritesWithList([], [], [], []).verdict, 'nothing')
     assert.equal(compareWritesWithList(['a'], ['a'], [], []).verdict, 'nothing', 'every item was removed')
     assert.equal(compareWritesWithList([], [], ['a'], rows('a')).verdict, 'nothing', 'the item was never acknowledged')
     assert.equal(compareWritesWithList(['a'], [], ['a'], []).verdict, 'nothing', 'the removal is in flight')
   })
 
-  test('names what is lost', () => {
+  test('reports lost items', () => {
     const result = compareWritesWithList(['a', 'b'], [], [], rows('a'))
     assert.deepEqual([result.verdict, result.lost, result.acknowledged, result.present], ['bad', ['b'], 2, 1])
     assert.equal(compareWritesWithList(['a'], [], [], []).verdict, 'bad', 'the whole list is lost')
   })
 
-  test('names what is there twice, also of what is in doubt', () => {
+  test('reports duplicated items, including those in doubt', () => {
     assert.deepEqual(compareWritesWithList(['a'], [], [], rows('a', 'a')).duplicated, ['a'])
     const doubtful = compareWritesWithList(['a'], [], ['b'], rows('a', 'b', 'b'))
     assert.deepEqual([doubtful.verdict, doubtful.duplicated], ['bad', ['b']])
   })
 
-  test('names what came back after it was removed, and what nobody wrote', () => {
+  test('reports removed items that reappear, and items that were never written, as resurrected', () => {
     assert.deepEqual(compareWritesWithList(['a', 'b'], ['a'], [], rows('a', 'b')).resurrected, ['a'])
     const foreign = compareWritesWithList(['b'], [], [], rows('b', 'x'))
     assert.deepEqual([foreign.verdict, foreign.resurrected], ['bad', ['x']])
   })
 
-  test('lets what is in doubt be there or not', () => {
+  test('an item in doubt may be present or absent', () => {
     for (const list of [rows('a'), rows('a', 'b')]) {
       const adding = compareWritesWithList(['a'], [], ['b'], list)
       assert.deepEqual([adding.verdict, adding.inDoubt], ['good', 1])
@@ -71,13 +71,13 @@ describe('comparing what was acknowledged with the list', () => {
   })
 })
 
-describe("a ledger's book", () => {
+describe("the ledger's record of writes", () => {
   const write = (book: Ledger, kind: 'add' | 'remove', item: string) => {
     book.pending = { kind, item, tries: 1, fields: {} }
     acknowledgePendingWrite(book)
   }
 
-  test('leaves rows that are not its own alone', () => {
+  test('ignores rows that the ledger did not write', () => {
     const book = createLedger('Prova 1')
     write(book, 'add', 'Prova 1 1')
     const list = rows('Prova 1 1', 'Leite', 'Prova 2 1', 'Prova 11')
@@ -85,7 +85,7 @@ describe("a ledger's book", () => {
     assert.deepEqual(findRemovableItems(book, list), list.slice(0, 1))
   })
 
-  test('doubts a write from its first try until it is acknowledged', () => {
+  test('treats a write as in doubt from its first attempt until it is acknowledged', () => {
     const book = createLedger('p')
     write(book, 'add', 'p 1')
     book.pending = { kind: 'add', item: 'p 2', tries: 0, fields: {} }
@@ -97,7 +97,7 @@ describe("a ledger's book", () => {
     assert.deepEqual(reconcileLedger(book, rows('p 1')).lost, ['p 2'])
   })
 
-  test('stays small, and still notices what comes back', () => {
+  test('stays bounded over 500 writes, and still detects a resurrected item', () => {
     const book = createLedger('p')
     let list: ListedItem[] = []
     for (let n = 1; n <= 500; n++) {
@@ -116,7 +116,7 @@ describe("a ledger's book", () => {
     assert.deepEqual(reconcileLedger(book, [...list, { id: 1, tipo: 'p 1' }]).resurrected, ['p 1'])
   })
 
-  test('stays red when what is wrong is followed by more writes', () => {
+  test('keeps reporting lost and resurrected items after further writes', () => {
     const book = createLedger('p')
     for (const n of [1, 2, 3]) write(book, 'add', `p ${n}`)
     let list = rows('p 2', 'p 3')
@@ -134,7 +134,7 @@ describe("a ledger's book", () => {
     )
   })
 
-  test('counts what one reading missed and the next had', () => {
+  test('counts a stale read when an item is missing from one read and present in the next', () => {
     const book = createLedger('p')
     write(book, 'add', 'p 1')
     assert.equal(reconcileLedger(book, []).verdict, 'bad')

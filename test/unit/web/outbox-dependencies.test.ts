@@ -5,7 +5,7 @@ import { recordOutcome } from '../../../web/outbox/transitions.ts'
 
 const common = { account: '1', list: '/listas/1', at: 0 }
 
-test('an addition waits for an entry of the item that it names, and for no other', () => {
+test('an addition waits only for outbox entries of the items that it names', () => {
   const picture = { ...common, key: 'first', action: 'artigo/7/fotografias', fields: {}, name: 'Chá' }
   const follows = (entry: string) =>
     mustBeSentAfter({ ...common, key: 'second', action: '', fields: { entry }, name: entry }, picture)
@@ -19,7 +19,7 @@ test('an addition does not wait for an item of the same name on another list', (
   assert.deepEqual(['/listas/1', '/carrinho', '/listas/2'].map(follows), [true, true, false])
 })
 
-describe('an addition that a server of release 1.0 confirms, without saying which items are new', () => {
+describe('an addition that a release 1.0 server confirms without reporting which items are new', () => {
   const addition = (...names: string[]) => ({
     ...common,
     key: 'first',
@@ -36,12 +36,12 @@ describe('an addition that a server of release 1.0 confirms, without saying whic
     assert.deepEqual([undo?.action, undo?.fields], ['anular', { version: '5' }])
   })
 
-  test('has the deletion of one of its items shown as not done', () => {
+  test('rejects the pending deletion of one of its several items', () => {
     const [, rejected] = recordOutcome([addition('chá', 'sal'), deletion], 'first', outcome({ ids: [7, 8] }), true)
     assert.equal(rejected?.refusal, '')
   })
 
-  test('stays a question if the server offers a quantity', () => {
+  test('remains as a prompt if the server offers another quantity', () => {
     const json = { ids: [7, 8], message: 'already there', action: { path: '/listas/1/quantidade' } }
     const [settled] = recordOutcome([addition('12 ovos', 'sal')], 'first', outcome(json), true)
     assert.equal(settled?.refusal, 'already there')

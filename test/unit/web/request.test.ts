@@ -23,7 +23,7 @@ describe('requestSite', () => {
   const page = '<body data-lang="en">'
   const error = '{"error":"not_found","message":"","requestId":"1"}'
 
-  /** Whether a response with this status, body and headers is taken for the application's. */
+  /** Returns whether a response with this status, body and headers is accepted as the application's. */
   async function isAccepted(
     t: TestContext,
     status: number,
@@ -40,22 +40,22 @@ describe('requestSite', () => {
     }
   })
 
-  test('returns nothing for an outage that the application reports', async t => {
+  test('returns undefined for a 502, 503 or 504 from the application', async t => {
     for (const status of [502, 503, 504]) assert.equal(await isAccepted(t, status, error), false, String(status))
   })
 
-  test('returns nothing without the header, whatever the status and body', async t => {
+  test('returns undefined without the X-Served-By header, whatever the status and body', async t => {
     for (const status of [200, 401, 403, 404, 413, 500]) {
       for (const body of [page, error]) assert.equal(await isAccepted(t, status, body, {}), false, `${status} ${body}`)
     }
   })
 
-  test('returns nothing for a CDN’s own body under the same header', async t => {
+  test("returns undefined for a CDN's own body, even with X-Served-By", async t => {
     for (const body of ['<body>Sign in', 'OK', 'null', '']) assert.equal(await isAccepted(t, 200, body), false, body)
     assert.equal(await isAccepted(t, 404, '{"error":"Not Found"}'), false)
   })
 
-  test('returns nothing if nobody listens, no response comes, or half of one', async t => {
+  test('returns undefined for a refused connection, a timeout or a truncated response', async t => {
     const silent = await serve(t, () => {})
     const url = await serve(t, ({ url }, response) => {
       response.writeHead(200, { ...appHeaders, 'content-length': '100' })

@@ -7,13 +7,16 @@ import { REPO_ROOT } from '../../helper.ts'
 
 const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
 
-/** The keys that the scripts of a folder say, `cluster.js.${…}` as `cluster.js.`. */
+/**
+ * Returns the message keys that a folder's scripts use. A dynamic key such as `cluster.js.${…}` is returned as its
+ * prefix.
+ */
 const findUsedKeys = (folder: string): string[] =>
   readdirSync(join(REPO_ROOT, folder)).flatMap(name =>
     [...read(`${folder}/${name}`).matchAll(/['`]((?:list|flash|resend|cluster)\.[\w.]+)/g)].map(([, key = '']) => key)
   )
 
-/** What a page's template hands its scripts. */
+/** Returns the message keys that a page's template embeds for its scripts. */
 const findEmbeddedKeys = (view: string): string[] => {
   const [, prefixes = ''] = /scriptTexts\(\[(.*?)\]/s.exec(read(`views/${view}.njk`)) ?? []
   return Object.keys(
@@ -21,8 +24,8 @@ const findEmbeddedKeys = (view: string): string[] => {
   )
 }
 
-describe('the texts of scripts', () => {
-  test('are on the pages whose scripts say them', () => {
+describe('translated texts for scripts', () => {
+  test('each page embeds every message key that its scripts use', () => {
     for (const [folder, ...views] of [
       ['web/elements', 'items/list', 'errors/resend'],
       ['web/cluster', 'site/cluster']
@@ -39,13 +42,13 @@ describe('the texts of scripts', () => {
     }
   })
 
-  test('cannot end the element that they are in', () => {
+  test('the embedded JSON cannot close its script element', () => {
     const json = createScriptTextSerializer(key => `</script><script>alert('${key}')<!--`)(['list.js.'])
     assert.doesNotMatch(json, /</)
     assert.match(Object.values<string>(JSON.parse(json))[0] ?? '', /^<\/script><script>/)
   })
 
-  test('are all there, or the server does not make the page', () => {
+  test('a key prefix that matches no text throws', () => {
     assert.throws(() => createScriptTextSerializer(getTranslatorForLanguage('pt'))(['list.jss.']), /list\.jss\./)
   })
 })

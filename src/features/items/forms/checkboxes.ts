@@ -11,8 +11,8 @@ type SaveTicksResult =
   | ChangeRejected
 
 /**
- * Ticks and unticks items as the checkboxes of a request say, under a key of its own. Without scripts every button of the
- * list sends the checkboxes, so each button saves them first. Undefined where none was changed.
+ * Ticks and unticks items according to a request's checkboxes, under a separate idempotency key. Without scripts every
+ * button of the list submits the checkboxes, so each button saves them first. Returns undefined if no checkbox changed.
  */
 export async function saveSubmittedTicks(
   itemService: ItemService,
@@ -45,7 +45,7 @@ export async function saveSubmittedTicks(
   }
 }
 
-/** Names a single item, and counts several. Scripts know the names, so none is looked up for them. */
+/** Names a single item, and counts several. Scripts know the names, so JSON requests skip the lookup. */
 async function describeTicks(
   itemService: ItemService,
   request: FastifyRequest,
@@ -60,7 +60,10 @@ async function describeTicks(
   return { key: 'flash.tickedMany', params: { count: done.length }, also: open.length > 0 ? [unticked] : [] }
 }
 
-/** Saves the checkboxes that came with another button. Returns what people are to be told of them. */
+/**
+ * Saves the checkboxes that were submitted with another button. Returns a notice if some of their items are no longer
+ * on the list.
+ */
 export async function saveAccompanyingTicks(
   itemService: ItemService,
   request: FastifyRequest
@@ -70,6 +73,6 @@ export async function saveAccompanyingTicks(
   return saved && 'missing' in saved ? describeMissingItems(saved.missing) : undefined
 }
 
-/** Tells how many of the ticked items are no longer on the list. */
+/** Builds the notice of how many of the ticked items are no longer on the list. */
 const describeMissingItems = (missing: readonly number[]): MessageDescriptor[] | undefined =>
   missing.length > 0 ? [{ key: 'flash.goneToo', params: { count: missing.length } }] : undefined

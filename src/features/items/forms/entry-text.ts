@@ -3,11 +3,11 @@ import { type NewItem, toNewItem } from '../../../lists/items/service.ts'
 import type { LineError, QuickEntryResult } from '../../../lists/quick-entry/entries.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 
-/** The items that a text was read as. */
+/** Converts parsed quick-entry lines to new items, each with the text that it came from. */
 export const entriesToNewItems = ({ entries, texts }: QuickEntryResult & { ok: true }): NewItem[] =>
   entries.map((entry, index) => ({ ...toNewItem(entry), written: texts[index] ?? '' }))
 
-/** The error for a text that cannot be read: its first mistake, with the line's number where that helps. */
+/** Returns the first error of a quick-entry text as a field error, with the line number where that helps. */
 export function lineErrorsToFieldError(errors: readonly LineError[], t: Translate): FieldError {
   const [{ line, error } = { line: 1, error: { key: 'field.required' as const } }] = errors
   if (errors.length === 1 && line === 1) return error

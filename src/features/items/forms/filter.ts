@@ -4,15 +4,18 @@ import { badRequestError } from '../../../shared/errors.ts'
 import { type RawForm, rawValue } from '../../../shared/form-schema.ts'
 import { isFarLongerThan, MAX_TEXT_LENGTH } from '../../../shared/text.ts'
 
-/** Which part of a list a page shows. */
+/** Selects the part of a list that is shown: a page number and, optionally, one shop. */
 export interface ListFilter {
-  /** Counted from 1. A number that is too high shows the last page. */
+  /** The page number, counted from 1. A number that is too high shows the last page. */
   page: number
-  /** Only what is bought there; undefined: in any shop. */
+  /** Shows only this shop's items; undefined shows all shops. */
   shop: string | undefined
 }
 
-/** Reads `?loja=Lidl` as that shop alone, and `?loja=` as what may be bought anywhere. Forms have the same as hidden fields. */
+/**
+ * Parses the page and shop filter from a query string or a form's hidden fields. `?loja=Lidl` selects that shop, and
+ * `?loja=` the items without a shop.
+ */
 export function parseListFilter(fields: unknown): ListFilter {
   const { pagina, loja } = fields as RawForm
   // No shop has such a long name, and comparing it would be slow.
@@ -24,7 +27,7 @@ interface ListLocation {
   base: string
 }
 
-/** The address of the list's page with this filter. */
+/** Builds the URL of a list's page with this filter. */
 export function buildListUrl({ base }: ListLocation, { page, shop }: ListFilter): string {
   const query = new URLSearchParams()
   if (shop !== undefined) query.set('loja', shop)
@@ -33,16 +36,20 @@ export function buildListUrl({ base }: ListLocation, { page, shop }: ListFilter)
 }
 
 const DRAFT_FIELD_NAMES = Object.values({ ...quickEntryForm.fields, ...itemFieldsForm.fields }).map(({ name }) => name)
-/** Balancers refuse longer URLs. */
+/** Load balancers reject longer URLs. */
 const MAX_URL_LENGTH = 3900
 
-/** The filter of a page whose rows are sent, and what was typed above them, as hidden fields for the next form. */
+/**
+ * Returns a submitted list page's filter and the unsent text of its add-item forms, as hidden inputs for the next form.
+ */
 export const getCarriedInputs = (fields: RawForm): { name: string; value: string }[] =>
   ['loja', 'pagina', ...DRAFT_FIELD_NAMES]
     .filter(name => (name === 'loja' ? typeof fields[name] === 'string' : rawValue(fields, name) !== ''))
     .map(name => ({ name, value: rawValue(fields, name) }))
 
-/** The address of the page on which a button was pressed, with what was typed there and not sent. */
+/**
+ * Builds the URL of the list page on which a button was pressed, with the text that was typed there but not yet added.
+ */
 export function buildReturnUrl(list: ListLocation, fields: RawForm): string {
   const url = buildListUrl(list, parseListFilter(fields))
   if ([quickEntryForm.fields.entry, itemFieldsForm.fields.type].every(({ name }) => rawValue(fields, name) === ''))

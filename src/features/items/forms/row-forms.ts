@@ -3,11 +3,11 @@ import { MAX_IDS_PER_REQUEST, parseId, parseIds } from '../../../lists/ids.ts'
 import { type AnyForm, type CarriedFormState, type RawForm, rawValue } from '../../../shared/form-schema.ts'
 import { getCarriedInputs } from './filter.ts'
 
-/** Reads what the forms of a list say of its rows. The result is undefined for a text that no form sends. */
+/** Parsers for the fields that a list's forms submit about its rows. They return undefined for malformed input. */
 
 /**
- * The form around a list's rows, whichever of its buttons is pressed. With `boxes` it sent its checkboxes, and an item that is
- * not among them is not ticked.
+ * The form around a list's rows, shared by all of its buttons. If `boxes` is present, the checkboxes were submitted,
+ * and an item that is not among them is unticked.
  */
 export const listRowsForm: AnyForm = {
   fields: {},
@@ -16,12 +16,15 @@ export const listRowsForm: AnyForm = {
   afterLogin: raw => ({ inputs: getCarriedInputs(raw), ...encodePendingTicks(raw) })
 }
 
-/** Whether a page sent this form, and not a program. Pages that older releases made have `seen` in place of `boxes`. */
+/**
+ * Whether one of our pages submitted this form, rather than an API client. Pages of older releases send `seen` instead
+ * of `boxes`.
+ */
 export const isBrowserForm = ({ boxes, seen }: RawForm): boolean => boxes !== undefined || seen !== undefined
 
 /**
- * The key of what a button of the rows does. A page has a single key, so it is made of that and of what the button does; a
- * program has a key for each request.
+ * Returns the idempotency key for a row button. A page has a single key, so it is combined with the button's action; an
+ * API client sends its own key with each request.
  */
 export const getRowIdempotencyKey = (fields: RawForm, ...actionParts: (string | number)[]): string | undefined =>
   isBrowserForm(fields) ? formIdempotencyKey(fields, ...actionParts) : rawValue(fields, 'operation') || undefined
@@ -31,7 +34,7 @@ interface SeenItem {
   version: number
 }
 
-/** Reads `7:3,9:1` as items 7 and 9, seen at the versions 3 and 1. */
+/** Parses `7:3,9:1` as items 7 and 9, seen at versions 3 and 1. */
 export function parseSeenItems(raw: unknown): SeenItem[] | undefined {
   if (raw === undefined || raw === '') return []
   if (typeof raw !== 'string') return undefined
@@ -47,13 +50,13 @@ export function parseSeenItems(raw: unknown): SeenItem[] | undefined {
   return items
 }
 
-/** Whether a request says what to tick. A page that an older release made may send something else. */
+/** Whether a request has the fields that specify ticks. A page of an older release may send other fields. */
 export const hasTickFields = (fields: RawForm): boolean =>
   isBrowserForm(fields) || fields.done !== undefined || fields.open !== undefined
 
 /**
- * Which items to tick and untick. A page sends its checkboxes and what was ticked before (`was`); where they differ, somebody
- * pressed one. A program names the items themselves.
+ * Returns the ids of the items to tick and to untick. A page sends its checkboxes and the previously ticked items
+ * (`was`), and the difference is what the user changed. An API client sends the ids directly.
  */
 export function parseTicks(fields: RawForm): { done: number[]; open: number[] } | undefined {
   const checked = parseIds(fields.done)
@@ -69,10 +72,13 @@ export function parseTicks(fields: RawForm): { done: number[]; open: number[] } 
   }
 }
 
-/** The page, below that of the list, on which one saves what was ticked before a login. */
+/** The path, relative to the list's, of the page that saves the ticks made before a login. */
 export const PENDING_TICKS_PATH = 'marcados'
 
-/** Puts the ticks and their time into a query that survives a login. It is short, as balancers refuse long URLs. */
+/**
+ * Encodes the ticks and their time as a query that survives a login. It is compact, because load balancers reject long
+ * URLs.
+ */
 export function encodePendingTicks(raw: RawForm): CarriedFormState {
   const { done, open } = (raw.boxes !== undefined && parseTicks(raw)) || { done: [], open: [] }
   if (done.length + open.length === 0) return {}
@@ -80,7 +86,7 @@ export function encodePendingTicks(raw: RawForm): CarriedFormState {
   return { ticks: { path: PENDING_TICKS_PATH, query } }
 }
 
-/** What `ticksAfterLogin` wrote; undefined for anything else. */
+/** Parses the query written by `encodePendingTicks`. Returns undefined if it is malformed. */
 export function parsePendingTicks(query: RawForm): { done: number[]; open: number[]; at: number } | undefined {
   const parseIdParam = (name: string) => parseIds(rawValue(query, name).split('.').filter(Boolean))
   const [done, open] = [parseIdParam('marcar'), parseIdParam('desmarcar')]
@@ -89,14 +95,14 @@ export function parsePendingTicks(query: RawForm): { done: number[]; open: numbe
   return { done, open, at: Number(at) }
 }
 
-/** `7=12000`: an item, and how many thousandths it shall be. */
+/** Parses `7=12000` as an item id and its new quantity in thousandths. */
 export function parseNewQuantity(raw: unknown): { id: number; value: number } | undefined {
   const [, id, value] = /^(\d{1,10})=(\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
   const itemId = parseId(id)
   return itemId === undefined ? undefined : { id: itemId, value: Number(value) }
 }
 
-/** `7:-1000`: an item, and by how many thousandths its quantity changes. */
+/** Parses `7:-1000` as an item id and the change of its quantity in thousandths. */
 export function parseQuantityStep(raw: unknown): { id: number; delta: number } | undefined {
   const [, id, delta] = /^(\d{1,10}):(-?\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
   const itemId = parseId(id)

@@ -28,18 +28,21 @@ interface ListActionDeps {
   historyService: HistoryService
 }
 
-/** The buttons of a list: tick, count, delete, clear and undo. Each makes one change under a key. */
+/**
+ * Registers the buttons of a list: tick, change quantity, delete, clear and undo. Each makes one change under an
+ * idempotency key.
+ */
 export function registerListActionRoutes(
   scope: FastifyInstance,
   { itemService, historyService }: ListActionDeps
 ): void {
-  // Their answers are too short to be worth compressing.
+  // These responses are too short to be worth compressing.
   const options = {
     compress: false,
     config: { form: listRowsForm, page: `${scope.prefix}/`, idempotencyKey: getRequestIdempotencyKey }
   } as const
 
-  /** The page on which the button was pressed, as it is now; or that of the item whose quantity was pressed. */
+  /** Returns the URL of the page on which the button was pressed: the list with its filter, or the item's own page. */
   const getReturnUrl = (request: FastifyRequest): string => {
     const { list } = request
     const fields = getFormBody(request)
@@ -50,7 +53,9 @@ export function registerListActionRoutes(
   const reject = (request: FastifyRequest, reply: FastifyReply, reason: RejectionReason) =>
     rejectAction(request, reply, reason, { redirectTo: getReturnUrl(request) })
 
-  /** `version`: the number of the change; undefined where there was nothing to change. */
+  /**
+   * Redirects back with a message and an undo button. `version` is that of the change; undefined if nothing changed.
+   */
   const respondDone = (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -128,7 +133,7 @@ export function registerListActionRoutes(
     const result = await itemService.removeItems(db, list, [id], getRowIdempotencyKey(fields, 'remove', id))
     if (result.status === 'notThere') return respondNotFound()
     if (!('version' in result)) return reject(request, reply, result.status)
-    // A repeated request no longer finds the item, and so cannot name it.
+    // A retried request no longer finds the item, and so cannot name it.
     const message: MessageDescriptor = item
       ? { key: 'list.js.removed', params: { type: item.type } }
       : { key: 'flash.deleted' }
@@ -187,8 +192,9 @@ export function registerListActionRoutes(
 }
 
 /**
- * The message after an undo: whose change it took back, where that was somebody else's, and which items came back, left or
- * are as before, the one by its name, several by their number. `find` is asked for what a change does not say.
+ * Builds the message after an undo. It names the author of the undone change if that was another user, and the items
+ * that were restored, removed or reverted: a single item by name, several by their count. `findItem` loads the fields
+ * that the change does not store.
  */
 async function buildUndoMessage(
   { items, who }: { items: readonly ItemChange[]; who?: string | undefined },

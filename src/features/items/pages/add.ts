@@ -19,8 +19,8 @@ import { type AddFormState, getAddFormState, type ListPageRenderer } from '../pr
 import type { LegacyListJson } from '../presenters/list-json.ts'
 
 /**
- * The two forms that add items: lines of text, or one item in fields. Without scripts the rows' checkboxes come along. If
- * the session has ended, the ticks and the text are carried through the login.
+ * The two forms that add items: lines of text, or one item in separate fields. Without scripts the rows' checkboxes are
+ * submitted too. If the session has ended, the ticks and the text are carried through the login.
  */
 const addForms: AnyForm = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
@@ -39,12 +39,12 @@ interface AddItemDeps {
   renderList: ListPageRenderer
 }
 
-/** Items to add, as a form has them. */
+/** The items to add, as submitted by a form. */
 interface AddRequest extends AddItemsInput {
   merge: boolean
 }
 
-/** Adds items to a list. A refused form comes back on its page, with what was typed. */
+/** Registers the route that adds items to a list. A rejected form is rendered again with the submitted values. */
 export function registerAddItemRoute(
   scope: FastifyInstance,
   { itemService, shopService, legacyListJson, renderList }: AddItemDeps
@@ -72,7 +72,7 @@ export function registerAddItemRoute(
     return isQuick ? addFromText(request, reply) : addFromFields(request, reply)
   })
 
-  /** New items are on the first page, so that one opens next, with the same shop filter. */
+  /** Returns the URL of the list's first page, where new items appear, with the same shop filter. */
   const getReturnUrl = (request: FastifyRequest) =>
     buildListUrl(request.list, { page: 1, shop: parseListFilter(getFormBody(request)).shop })
 
@@ -90,12 +90,12 @@ export function registerAddItemRoute(
     const fields = getFormBody(request)
     const checked = itemFieldsForm.check(fields)
     if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
-    // Pages ask for merging. Programs that send only the guide's fields get a row for each addition.
+    // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
     const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined
     return add(request, reply, { items: [checked.value], merge, isQuick: false, unusedWords: [], alternatives: [] })
   }
 
-  /** Reads the lines. The account's shops are fetched only if the text may name one, as in `pão no Lidl`. */
+  /** Parses the lines. The account's shops are fetched only if the text may name one, as in `pão no Lidl`. */
   const parseWithKnownShops = async ({ db, list }: FastifyRequest, text: string) => {
     const parsed = parseQuickEntryText(text)
     const needsShops = parsed.ok
@@ -134,7 +134,7 @@ export function registerAddItemRoute(
     const { db, list } = request
     const fields = getFormBody(request)
     const { shop } = parseListFilter(fields)
-    // A person is told that an item is already there; for a program its quantity is increased.
+    // A form post gets a notice that the item is already on the list; a JSON request increases its quantity.
     const isWritten = merge && !hasJsonBody(request)
     const addOptions = {
       key: getRequestIdempotencyKey(request),
@@ -147,7 +147,7 @@ export function registerAddItemRoute(
     if (!('items' in result || 'again' in result)) {
       const submitted = getAddFormState(fields, input.isQuick)
       if (result.status === 'reused') {
-        // The browser kept an old page. What is on it now has not been added, and needs a key of its own.
+        // The browser resubmitted an old page. Its current input has not been added, and needs a new idempotency key.
         submitted.form.operation = generateUniqueKey()
         return rejectForm(request, reply, 'reused', {
           ...errorResponse(request, reply, submitted),

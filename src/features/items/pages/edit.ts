@@ -18,7 +18,7 @@ import { respondItemsRemoved } from '../presenters/removed-items.ts'
 
 type FieldName = keyof typeof itemFieldsForm.fields
 
-/** The item's form. `seen_…` is what a field showed at first, `pick_…` which value was chosen after a conflict. */
+/** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
 const editForm: AnyForm = {
   fields: itemFieldsForm.fields,
   hidden: [
@@ -27,14 +27,17 @@ const editForm: AnyForm = {
   ]
 }
 
-/** A field that two people changed, with both values as they are shown. */
+/** A field that two users changed concurrently, with both values formatted for display. */
 interface FieldConflict {
   field: FieldName
   theirs: string
   yours: string
 }
 
-/** The page that edits one item. Only changed fields are saved, so others' changes of the rest stay. */
+/**
+ * Registers the page that edits one item. Only changed fields are saved, so other users' changes to the rest are
+ * preserved.
+ */
 export function registerEditItemRoutes(
   scope: FastifyInstance,
   {
@@ -43,7 +46,7 @@ export function registerEditItemRoutes(
     hasPictures
   }: { itemService: ItemService; historyService: HistoryService; hasPictures: boolean }
 ): void {
-  /** An item as its form has it, by the names of the fields. */
+  /** Returns an item's values as form inputs, keyed by field name. */
   const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> => ({
     [itemFieldsForm.fields.type.name]: item.type,
     [itemFieldsForm.fields.thousandths.name]: formatQuantity(item.thousandths, getRequestLanguage(request)),
@@ -54,9 +57,9 @@ export function registerEditItemRoutes(
 
   interface EditPageState {
     item: FoundItem
-    /** What is in the fields. */
+    /** The current contents of the fields. */
     form: Record<string, string>
-    /** What the fields showed at first. By default, the item's present values. */
+    /** The initial contents of the fields. Defaults to the item's current values. */
     seen?: Record<string, string>
     choices: FieldConflict[]
   }
@@ -106,11 +109,11 @@ export function registerEditItemRoutes(
       request.method === 'POST' ? { status: 'done', found: false } : undefined
     )
 
-  // What was typed before a login is in the query, as far as there was room for it.
+  // Input from before a login arrives in the query string, as far as it fitted.
   scope.get<{ Querystring: RawForm }>('/artigo/:item', async (request, reply) => {
     const item = await findItem(request)
     if (!item) {
-      // A list that is still on a screen may lead to what somebody removed since. Any other address has never been a page.
+      // A list that is still on a screen may link to an item that has been removed since. Any other id gets a 404.
       const id = parseItemIdParam(request)
       const removal =
         id === undefined
@@ -206,7 +209,7 @@ export function registerEditItemRoutes(
 
 const parseItemIdParam = ({ params }: FastifyRequest): number | undefined => parseId((params as { item: string }).item)
 
-/** The fields that the user changed, and did not give up after a conflict. None if the form is invalid. */
+/** Returns the fields that the user changed and did not discard after a conflict. None if the form is invalid. */
 function findChangedFields(fields: RawForm): FieldName[] {
   const [before, after] = [itemFieldsForm.check(getSeenValues(fields)), itemFieldsForm.check(fields)]
   if (!after.ok) return []
@@ -228,6 +231,6 @@ function getEditIdempotencyKey(request: FastifyRequest): string | undefined {
   )
 }
 
-/** The values that were on the page, under the names of the fields. */
+/** Returns the values that the page initially showed, keyed by field name. */
 const getSeenValues = (fields: RawForm): Record<string, string> =>
   Object.fromEntries(Object.values(itemFieldsForm.fields).map(({ name }) => [name, rawValue(fields, `seen_${name}`)]))

@@ -16,7 +16,10 @@ import type { LegacyListJson } from '../presenters/list-json.ts'
 
 const followUpForm: AnyForm = { ...listRowsForm, hidden: [...listRowsForm.hidden, FOLLOW_UP_FORM.field] }
 
-/** Handles a message's button that adds items: more of what is on the list, or the other reading of a line. */
+/**
+ * Registers the route for the follow-up button of a flash message, which adds more of an existing item, or the
+ * alternative parse of a line.
+ */
 export function registerFollowUpRoute(
   scope: FastifyInstance,
   { itemService, legacyListJson }: { itemService: ItemService; legacyListJson: LegacyListJson }

@@ -20,14 +20,14 @@ import { parseListFilter } from '../forms/filter.ts'
 import { describeAddResult } from '../presenters/add-response.ts'
 import { buildListPageView, type ListViewRow, toItemView } from '../presenters/list-view.ts'
 
-/** All of the page is one form: either of its buttons saves the boxes and adds what was written. */
+/** The whole guest page is one form: either of its buttons saves the checkboxes and adds the entered text. */
 const guestForm: AnyForm = {
   fields: quickEntryForm.fields,
   hidden: ['operation', 'boxes', 'was', 'pagina'],
   repeated: ['done']
 }
 
-/** A list for whoever has a guest's link: to be read, or to be ticked and added to as well. */
+/** Registers the pages of a guest link, which show a list without a login and may also allow ticking and adding. */
 export async function registerGuestRoutes(
   scope: FastifyInstance,
   {
@@ -41,7 +41,7 @@ export async function registerGuestRoutes(
 
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, entry: string, formErrors: FormErrors) => {
     const { db, list } = request
-    // A guest goes through the shops as the owner does.
+    // A guest sees the list in the owner's shop order.
     const view = await itemService.findListView(db, { ...list, actorId: list.ownerId })
     if (!view) throw notFoundError()
     const filter = parseListFilter(request.method === 'POST' ? getFormBody(request) : request.query)
@@ -67,7 +67,10 @@ export async function registerGuestRoutes(
     })
   }
 
-  /** Adds what a guest wrote. The key includes the text, so another text from the same page is another addition. */
+  /**
+   * Adds the items that a guest entered. The idempotency key includes the text, so another text from the same page is a
+   * new addition.
+   */
   const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawForm, entry: string) => {
     const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
     const parsed = parseQuickEntryText(entry)
@@ -102,7 +105,7 @@ export async function registerGuestRoutes(
     guestScope.get('/p/:token', (request, reply) => renderPage(request, reply, '', NO_ERRORS))
 
     const options = { compress: false, config: { form: guestForm, page: '/p/:token' } } as const
-    // The page's script sends each tick by itself.
+    // The page's script sends each tick separately.
     guestScope.post('/p/:token/marcar', options, async (request, reply) => {
       const redirectTo = request.list.base
       const saved = await saveSubmittedTicks(itemService, request)

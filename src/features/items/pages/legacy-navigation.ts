@@ -12,8 +12,8 @@ import { listRowsForm } from '../forms/row-forms.ts'
 const languageForm: AnyForm = { ...listRowsForm, hidden: [...(listRowsForm.hidden ?? []), 'lang'] }
 
 /**
- * Where tabs that release 68212b8 opened send the language and the end of a session, with the list's checkboxes, which are saved
- * first. No page of today does.
+ * Registers the language and logout routes used by tabs still open from release 68212b8. Those tabs also submit the
+ * list's checkboxes, which are saved first. Current pages do not use these routes.
  */
 export function registerLegacyNavigationRoutes(
   scope: FastifyInstance,

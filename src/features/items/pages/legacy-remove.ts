@@ -9,7 +9,7 @@ import { buildReturnUrl } from '../forms/filter.ts'
 import { getRowIdempotencyKey, isBrowserForm, listRowsForm } from '../forms/row-forms.ts'
 import type { LegacyListJson } from '../presenters/list-json.ts'
 
-/** The guide's address that removes an item of the first list. */
+/** Registers `/apagar_artigo`, the lab guide's route that removes an item from the first list. */
 export function registerLegacyRemoveRoute(
   scope: FastifyInstance,
   { itemService, legacyListJson }: { itemService: ItemService; legacyListJson: LegacyListJson }
@@ -23,7 +23,7 @@ export function registerLegacyRemoveRoute(
     const key = isBrowserForm(fields) ? getRowIdempotencyKey(fields, 'remove', id ?? '') : undefined
     const result = id === undefined ? undefined : await itemService.removeItems(db, list, [id], key)
     const version = result && 'version' in result ? result.version : undefined
-    // An id that cannot be one, somebody else's item and one that is gone get the same answer. Only the log tells which.
+    // A malformed id, another account's item and a deleted item get the same response. Only the log distinguishes them.
     const isOtherAccountsItem =
       version === undefined && id !== undefined && (await itemService.findForeignId(db, list.ownerId, [id]))
     if (isOtherAccountsItem) logSecurityEvent(request, 'refused.owner', { item: id })

@@ -38,17 +38,17 @@ function lineToFormFields(query: RawForm, language: Language): RawForm {
   }
 }
 
-/** The page of a list, which also adds items. */
+/** Registers a list's page and the routes that add items to it. */
 export function registerListPageRoutes(
   scope: FastifyInstance,
   { itemService, shopService, legacyListJson }: ListPageDeps
 ): void {
   const renderList = createListPageRenderer({ itemService })
 
-  // `slash`: the address in logs and metrics is `/carrinho/`, as redirects have it.
+  // With `slash`, the route appears in logs and metrics as `/carrinho/`, as it does in redirects.
   scope.get<{ Querystring: RawForm }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {
     const { query } = request
-    // What was typed before a login is in the query.
+    // Input from before a login arrives in the query string.
     const isQuick = rawValue(query, itemFieldsForm.fields.type.name) === ''
     return respond(request, reply, {
       json: () => legacyListJson.read(request, reply, parseId(query.before)),
@@ -56,7 +56,7 @@ export function registerListPageRoutes(
     })
   })
 
-  /** The form with separate fields. It begins with what was typed into the list's text field. */
+  /** The form with separate fields, prefilled from the list's quick-entry field. */
   scope.get<{ Querystring: RawForm }>('/novo', { config: { requiredRole: 'writer' } }, async (request, reply) => {
     const prefilled = lineToFormFields(request.query, getRequestLanguage(request))
     return renderList(request, reply, getAddFormState(prefilled, false), NO_ERRORS)

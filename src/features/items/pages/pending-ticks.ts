@@ -9,10 +9,13 @@ import type { RawForm } from '../../../shared/form-schema.ts'
 import { buildReturnUrl, getCarriedInputs } from '../forms/filter.ts'
 import { PENDING_TICKS_PATH, parsePendingTicks } from '../forms/row-forms.ts'
 
-/** Older ticks are dropped: others may have put the same items on the list again since. */
+/** Older ticks are dropped: other users may have put the same items on the list again since. */
 const MAX_PENDING_AGE_MS = 30 * 60_000
 
-/** After a login: shows what was ticked, without scripts, on a page whose session had ended. One press saves it. */
+/**
+ * Registers the page shown after a login, which offers to save the ticks that were submitted, without scripts, after
+ * the session had ended.
+ */
 export function registerPendingTicksRoute(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
   scope.get<{ Querystring: RawForm }>(`/${PENDING_TICKS_PATH}`, async (request, reply) => {
     const { query, list } = request

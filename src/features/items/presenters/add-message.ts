@@ -3,7 +3,7 @@ import { formatAmount, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddedItem, AddItemsResult, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import { isolateBidi } from '../../../shared/text.ts'
 
-/** A message names only a few items and shortens long names, because it has to fit into a cookie. */
+/** A flash message names only a few items and shortens long names, because it has to fit into a cookie. */
 const MAX_NAMED_ITEMS = 3
 const MAX_NAME_LENGTH = 30
 
@@ -17,13 +17,13 @@ const wasUnticked = ({ before, after }: AddedItem): boolean =>
   before !== null && typeof before.doneAt === 'number' && after?.doneAt === null
 
 export interface AddInputInfo {
-  /** The items were written as lines of text, so the message shows how they were understood. */
+  /** Whether the items were entered as quick-entry text, in which case the message shows how they were parsed. */
   isQuick: boolean
-  /** Words of that text that are part of no item. */
+  /** The words of that text that belong to no item. */
   unusedWords: readonly string[]
 }
 
-/** The message after an addition: what became of each item that was asked for. */
+/** Builds the message after an addition, which reports what happened to each requested item. */
 export function buildAddMessage(
   requested: readonly NewItem[],
   added: AddItemsResult,
@@ -52,7 +52,7 @@ export function buildAddMessage(
   return { ...first, ...(others.length > 0 && { also: others }) }
 }
 
-/** Keeps only the additions whose index passes `isPart`. */
+/** Keeps only the additions whose index passes `shouldKeep`. */
 function filterAdditions({ items, each }: AddItemsResult, shouldKeep: (index: number) => boolean): AddItemsResult {
   const itemIndexes = each.filter((_, index) => shouldKeep(index))
   const changed = [...new Set(itemIndexes)].filter(itemIndex => itemIndex >= 0)
@@ -62,7 +62,10 @@ function filterAdditions({ items, each }: AddItemsResult, shouldKeep: (index: nu
   }
 }
 
-/** The message for items that were already on the list. @param changed those of them that got a shop or a note */
+/**
+ * Builds the message for items that were already on the list.
+ * @param changed those of them that gained a shop or a note
+ */
 function describeDuplicates(
   duplicates: readonly DuplicateItem[],
   changed: readonly AddedItem[],
@@ -83,7 +86,7 @@ function describeDuplicates(
   return { key: 'flash.againAmount', params: { type: item.type, amount }, also }
 }
 
-/** The sentence for items that had no shop and have one now. */
+/** Builds the sentence for items that had no shop and have one now. */
 function describeGainedShops(changed: readonly AddedItem[]): MessageDescriptor[] {
   const shops = changed.filter(hasGainedShop).map(({ after }) => after?.shop ?? '')
   const [shop] = shops
@@ -97,13 +100,13 @@ const describeManyGainedShops = (shops: readonly string[]): MessageDescriptor =>
 })
 
 /**
- * The shop of an item that an addition without a shop was added to. The message names it, as nobody would look for the
- * addition there. Empty in all other cases.
+ * Returns the shop of the existing item that an addition without a shop was merged into; otherwise an empty string. The
+ * message names that shop, because the user would not expect the addition there.
  */
 const getMergedShop = (requested: NewItem | undefined, addition: AddedItem): string =>
   requested?.shop === '' && addition.merged && !hasGainedShop(addition) ? (addition.shop ?? '') : ''
 
-/** Joins the first few texts with dots, as they may contain commas. */
+/** Joins the first few distinct texts with middle dots, because they may contain commas. */
 function joinFirstFew(texts: readonly string[]): string {
   const unique = [...new Set(texts)]
   const named = unique.slice(0, MAX_NAMED_ITEMS).map(text => isolateBidi(truncateName(text)))

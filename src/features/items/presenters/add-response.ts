@@ -16,15 +16,18 @@ import type { LegacyListJson } from './list-json.ts'
 
 export interface AddItemsInput extends AddInputInfo {
   items: readonly NewItem[]
-  /** What the line may mean instead. */
+  /** The items of an alternative parse of the line. */
   alternatives: readonly ParsedLine[]
-  /** The shop whose view the items were written in. */
+  /** The shop filter of the page on which the items were entered. */
   shop?: string | undefined
 }
 
 type AddResult = ChangeApplied<AddItemsResult> | { status: 'again'; again: readonly DuplicateItem[] }
 
-/** Returns the additions, and the items with what the rules filled in, such as their usual shop. */
+/**
+ * Returns the additions, and the requested items with the defaults that the service filled in, such as their usual
+ * shop.
+ */
 function resolveAdditions(result: AddResult, { items }: Pick<AddItemsInput, 'items'>) {
   const added: AddItemsResult =
     'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
@@ -35,17 +38,17 @@ function resolveAdditions(result: AddResult, { items }: Pick<AddItemsInput, 'ite
   return { added, resolved }
 }
 
-/** For each item that was asked for, the id of its row, whether that is new or was there already. */
+/** Returns the row id for each requested item, whether the row is new or already existed. */
 const getItemIds = ({ items, each, again: duplicates = [] }: AddItemsResult): (number | null)[] =>
   each.map(
     (itemIndex, index) =>
       items[itemIndex]?.id ?? duplicates.find(duplicate => duplicate.index === index)?.item.id ?? null
   )
 
-/** A retry of an addition that left nothing to decide. */
+/** Whether the result is the replay of an addition that found no duplicates. */
 const isPlainReplay = (result: AddResult): boolean => result.status === 'already' && result.again === undefined
 
-/** The row of each requested item, and whether that is new, was changed, or was on the list already. */
+/** Describes the row of each requested item, and whether it was created, merged or already on the list. */
 const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, resolved: readonly NewItem[]) =>
   resolved.map(({ type, thousandths, unit, done = false }, index) => {
     const existing = duplicates.find(duplicate => duplicate.index === index)?.item
@@ -59,7 +62,9 @@ const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, r
 const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
   requested.thousandths !== item.thousandths && (requested.thousandths !== QUANTITY_SCALE || requested.unit !== '')
 
-/** What became of each item that was asked for, in words. */
+/**
+ * Builds the message that reports what happened to each requested item, or that a retried request was already applied.
+ */
 export function describeAddResult(
   result: AddResult,
   input: Omit<AddItemsInput, 'alternatives'>,
@@ -70,7 +75,10 @@ export function describeAddResult(
   return buildAddMessage(resolved, added, language, input)
 }
 
-/** The answer to an addition: what became of each item, and a button for what else may have been meant. */
+/**
+ * Builds the response to an addition: status, JSON body, and a flash message with an undo and an optional follow-up
+ * button.
+ */
 export function buildAddResponse(
   request: FastifyRequest,
   legacyListJson: LegacyListJson,
@@ -104,7 +112,7 @@ export function buildAddResponse(
   }
 }
 
-/** Chooses the button beside the message, which has room for only one. */
+/** Chooses the follow-up button beside the message, which has space for only one. */
 function chooseFollowUpAction(
   context: FollowUpContext,
   { items, again: duplicates = [] }: AddItemsResult,

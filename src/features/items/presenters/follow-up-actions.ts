@@ -4,21 +4,21 @@ import { formatAmountLabel } from '../../../lists/items/quantity.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import { formatListAsText, type TextItem } from '../../../lists/quick-entry/format.ts'
 
-/** The route and the field to which a message's button posts the items that it adds. */
+/** The route and the field to which a flash message's follow-up button posts the items that it adds. */
 export const FOLLOW_UP_FORM = { page: 'mais', field: 'linhas' }
 
-/** The most that a button may carry, because its message has to fit into a cookie. */
+/** A button's value is limited because its flash message has to fit into a cookie. */
 const MAX_VALUE_BYTES = 1500
 
 type FollowUpItem = Pick<TextItem, 'name' | 'thousandths' | 'unit' | 'shop'>
 
-/** The list that a message is about, and the language that it is in. */
+/** The base path of the list that a follow-up button posts to, and the language of its text. */
 export interface FollowUpContext {
   base: string
   language: Language
 }
 
-/** A button that adds items, in the place of those numbered `insteadOf`; undefined where there are too many items for it. */
+/** Builds a button that adds items, replacing those in `replacedIds`. Returns undefined if the items do not fit. */
 function buildAddAction(
   { base, language }: FollowUpContext,
   label: MessageDescriptor,
@@ -35,13 +35,19 @@ function buildAddAction(
     : { ...label, path: `${base}/${FOLLOW_UP_FORM.page}`, name: FOLLOW_UP_FORM.field, value }
 }
 
-/** What `toAdd` wrote, as ids and lines; undefined for anything else. */
+/**
+ * Parses the value of a follow-up button into the ids to replace and the lines to add. Returns undefined if it is
+ * malformed.
+ */
 export function parseFollowUpValue(value: string): { ids: string[]; text: string } | undefined {
   const [, ids = '', text] = /^([\d,]*):(.+)$/s.exec(value) ?? []
   return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
 
-/** The button for items that are already on the list: it adds more of them, or sets the quantity that was written. */
+/**
+ * Builds the button for items that are already on the list: it adds more of them, or sets the quantity that was
+ * entered.
+ */
 export function buildAddMoreAction(
   context: FollowUpContext,
   duplicates: readonly DuplicateItem[]
@@ -60,7 +66,9 @@ export function buildAddMoreAction(
   return { key: 'offer.quantity', params: { amount }, path: `${context.base}/quantidade`, name: 'step', value }
 }
 
-/** The button that reads a line the other way: as several items, or as one. */
+/**
+ * Builds the button that replaces the items just added with the alternative parse of their line: several items, or one.
+ */
 export const buildReparseAction = (
   context: FollowUpContext,
   items: readonly FollowUpItem[],
@@ -73,7 +81,7 @@ export const buildReparseAction = (
     replacedIds
   )
 
-/** The button that takes the remembered shop off a new item. */
+/** Builds the button that removes the automatically filled-in shop from a new item. */
 export const buildRemoveShopAction = (
   context: FollowUpContext,
   { type: name, thousandths, unit }: NewItem,

@@ -12,11 +12,11 @@ import { foldText } from '../../../shared/text.ts'
 import { buildListUrl, parseListFilter } from '../forms/filter.ts'
 import { buildListPageView, type ListViewRow, toItemView } from './list-view.ts'
 
-/** What is in the two forms that add items, and the key under which either is sent. */
+/** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
 export interface AddFormState {
   entry: string
   form: Record<string, string> & { operation: string }
-  /** Whether the list's text field was sent, and not the form with separate fields. */
+  /** Whether the list's quick-entry field was submitted, rather than the form with separate fields. */
   isQuick: boolean
 }
 
@@ -27,7 +27,7 @@ export function getAddFormState(raw: RawForm, isQuick: boolean): AddFormState {
 
 export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
-/** Returns a function that renders the list's page, or the new-item page if its form was sent. */
+/** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
 export function createListPageRenderer({ itemService }: { itemService: ItemService }) {
   return async (request: FastifyRequest, reply: FastifyReply, formState: AddFormState, formErrors: FormErrors) => {
     const { list } = request
@@ -49,7 +49,7 @@ export function createListPageRenderer({ itemService }: { itemService: ItemServi
       version: view.list.version,
       mayWrite: list.role !== 'reader',
       base,
-      // A first list on which nothing was written yet is a new customer's.
+      // A first list that has never been written to belongs to a new user.
       isUsed: view.list.version > 0 || !view.list.isFirst,
       shops: shops.map(shop => ({ shop, isHere: foldText(shop) === foldText(filter.shop ?? '') })),
       quickFields: quickEntryForm.fields,

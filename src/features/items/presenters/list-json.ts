@@ -4,12 +4,14 @@ import { legacyItemForm } from '../../../lists/items/schema.ts'
 import type { Item, ItemBatch, ItemService } from '../../../lists/items/service.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 
-/** The list as JSON under the guide's names, for programs that are older than the API. */
+/**
+ * Creates the presenter that returns a list as JSON with the lab guide's field names, for clients that predate the API.
+ */
 export function createLegacyListJson({ itemService, serverName }: { itemService: ItemService; serverName: string }) {
-  /** The web server and the database node that answered. */
+  /** Returns the web server and the database node that served the request. */
   const getServedBy = ({ db }: FastifyRequest) => ({ server: serverName, databaseNode: db.node ?? null })
 
-  /** The first list may be long, so it is sent part after part. */
+  /** Streams the first list in parts, because it may be long. */
   const sendFirstList = async (request: FastifyRequest, reply: FastifyReply, before: number | undefined) => {
     const { db, list } = request
     const first = await itemService.getBatch(db, list.ownerId, before)
@@ -32,7 +34,10 @@ export function createLegacyListJson({ itemService, serverName }: { itemService:
 
   return {
     getServedBy,
-    /** @param before the id of the item before which the answer begins */
+    /**
+     * Returns or streams the list.
+     * @param before only items with a lower id are returned
+     */
     read: (request: FastifyRequest, reply: FastifyReply, before: number | undefined) =>
       request.list.id === 'first' ? sendFirstList(request, reply, before) : readOtherList(request)
   }
@@ -40,7 +45,7 @@ export function createLegacyListJson({ itemService, serverName }: { itemService:
 
 export type LegacyListJson = ReturnType<typeof createLegacyListJson>
 
-/** The guide's column names, which programs know, and beside them what later releases added. */
+/** Converts an item to the legacy column names that old clients know, plus the fields that later releases added. */
 const toLegacyItemJson = ({ id, type, quantity, shop, note, thousandths, unit, doneAt, version }: Item) => ({
   id,
   ...legacyItemForm.toJson({ type, quantity, shop, note }),
@@ -50,7 +55,10 @@ const toLegacyItemJson = ({ id, type, quantity, shop, note, thousandths, unit, d
   version
 })
 
-/** The same object as for a short list, never held whole. Should the database go away half-way, the connection breaks. */
+/**
+ * Yields the same JSON as for a short list, without holding all of it in memory. If the database fails half-way, the
+ * connection is broken off.
+ */
 async function* streamListJson(
   first: ItemBatch,
   remainingParts: AsyncGenerator<ItemBatch, void>,

@@ -4,14 +4,14 @@ import type { Item } from '../../../lists/items/service.ts'
 import { findShopGroup, groupByShop, type ShopGroup, type ShopOrdering } from '../../../lists/shops/groups.ts'
 import type { ListFilter } from '../forms/filter.ts'
 
-/** Rows on one page of a long list, and those of its basket below them. */
+/** The number of unticked rows on one page of a long list. Ticked rows, shown below them, have their own limit. */
 export const LIST_ROWS_PER_PAGE = 500
 const TICKED_ROWS_PER_PAGE = 200
 
-/** What a page shows of an item. */
+/** An item formatted for the list's template. */
 interface ItemView {
   id: number
-  /** The id of its row. An item that may be bought in several shops has a row in each. */
+  /** The HTML id of the row. An item that may be bought in several shops has a row in each. */
   row: string
   version: number
   isTicked: boolean
@@ -19,25 +19,25 @@ interface ItemView {
   note: string
   shop: string
   amount: string
-  /** The name with the amount. */
+  /** The item's name followed by its amount. */
   label: string
   hasPictures: boolean
-  /** The first name of somebody else who ticked it, as the row has no room for more, or that it was a guest. */
+  /** The first name of the other user who ticked it (the row has no space for more), or the word for a guest. */
   tickedBy: string | undefined
 }
 
 export interface ListViewRow {
-  /** See `ShownItem`. */
+  /** The HTML id of the row, as in `ItemView`. */
   row: string
   item: Item
 }
 
 interface ListPageView {
-  /** The shops that have open items, on any page of the list. */
+  /** The shops that have unticked items, on any page of the list. */
   shops: string[]
   groups: { shop: string; rows: ListViewRow[] }[]
   done: ListViewRow[]
-  /** The number of ticked items; `done` has those of this page. */
+  /** The number of ticked items on all pages; `done` holds only those of this page. */
   ticked: number
   page: number
   pages: number
@@ -67,8 +67,8 @@ export function toItemView(
 }
 
 /**
- * The list as a page shows it: what is still to be bought by shop, in the account's order, and what is ticked below. In the view of
- * one shop, what may be bought anywhere comes below what is of that shop.
+ * Builds one page of a list: unticked items grouped by shop in the account's order, then ticked items. With a shop
+ * filter, items without a shop follow that shop's items.
  */
 export function buildListPageView(items: readonly Item[], ordering: ShopOrdering, filter: ListFilter): ListPageView {
   const open = groupByShop(
@@ -83,7 +83,7 @@ export function buildListPageView(items: readonly Item[], ordering: ShopOrdering
   const done =
     shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupByShop([item], ordering)).length > 0)
 
-  // Every page has a part of the basket: otherwise it could be cleared from the last page only.
+  // Every page shows some ticked items; otherwise they could be cleared from the last page only.
   const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
   const basketPages = Math.max(1, Math.ceil(done.length / TICKED_ROWS_PER_PAGE))
   const pages = Math.max(1, Math.ceil(rowCount / LIST_ROWS_PER_PAGE), basketPages)

@@ -8,7 +8,7 @@ import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService, ItemRemoval } from '../../../lists/history/service.ts'
 import { buildListUrl, parseListFilter } from '../forms/filter.ts'
 
-/** Tells how items left the list. */
+/** Builds the message that explains how items left the list. */
 function describeRemoval(removal: ItemRemoval | undefined, count: number): MessageDescriptor {
   if (!removal) return { key: 'flash.gone' }
   if (count > 1) return { key: 'flash.goneMany', params: { count } }
@@ -18,8 +18,8 @@ function describeRemoval(removal: ItemRemoval | undefined, count: number): Messa
 }
 
 /**
- * Answers a request that did nothing because somebody removed its items from the list meanwhile. Where the change that
- * removed them is known, the answer offers those who may write to undo it.
+ * Responds to a request that had no effect because its items were removed from the list meanwhile. If the change that
+ * removed them is known, users who may write are offered an undo.
  */
 export async function respondItemsRemoved(
   historyService: HistoryService,

@@ -11,7 +11,7 @@ import { logSecurityEvent } from '../../logging/security-log.ts'
 import { invalidFieldsProblem, Problem } from '../problem.ts'
 import { picturesFieldSchema, toPicturesJson } from './picture.ts'
 
-/** Items as programs have them: what requests and answers may hold, and how it is read and written. */
+/** The API's item resource: its request and response schemas, and the conversions to and from stored items. */
 
 const QUANTITY_DESCRIPTION = 'The quantity, with up to three decimals.'
 const fields = {
@@ -119,7 +119,10 @@ export type NewItemBody = Static<typeof newItemSchema>
 export type ItemChangesBody = Static<typeof itemChangesSchema>
 export type AdjustmentBody = Static<typeof adjustmentSchema>
 
-/** By which an item is found: its number, or the name that a program gave it; undefined for what can be neither. */
+/**
+ * Parses an item reference from a URL: a numeric id, or an id that an API client chose. Returns undefined if the text
+ * can be neither.
+ */
 export function parseItemRef(text: string): number | string | undefined {
   if (/^\d+$/.test(text)) return parseId(text)
   return text.length <= itemIdConstraints.maxLength && new RegExp(itemIdConstraints.pattern).test(text)
@@ -130,7 +133,7 @@ export function parseItemRef(text: string): number | string | undefined {
 export const getPublicItemId = ({ id: number, uid }: { id: number; uid: string | null }): string =>
   uid ?? String(number)
 
-/** `list` is used in the addresses of the item's pictures. */
+/** Converts an item to its API representation. `list` is used in the URLs of its pictures. */
 export const toItemJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson => ({
   id: getPublicItemId(item),
   name: item.type,
@@ -144,7 +147,7 @@ export const toItemJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson
   version: item.version
 })
 
-/** Whole thousandths; undefined where the number has more decimals than these. */
+/** Converts a quantity to integer thousandths. Returns undefined if it has more than three decimals. */
 export function toThousandths(quantity: number): number | undefined {
   const thousandths = Math.round(quantity * QUANTITY_SCALE)
   return Math.abs(quantity * QUANTITY_SCALE - thousandths) < 1e-6 ? thousandths : undefined
@@ -188,7 +191,7 @@ export function checkItemFields(body: ItemFields): { value: Partial<NewItem>; er
   return { value, errors }
 }
 
-/** Converts fields to the edits that the rules take. */
+/** Converts item fields to the edits that the item service takes. */
 export const toItemEdits = ({ type, thousandths, unit, shop, note }: Partial<NewItem>, done?: boolean): ItemEdits => ({
   ...(type !== undefined && { type: { value: type } }),
   ...(thousandths !== undefined && { thousandths: { value: thousandths } }),
@@ -210,14 +213,19 @@ export const itemParamsSchema = Type.Object({
   item: Type.String({ description: 'The id of an item.', examples: ['0f8fad5b-d9cb-469f-a165-70867728950e'] })
 })
 
-/** The item that a path is about. @throws Problem not_found for what cannot be one */
+/**
+ * Returns the item reference in the request's path.
+ * @throws Problem not_found if it is malformed
+ */
 export function getItemRef(request: FastifyRequest): ItemRef {
   const itemRef = parseItemRef((request.params as Static<typeof itemParamsSchema>).item)
   if (itemRef === undefined) throw new Problem('not_found')
   return itemRef
 }
 
-/** The answer does not tell what is not there from what is another's; the log does. */
+/**
+ * Builds the 404 for missing items. The response is the same for another account's item, but that attempt is logged.
+ */
 export async function itemNotFoundProblem(
   request: FastifyRequest,
   itemService: ItemService,
@@ -229,7 +237,11 @@ export async function itemNotFoundProblem(
   return new Problem('not_found')
 }
 
-/** Fields of an item as they are stored. @throws Problem invalid; `at` is where in the body they are */
+/**
+ * Validates an item's fields and returns them in their stored form.
+ * @param pointer the JSON pointer of the item in the request body
+ * @throws Problem invalid
+ */
 export function parseItemFields(body: Parameters<typeof checkItemFields>[0], pointer = ''): Partial<NewItem> {
   const { value, errors } = checkItemFields(body)
   if (errors.length === 0) return value
@@ -238,7 +250,7 @@ export function parseItemFields(body: Parameters<typeof checkItemFields>[0], poi
   )
 }
 
-/** An item to add, as rules want it. */
+/** Validates a new item from a request body, and fills in the defaults. */
 export const parseNewItem = ({ id, ...body }: NewItemBody, pointer?: string): NewItem => ({
   ...{ unit: '', shop: '', note: '', thousandths: 1000 },
   ...(parseItemFields(body, pointer) as Pick<NewItem, 'type'>),

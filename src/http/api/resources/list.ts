@@ -7,7 +7,7 @@ export const toBaseListJson = ({ id, name, version, isFirst, isTemplate, putAway
   ...{ id: String(id), name, version, isFirst, isTemplate },
   putAwayAt: toIsoDateOrNull(putAwayAt)
 })
-/** A list as programs have it. */
+/** Converts a list to its API representation, with its item counts and the caller's role. */
 export const toListJson = ({ open, done, role, ...list }: ListSummary) => ({
   ...toBaseListJson(list),
   open,

@@ -29,7 +29,7 @@ const pictureSchema = Type.Object(fields, {
 })
 type PictureJson = Static<typeof pictureSchema>
 
-/** As a field of what has pictures. */
+/** The schema of the `pictures` member of an API response. */
 export const picturesFieldSchema = Type.Array(Type.Unsafe<PictureJson>(schemaRef('Picture')), {
   maxItems: MAX_PICTURES_PER_ITEM,
   description: 'The pictures of the item, oldest first.'
@@ -53,10 +53,10 @@ const addedPictureSchema = Type.Object(
   }
 )
 
-/** Those that the document names. */
+/** The picture schemas to register as shared components of the OpenAPI document. */
 export const pictureSchemas = [pictureSchema, picturesSchema, addedPictureSchema]
 
-/** A picture as the API names it; `item`: the id of its item. */
+/** Converts a picture's hash to its API representation, with the URLs of the picture and its thumbnail. */
 export function toPictureJson(hash: string, list: ListId, itemId: string): PictureJson {
   const url = `${API_PREFIX}/lists/${list}/items/${itemId}/pictures/${hash}`
   return { id: hash, type: 'image/jpeg', url, thumbnailUrl: `${url}/thumbnail` }

@@ -6,27 +6,27 @@ import type { ItemData } from '../types.ts'
 import { extractLeadingNumber, type NumberNotation, parseCellNumber } from './numbers.ts'
 import type { CellGetter } from './table.ts'
 
-/** A quantity and its unit, each of which may be in the other's cell, or with the name. */
+/** Parses a row's quantity and unit. Either may be in the other's cell, or in the name cell. */
 
-/** The number of a row as it is written, and its unit; undefined where it has one that no item can have. */
+/** Splits a row's quantity into the number as written and its unit. The unit is undefined if it is invalid. */
 export function splitQuantityCells(getCell: CellGetter): { number: string; unit: string | undefined } {
   const text = getCell('quantity')
   const number = extractLeadingNumber(text)
   const suffix = text.slice(number.length).trim()
-  // `2 a 3`.
+  // A second number, as in the range `2 a 3`, is not a unit.
   return { number, unit: /\d/.test(suffix) ? undefined : parseUnitField(suffix || getCell('unit')).value }
 }
 
 type RowAmount = Pick<ItemData, 'type' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
   /** The warning to show for this row. */
   warning?: 'file.rounded' | 'file.thousands' | 'file.quantity'
-  /** The other notation makes another number of it. */
+  /** Set if the other decimal notation would give a different quantity. */
   isAmbiguous?: boolean
-  /** Columns of which nothing was read. */
+  /** Columns whose content was not used. */
   unusedColumns: readonly ('quantity' | 'unit')[]
 }
 
-/** Reports the unit column as unread if it disagrees with the unit beside the number. */
+/** Reports the unit column as unused if it disagrees with the unit next to the number. */
 const findUnusedUnitColumn = (getCell: CellGetter, unit: string): 'unit'[] =>
   parseUnitField(getCell('unit') || unit).value === unit ? [] : ['unit']
 
@@ -52,14 +52,14 @@ export function parseRowAmount(getCell: CellGetter, notation: NumberNotation, de
       unusedColumns: findUnusedUnitColumn(getCell, unit)
     }
   }
-  // `½`, `meia dúzia`, `2 x`.
+  // Fall back to the quick-entry parser for amounts such as `½`, `meia dúzia` and `2 x`.
   const combined = parseBareAmount(`${getCell('quantity')} ${getCell('unit')}`.trim())
   const amount = combined ?? parseBareAmount(getCell('quantity'))
   if (!amount) return { ...defaults, warning: 'file.quantity', unusedColumns: ['quantity', 'unit'] }
   return { ...defaults, ...amount, unusedColumns: combined ? [] : findUnusedUnitColumn(getCell, amount.unit) }
 }
 
-/** `2 kg batatas` in the column of names, as one writes it into the field. */
+/** Parses a name cell that holds quick-entry text, such as `2 kg batatas`. */
 function parseAmountInName(getCell: CellGetter, defaults: Omit<RowAmount, 'unusedColumns'>): RowAmount {
   const { value } = defaults.type.length > MAX_LINE_LENGTH ? {} : parseItemLine(defaults.type)
   const unit = parseUnitField(getCell('unit')).value

@@ -6,20 +6,26 @@ import { MAX_NOTE_LENGTH } from '../../quick-entry/entries.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../schema.ts'
 import { type ItemData, type ListData, MAX_IMPORT_LINES, type ParsedFile, type ParseFailure } from '../types.ts'
 
-/** More is refused at once: reading it would hold a web server up. */
+/**
+ * The failure for an import with too many items. Such a file is rejected early, because parsing it would block the
+ * server.
+ */
 export const TOO_MANY_ITEMS: ParseFailure = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
 
 const MAX_EXCERPT_LENGTH = 80
-/** Reading stops at this many lists, which is more than an account may have. */
+/** Parsing stops at this many lists, which is more than an account may own. */
 const MAX_LISTS = 1000
 
 const truncate = (text: string, max = MAX_EXCERPT_LENGTH): string =>
   isLongerThan(text, max) ? `${[...text.slice(0, 2 * max)].slice(0, max - 1).join('')}…` : text
 
-/** Of a longer text only the beginning is looked at: it is too long for any field, and patterns would take their time. */
+/**
+ * How many characters of an imported value are examined. Longer text fits no field, and would slow down the regular
+ * expressions.
+ */
 export const MAX_SCANNED_LENGTH = 4 * MAX_NOTE_LENGTH
 
-/** Cells and JSON may have several lines where an item has one. */
+/** Spreadsheet cells and JSON strings may contain line breaks, which an item's single-line fields do not allow. */
 const LINE_BREAKS = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
 const toSingleLine = (text: string): string => text.replace(LINE_BREAKS, ' ').trim()
 
@@ -27,12 +33,12 @@ const CONTROL_CHARACTERS = new RegExp(`[${CONTROL_CHARACTER_CLASS}]`, 'gu')
 const cleanName = (name: string): string =>
   stripInvisible(toSingleLine(name.slice(0, MAX_SCANNED_LENGTH)).replace(CONTROL_CHARACTERS, '')).trim()
 
-/** Makes a name that a list may have of any text. */
+/** Cleans and truncates any text to a valid list name. */
 export const toListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
 
 const { type, thousandths, unit, shop, note } = itemFieldsForm.fields
 
-/** Collects the lists and remarks of a file, and validates each item. */
+/** Creates a collector for the lists, skipped lines and warnings of an imported file. It validates each item. */
 export function createImportCollector() {
   const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
   let count = 0
@@ -48,7 +54,7 @@ export function createImportCollector() {
   const reportSkipped = createReporter(parsed.unread)
   const reportWarning = createReporter(parsed.doubts)
 
-  /** Cuts a note that is too long, with a warning. */
+  /** Cleans a note, and truncates it with a warning if it is too long. */
   function truncateNote(text: string, line: number | undefined): string {
     const cleaned = stripInvisible(
       text
@@ -66,7 +72,7 @@ export function createImportCollector() {
     reportSkipped,
     reportWarning,
 
-    /** A list to put items on. */
+    /** Starts a new, empty list and returns it. */
     addList(name: string, isTemplate = false): ListData {
       const cleaned = cleanName(name)
       const list = { name: toListName(cleaned), isTemplate, items: [] }
@@ -76,7 +82,7 @@ export function createImportCollector() {
       return list
     },
 
-    /** Puts an item on a list, or says why not. */
+    /** Adds an item to a list, or reports its line as skipped if the item is invalid. */
     addItem(list: ListData, item: ItemData, text: string, line?: number): void {
       count += 1
       const checked = itemFieldsForm.check({
@@ -97,7 +103,7 @@ export function createImportCollector() {
 
     isFull,
 
-    /** The lists, or the reason why the file is refused. */
+    /** Returns the collected lists, or the reason why the file is rejected. */
     result(): ParsedFile | ParseFailure {
       if (isFull()) return TOO_MANY_ITEMS
       return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : { why: { key: 'file.nothing' } }

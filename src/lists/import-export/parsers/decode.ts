@@ -1,7 +1,7 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import { MAX_IMPORT_MB, MAX_IMPORT_SIZE, type ParseFailure } from '../types.ts'
 
-/** Makes text of a file's bytes, whatever program of whatever country saved them. */
+/** Decodes an uploaded file into text, whichever application and locale saved it. */
 
 const failure = (key: MessageKey): ParseFailure => ({ why: { key } })
 
@@ -10,7 +10,7 @@ export async function decodeFile(bytes: Uint8Array): Promise<{ text: string } | 
   if (bytes.length === 0) return failure('file.empty')
   const kind = detectBinaryType(bytes)
   if (kind === 'workbook') {
-    // Loaded where one is sent: its library takes a while.
+    // Imported on demand, because the spreadsheet library is slow to load.
     const { convertWorkbookToText } = await import('./workbook.ts')
     return convertWorkbookToText(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
   }
@@ -19,7 +19,7 @@ export async function decodeFile(bytes: Uint8Array): Promise<{ text: string } | 
   return text === undefined ? failure('file.unknown') : { text }
 }
 
-/** How files begin that are no text, and what is said of each. */
+/** The leading bytes of non-text file types, each with the key of its error message. */
 const FILE_SIGNATURES: readonly [start: string, messageKey: MessageKey][] = [
   ['%PDF', 'file.pdf'],
   ['\x89PNG', 'file.picture'],
@@ -37,12 +37,12 @@ function detectBinaryType(bytes: Uint8Array): MessageKey | 'workbook' | undefine
   const start = decodeLatin1(bytes.subarray(0, 2048))
   const [, messageKey] = FILE_SIGNATURES.find(([signature]) => start.startsWith(signature)) ?? []
   if (IMAGE_CONTAINER.test(start)) return 'file.picture'
-  // `BM` may be a word.
+  // A text may also start with `BM`.
   if (messageKey === 'file.picture' && start.startsWith('BM') && !start.includes('\0')) return undefined
   return messageKey === 'file.zip' ? detectZipType(bytes) : messageKey
 }
 
-/** What is in a zip, by the names of its files. */
+/** Detects the type of a zip archive from the file names in it. */
 function detectZipType(bytes: Uint8Array): MessageKey | 'workbook' {
   const has = (name: string) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(name)
   if (has('xl/workbook.xml')) return 'workbook'
@@ -53,7 +53,7 @@ function detectZipType(bytes: Uint8Array): MessageKey | 'workbook' {
 const decodeLatin1 = (bytes: Uint8Array): string =>
   Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1')
 
-/** Undefined for what is no text. */
+/** Decodes bytes in the detected encoding. Returns undefined for binary data. */
 function decodeText(bytes: Uint8Array): string | undefined {
   const utf16Encoding = detectUtf16(bytes)
   const text = utf16Encoding
@@ -61,18 +61,18 @@ function decodeText(bytes: Uint8Array): string | undefined {
     : (tryDecodeUtf8(bytes) ?? decodeLegacyEncoding(bytes))
   const start = text.slice(0, 100_000)
   const controls = start.match(/[^\P{Cc}\s]/gu) ?? []
-  // A few control characters do not make it binary; they are reported with their lines later.
+  // A few control characters do not indicate binary data; they are reported later with their lines.
   return controls.length > start.length / 100 ? undefined : text
 }
 
-/** A few bytes that do not belong there are no reason to take it for something else. */
+/** Decodes UTF-8, tolerating a few invalid bytes. Returns undefined if there are too many. */
 function tryDecodeUtf8(bytes: Uint8Array): string | undefined {
   const text = new TextDecoder().decode(bytes)
   const invalidCount = text.match(/\ufffd/g)?.length ?? 0
   return invalidCount === 0 || invalidCount < (text.match(/[^\0-\x7f\ufffd]/g)?.length ?? 0) / 2 ? text : undefined
 }
 
-/** UTF-16, by its mark; without one every other byte is a zero, as the letters are Latin. */
+/** Detects UTF-16 by its byte order mark, or else by the zero in every other byte that Latin letters produce. */
 function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'utf-16le'
@@ -87,7 +87,7 @@ function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
 
 /** Windows-1252 from 0x80 to 0x9f. Some releases of Node's decoder leave these bytes as control characters. */
 const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ'
-/** Excel's “CSV (MS-DOS)” in Western Europe. */
+/** The bytes from 0x80 in the code page of Excel's “CSV (MS-DOS)” in Western Europe. */
 const DOS_CODE_PAGE =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤' +
   'ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0'
@@ -98,7 +98,7 @@ const mapHighBytes = (text: string, codePage: string): string =>
 const EXPECTED_LETTERS = /[áàâãçéêíóôõúüñÁÀÂÃÇÉÊÍÓÔÕÚÜÑ€ºª]/g
 const countExpectedLetters = (text: string): number => text.match(EXPECTED_LETTERS)?.length ?? 0
 
-/** Text from before Unicode: of Windows, MS-DOS or a Mac, whichever gives most letters of our languages. */
+/** Decodes pre-Unicode text as Windows, MS-DOS or Mac, whichever gives the most letters of the supported languages. */
 function decodeLegacyEncoding(bytes: Uint8Array): string {
   const latin1 = decodeLatin1(bytes)
   const candidates = [

@@ -2,7 +2,7 @@ import { NOTE_LINE } from '../../quick-entry/entries.ts'
 import { MAX_SCANNED_LENGTH } from './collector.ts'
 import { isTemplateLine } from './template-line.ts'
 
-/** What stands above lines of a text: a list’s name, a shop, or where in a shop to look. */
+/** Detects headings in imported text. A heading names a list, a shop, or a label (a section within a shop). */
 
 export interface ImportHeading {
   kind: 'list' | 'shop' | 'label'
@@ -10,30 +10,33 @@ export interface ImportHeading {
 }
 
 const MARKDOWN_HEADING = /^(#{1,6})(?:[ \t]+(\S.*))?$/
-/** Mealie writes its labels so where it copies plain text. */
+/** Mealie writes labels in brackets when it copies a list as plain text. */
 const BRACKETED_LABEL = /^\[([^[\]]{2,})\]$/
-/** Tandoor's items begin with a space, and a bullet if it is told to. */
+/** Tandoor's items start with a space, and optionally a bullet. */
 const BULLETED_LINE = /^\s*(?:[-*+•·–—]|\d{1,3}[.)]|[☐☑✓✔])\s|^ \d/
 const CHECKBOX_LINE = /^\s*[-*+] \[[ xX]\] /
 
-/** How other programs say "no label", in the three languages. */
+/** Matches other applications' "no label" placeholders, in all three languages. */
 const NO_LABEL = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r[óo]tulo)/i
-/** A label of another program says where in a shop to look: it is no shop, and stands in the note, where one reads it there. */
+/**
+ * Converts another application's label into note text; empty for a "no label" placeholder. A label names a section of a
+ * shop, not a shop, so it goes into the note, where the shopper sees it.
+ */
 export const labelToNote = (label: string): string => (NO_LABEL.test(label) ? '' : label)
 
 const isEmpty = (line: string | undefined): boolean => line === undefined || line.trim() === ''
 
-/** Strips Markdown from a heading: bold around all of it, and backslash escapes. */
+/** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
 const unescapeHeading = (text: string): string =>
   (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
 
-/** Escapes a name for a Markdown heading; `plain` reverses it. */
+/** Escapes a name for use in a Markdown heading. `unescapeHeading` reverses it. */
 export const escapeHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
-/** What an assistant, or a word processor, writes above some lines. */
+/** Matches a bold line, which AI assistants and word processors use as a heading. */
 const BOLD_HEADING = /^\*\*([^*]+?):?\*\*:?$/
 
-/** For each line the next one that says something. */
+/** Returns, for each line, the next non-empty line. */
 function findNextNonEmptyLines(lines: readonly string[]): string[] {
   const next: string[] = []
   let last = ''
@@ -45,9 +48,10 @@ function findNextNonEmptyLines(lines: readonly string[]): string[] {
 }
 
 /**
- * Finds the headings of a text. A `#` heading followed by an empty line names a list, as in our own files. Without that line it is
- * one of Mealie's labels if the text has checkboxes, and otherwise a shop, which is left to `readEntries`.
- * @param isShop whether a heading names a known shop
+ * Creates a function that returns the heading at a line index, if any. A `#` heading followed by an empty line names a
+ * list, as in our own exports. Without the empty line it is a Mealie label if the text has checkboxes, and otherwise a
+ * shop, which is left to `parseQuickEntryText`.
+ * @param isShop returns whether a heading names a known shop
  */
 export function createHeadingDetector(lines: readonly string[], isShop: (name: string) => boolean) {
   const next = findNextNonEmptyLines(lines)
@@ -61,7 +65,7 @@ export function createHeadingDetector(lines: readonly string[], isShop: (name: s
     isTemplateLine(line) ||
     [BULLETED_LINE, NOTE_LINE, MARKDOWN_HEADING, BOLD_HEADING].some(mark => mark.test(line))
   const isAboveBullets = (index: number) => isEmpty(lines[index - 1]) && BULLETED_LINE.test(next[index] ?? '')
-  // Tandoor puts nothing before its categories but an empty line.
+  // Tandoor marks its categories only with a preceding empty line.
   const hasBareHeadings =
     lines.some(line => BULLETED_LINE.test(line)) &&
     lines.every((line, index) => isMarked(line) || isAboveBullets(index))

@@ -4,7 +4,7 @@ import { parseItemLine } from '../../quick-entry/line.ts'
 import type { ItemData, ListData } from '../types.ts'
 import { type ImportCollector, MAX_SCANNED_LENGTH } from './collector.ts'
 
-/** Items in JSON, under the names that we have for their fields. */
+/** Parses imported JSON items that use our own field names. */
 
 export type JsonObject = Record<string, unknown>
 
@@ -38,7 +38,10 @@ function parseStringItem(line: string): ItemData | undefined {
   return value && { ...value, type: value.name, note: '' }
 }
 
-/** An item under the names of the API, of the guide's JSON, or of the database's tables. Without a quantity its name may have one. */
+/**
+ * Parses an item with the field names of the API, the legacy JSON or the database tables. If it has no quantity, its
+ * name may contain one.
+ */
 function parseItemObject(item: JsonObject): ItemData {
   const type = pickText(item.name, item.type, item.tipo)
   const hasQuantity = [item.quantity, item.quantidade, item.thousandths].some(value => value !== undefined)

@@ -4,15 +4,15 @@ import type { ImportCollector } from './collector.ts'
 import { labelToNote } from './headings.ts'
 import { collectJsonItems, filterJsonObjects, type JsonObject, joinNotes, pickText } from './json-items.ts'
 
-/** Lists in the JSON of other programs. Their sections and categories say where in a shop to look: they are no shops. */
+/** Parses the JSON exports of other applications. Their sections and categories are places within a shop, not shops. */
 
-/** `read`, or why nothing was; undefined for JSON of nobody known. */
+/** Either `read` on success, the key of an error message, or undefined if the format is not recognised. */
 type ParseOutcome = 'read' | MessageKey | undefined
 
 export const collectOtherAppLists = (root: JsonObject, collector: ImportCollector): ParseOutcome =>
   collectKoffanLists(root, collector) ?? collectKitchenOwlLists(root, collector) ?? collectGrocyLists(root, collector)
 
-/** What Koffan is not sure of has a question mark there. */
+/** Maps a Koffan item to our field names. An uncertain item gets a question mark in its note, as Koffan shows it. */
 const mapKoffanItem = ({ name, description, completed, uncertain }: JsonObject, section: unknown): JsonObject => ({
   name,
   note: joinNotes(labelToNote(pickText(section)), pickText(description), uncertain === true ? '?' : ''),
@@ -35,7 +35,9 @@ function collectKoffanLists({ app, data }: JsonObject, collector: ImportCollecto
   return 'read'
 }
 
-/** KitchenOwl exports what its lists are called, and apart from them all products and recipes that it knows. */
+/**
+ * Parses a KitchenOwl export, which has only the names of the lists and, separately, all known products and recipes.
+ */
 function collectKitchenOwlLists(
   { shoppinglists, recipes, items }: JsonObject,
   collector: ImportCollector
@@ -49,7 +51,10 @@ function collectKitchenOwlLists(
   return 'read'
 }
 
-/** Rows of Grocy's `shopping_list`, which has numbers of products, or of `uihelper_shopping_list`, which has their names, too. */
+/**
+ * Parses rows of Grocy's `shopping_list`, which has product ids, or `uihelper_shopping_list`, which also has product
+ * names.
+ */
 function collectGrocyLists({ items }: JsonObject, collector: ImportCollector): ParseOutcome {
   const rows = filterJsonObjects(items)
   if (rows.length === 0 || !rows.every(row => 'shopping_list_id' in row)) return undefined

@@ -3,13 +3,15 @@ import { createImportCollector, type ImportCollector } from './collector.ts'
 import { collectJsonItems, filterJsonObjects, isJsonObject, type JsonObject, pickText } from './json-items.ts'
 import { collectOtherAppLists } from './json-other-apps.ts'
 
-/** Lists in our own JSON: what we write, what the API and `GET /carrinho/` answer, and the copy of all of an account's data. */
+/**
+ * Parses our own JSON formats: list exports, responses of the API and `GET /carrinho/`, and the account's data export.
+ */
 
-/** Undefined if the text is not JSON. */
+/** Parses the lists in a JSON text. Returns undefined if the text is not JSON. */
 export function parseJsonLists(source: string): ParsedFile | ParseFailure | undefined {
   const trimmed = source.trimStart()
   if (!/^[{[]/.test(trimmed)) return undefined
-  // `[Padaria]` and `[ ] leite` are lines.
+  // `[Padaria]` and `[ ] leite` are plain text, not broken JSON.
   const looksLikeJson = /^(?:\{|\[\s*[{"])/.test(trimmed)
   if (isTooDeep(trimmed)) return looksLikeJson ? { why: { key: 'file.noLists' } } : undefined
   let json: unknown
@@ -25,7 +27,10 @@ export function parseJsonLists(source: string): ParsedFile | ParseFailure | unde
   return outcome === 'read' ? collector.result() : { why: { key: outcome } }
 }
 
-/** Whether JSON is nested so deeply that parsing would be slow. Brackets in strings count, too; the limit leaves room for them. */
+/**
+ * Returns whether JSON is nested so deeply that parsing would be slow. Brackets in strings are counted too; the limit
+ * allows for them.
+ */
 function isTooDeep(json: string): boolean {
   let depth = 0
   for (let index = 0; index < json.length && depth < MAX_DEPTH; index += 1) {
@@ -39,7 +44,7 @@ const MAX_DEPTH = 1000
 
 const hasItems = (value: unknown): boolean => isJsonObject(value) && Array.isArray(value.items)
 
-/** Gathers the lists in our own formats, or returns why there are none. */
+/** Collects the lists in our own formats. Returns `file.noLists` if there are none. */
 function collectOwnLists(root: JsonObject, collector: ImportCollector): 'read' | 'file.noLists' {
   const lists = filterJsonObjects(root.lists)
   const items = Array.isArray(root.items) ? root.items : undefined
@@ -49,12 +54,15 @@ function collectOwnLists(root: JsonObject, collector: ImportCollector): 'read' |
     collectJsonItems(collector, collector.addList(pickText(list.name), list.isTemplate === true), list.items)
   }
   if (items) collectJsonItems(collector, collector.addList(pickText(root.name), root.isTemplate === true), items)
-  // `GET /carrinho/` answers a long list in parts.
+  // `GET /carrinho/` paginates long lists.
   if (typeof root.next === 'string') collector.reportWarning(root.next, { key: 'file.part' })
   return items !== undefined || lists.some(hasItems) ? 'read' : 'file.noLists'
 }
 
-/** The copy of an account has its items apart, with the number of their list. The first list is 0 there. */
+/**
+ * Collects the lists of an account's data export, where items are separate and refer to their list by id. The first
+ * list has the id 0 there.
+ */
 function collectAccountExport(
   lists: readonly JsonObject[],
   items: readonly unknown[],
@@ -62,7 +70,7 @@ function collectAccountExport(
 ): 'read' {
   const byId = new Map<unknown, ListData>()
   for (const { id, name, isTemplate, firstOf, removedAt } of lists) {
-    // What was on it is gone.
+    // A deleted list has no items.
     if (removedAt) continue
     byId.set(typeof firstOf === 'number' ? 0 : id, collector.addList(pickText(name), Boolean(isTemplate)))
   }

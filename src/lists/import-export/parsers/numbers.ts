@@ -1,14 +1,14 @@
 import { isAmbiguousNumber, isValidQuantity, QUANTITY_SCALE } from '../../items/quantity.ts'
 import type { DecimalSeparator, ImportOptions } from '../types.ts'
 
-/** Numbers as spreadsheets of different countries write them. */
+/** Parses numbers in the notations that spreadsheets use in different locales. */
 
-/** What stands at the beginning of a cell: `1.234,5`, `1 500`, `0.25`. */
+/** Matches the number at the start of a cell: `1.234,5`, `1 500`, `0.25`. */
 const LEADING_NUMBER = /^\d+(?:[\s'’]\d{3})*(?:[.,]\d+)*/
 
 export const extractLeadingNumber = (cell: string): string => LEADING_NUMBER.exec(cell)?.[0] ?? ''
 
-/** Which sign is the decimal one, if the number alone says it. */
+/** Returns the decimal separator if the number alone determines it. */
 function detectDecimalSeparator(text: string): DecimalSeparator | undefined {
   const separators = text.match(/[.,]/g) ?? []
   const last = separators.at(-1)
@@ -17,10 +17,10 @@ function detectDecimalSeparator(text: string): DecimalSeparator | undefined {
   return (last === ',') === isGrouping ? 'point' : 'comma'
 }
 
-/** How a file writes its numbers. */
+/** The decimal separator of an imported file, and how it was determined. */
 export interface NumberNotation {
   decimal: DecimalSeparator
-  /** Who says so: another number of the file, whoever brings it, or nobody. */
+  /** Where the separator comes from: an unambiguous number in the file, the user's choice, or a heuristic. */
   source: 'file' | 'person' | 'guess'
 }
 
@@ -28,9 +28,10 @@ const LARGE_UNITS = new Set(['kg', 'l'])
 const SMALL_UNITS = new Set(['g', 'ml'])
 
 /**
- * What a file's numbers have in common. Nobody buys 1500 kg, nor one and a half grams; and a spreadsheet that divides cells by
- * semicolons does so because the comma is in its numbers.
- * @param sign between two cells
+ * Determines a file's decimal separator from its numbers. Ambiguous ones are judged by their unit, since 1500 kg and
+ * 1.5 g are unlikely, and then by the delimiter, since spreadsheets use semicolons where the comma is the decimal
+ * separator.
+ * @param delimiter the character between cells
  */
 export function detectNumberNotation(
   amounts: readonly { number: string; unit: string | undefined }[],
@@ -50,18 +51,18 @@ export function detectNumberNotation(
   return { decimal: isPoint ? 'point' : 'comma', source: 'guess' }
 }
 
-/** Whether the number has the decimal sign that usually goes with this delimiter. */
+/** Returns whether the number has the decimal separator that usually goes with this delimiter. */
 const hasUsualSeparator = (text: string, delimiter: string): boolean =>
   (delimiter === ';' && text.includes(',')) || (delimiter === ',' && text.includes('.'))
 
 interface ParsedNumber {
   thousandths: number
   isRounded: boolean
-  /** The other notation makes another number of it. */
+  /** Set if the other decimal notation would give a different number. */
   isAmbiguous: boolean
 }
 
-/** Undefined if the number is no valid quantity. */
+/** Parses a spreadsheet number into thousandths. Returns undefined if it is not a valid quantity. */
 export function parseCellNumber(text: string, notation: NumberNotation, delimiter: string): ParsedNumber | undefined {
   const isAmbiguousText = isAmbiguousNumber(text)
   const decimal = detectDecimalSeparator(text) ?? notation.decimal

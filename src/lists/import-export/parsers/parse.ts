@@ -14,10 +14,10 @@ import { type Sheet, splitSheets } from './sheets.ts'
 import { detectTable } from './table.ts'
 import { parseTable } from './table-rows.ts'
 
-/** Assistants and Markdown put it around CSV and JSON. */
+/** Matches Markdown code fences, which often surround pasted CSV or JSON. */
 const CODE_FENCE = /^```.*$/gm
 
-/** Lists in a text, whatever its format; finds out by looking what it is. */
+/** Parses the lists in an imported text, detecting its format from the content. */
 export function parseLists(text: string, options: ImportOptions = {}): ParsedFile | ParseFailure {
   if (text.length > MAX_IMPORT_SIZE) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
   const normalised = trimEmptyRows(
@@ -45,14 +45,17 @@ function parseSheet(text: string, options: ImportOptions): ParsedFile | ParseFai
 const QUOTED_LINE = /^"(?:[^"]|"")*"$/
 const MAX_ROW_LENGTH = 5000
 
-/** The rows of a table that a spreadsheet took for a single column, and saved so; empty for any other text. */
+/**
+ * Unquotes the rows of a table that a spreadsheet opened and saved as a single column. Returns an empty string for any
+ * other text.
+ */
 function unquoteRows(text: string): string {
   const lines = text.split('\n')
   const areQuoted = lines.every(line => line === '' || (line.length < MAX_ROW_LENGTH && QUOTED_LINE.test(line)))
   return areQuoted ? lines.map(line => line.slice(1, -1).replace(/""/g, '"')).join('\n') : ''
 }
 
-/** All that several sheets have; one of which nothing can be made is named. */
+/** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */
 function parseSheets(sheets: readonly Sheet[], options: ImportOptions): ParsedFile | ParseFailure {
   const combined: ParsedFile = { lists: [], unread: [], doubts: [] }
   const failures: ParseFailure[] = []
@@ -73,7 +76,7 @@ function parseSheets(sheets: readonly Sheet[], options: ImportOptions): ParsedFi
   return combined.lists.reduce((sum, { items }) => sum + items.length, 0) > MAX_ITEMS ? TOO_MANY_ITEMS : combined
 }
 
-/** Spreadsheets save rows that somebody once touched: nothing but what divides their cells. */
+/** Removes trailing rows that contain only delimiters, which spreadsheets save for rows that were once edited. */
 function trimEmptyRows(text: string): string {
   let end = text.trimEnd().length
   while (end > 0) {

@@ -9,12 +9,15 @@ import { createImportCollector, type ImportCollector, TOO_MANY_ITEMS } from './c
 import { createHeadingDetector, type ImportHeading, labelToNote } from './headings.ts'
 import { isTemplateLine } from './template-line.ts'
 
-/** Lists as people and programs write them, a line an item: plain, and as Markdown. */
+/** Parses lists with one item per line, in plain text or Markdown. */
 
-/** Longer than any item is written, with a shop or two: reading it would take up to the square of its length. */
+/**
+ * Returns whether a line is longer than any valid item with a few shops. Such a line is not parsed, as that takes up to
+ * quadratic time.
+ */
 function isFarTooLong(line: string): boolean {
   const [item = '', ...shops] = line.split(' @')
-  // A name in quotes may hold anything, and has its own quotes twice.
+  // A quoted name may contain anything, and its own quotes are doubled.
   const isQuoted = line.includes('"')
   const maxLength = (isQuoted ? 2 * MAX_TEXT_LENGTH : MAX_TEXT_LENGTH) + MAX_DECORATION_LENGTH
   return (
@@ -22,22 +25,22 @@ function isFarTooLong(line: string): boolean {
     (line.length > MAX_LINE_LENGTH || item.length > maxLength || (shops.length > 9 && !isQuoted))
   )
 }
-/** An amount, a box and a bullet. */
+/** The characters allowed for an amount, a checkbox and a bullet. */
 const MAX_DECORATION_LENGTH = 60
 
 const MAX_PARSE_ROUNDS = 10
-/** With more leftover texts than this, such as the senders in a chat, their line numbers are not looked up. */
+/** With more ignored texts than this, such as the senders in a chat, their line numbers are not looked up. */
 const MAX_LINE_LOOKUPS = 50
 
-/** Lines below one heading, the first of them at `from`. */
+/** The lines below one heading. `from` is the index of the first line. */
 interface Block {
   from: number
   lines: string[]
 }
 
 /**
- * Items of some lines. What cannot be read is named and left out, and the others are read again, as one line may say how others are
- * meant.
+ * Parses the items of a block. Invalid lines are reported and dropped, and the rest is parsed again, because one line
+ * can affect the meaning of others.
  */
 function parseBlock(
   { from, lines }: Block,
@@ -76,7 +79,7 @@ function parseBlock(
   return { entries: [], title: '' }
 }
 
-/** Notes, by the number of the line that they stand below; they are taken out. */
+/** Removes the note lines from `lines` and returns the notes, keyed by the number of the line above them. */
 function extractNotes(lines: string[], from: number): Map<number, string> {
   const notes = new Map<number, string[]>()
   let lastItemIndex = -1
@@ -94,7 +97,7 @@ function extractNotes(lines: string[], from: number): Map<number, string> {
   return new Map([...notes].map(([line, texts]) => [line, texts.join('\n')]))
 }
 
-/** `Artigo`; not `Compras`, which is what a list is called. */
+/** Returns whether a line is a column header such as `Artigo`, rather than a list title such as `Compras`. */
 const isHeader = (line: string): boolean =>
   line.length <= MAX_TEXT_LENGTH && findColumnByHeader(line) === 'name' && parseHeading(line.trim(), true) === undefined
 
@@ -155,7 +158,7 @@ export function parsePlainText(text: string, { shops = [] }: ImportOptions): Par
   return collector.result()
 }
 
-/** Lines that may be items: notes are not counted. */
+/** Counts the lines that may be items, which excludes notes, headings and empty lines. */
 function countItemLines(lines: readonly string[]): number {
   let count = 0
   for (const line of lines) if (!/^(?:\s*$|\s+>|#)/.test(line)) count += 1

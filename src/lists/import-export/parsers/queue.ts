@@ -4,17 +4,20 @@ import type { ImportOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { parseLists } from './parse.ts'
 
 const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
-/** Up to the size of an ordinary form a text is parsed in place, as a thread costs a quarter of a second to start. */
+/**
+ * Text up to the size of an ordinary form is parsed on the main thread, because starting a worker takes a quarter of a
+ * second.
+ */
 const MAX_INLINE_LENGTH = 64_000
-/** Each queued text stays in memory, even if its sender has gone. */
+/** How many large imports may be queued for parsing. Each stays in memory, even if its client has disconnected. */
 export const MAX_QUEUED_IMPORTS = 6
 
 let queued = 0
 let queueTail: Promise<unknown> = Promise.resolve()
 
 /**
- * Runs `readLists` in a worker thread, one file at a time. A large file takes seconds, and a balancer takes a web server for dead
- * that does not answer for so long.
+ * Runs `parseLists`, for large texts in a worker thread and one at a time. Returns `busy` if the queue is full. A large
+ * file takes seconds to parse, and a load balancer marks a server that is unresponsive for so long as down.
  */
 export async function parseListsQueued(
   text: string,

@@ -1,14 +1,14 @@
-/** Sheets of a workbook within one text: each begins with its name, between two form feeds. */
+/** Encodes a workbook's sheets in a single text. Each sheet starts with its name between two form feeds. */
 
 const SHEET_HEADER = /(?:^|\n)\f([^\f\n]*)\f\n/
 
 export const formatSheet = (name: string, text: string): string => `\f${name.replace(/[\f\n]/g, ' ')}\f\n${text}`
 
-/** What programs call sheets that nobody named. */
+/** Matches the default names that spreadsheet applications give to sheets. */
 const DEFAULT_SHEET_NAME = /^(?:sheet|folha|hoja|planilha|página|tabelle|feuil)[ _]?\d*$/i
 
 export interface Sheet {
-  /** Empty: of a text that is no workbook, or of a sheet that nobody named. */
+  /** Empty if the text is not a workbook, or the sheet has a default name. */
   name: string
   text: string
 }

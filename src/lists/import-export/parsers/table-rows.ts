@@ -8,24 +8,27 @@ import { detectNumberNotation } from './numbers.ts'
 import type { CellGetter, ImportColumn, ImportTable } from './table.ts'
 import { createTickParser, parseTickCell } from './ticks.ts'
 
-/** Makes lists of a table's rows. */
+/** Converts the rows of a table into lists. */
 
-/** What keeps a spreadsheet from calculating with a text, which `csv.ts` puts before it. */
+/** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
 const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
 const cleanCell = (cell: string): string => cell.slice(0, MAX_SCANNED_LENGTH).trim().replace(FORMULA_ESCAPE, '')
 
-/** Columns that say nothing of an item. */
+/** Columns that hold no item data. */
 const NON_ITEM_COLUMNS = new Set<ImportColumn | undefined>(['list', 'template', 'number', 'nothing', 'count'])
-/** Columns whose cells are a note as they stand. A label, as Koffan has its sections, says where in the shop to look. */
+/** Columns whose cells go into the note unchanged. A label, such as a Koffan section, names a place within the shop. */
 const NOTE_COLUMNS = new Set<ImportColumn | undefined>(['note', 'label'])
 
-/** Below its items a spreadsheet adds them up. */
+/** Matches the name cell of a spreadsheet's total row. */
 const TOTAL_LABEL = /^(?:sub-?)?(?:total|totais|totales|soma|suma|sum)(?: geral| general)?:?$/i
 
-/** Behind its lists Koffan puts what was bought before, a row each. */
+/** Marks the rows that Koffan appends after its lists, one per previously bought item. */
 const KOFFAN_HISTORY_MARKER = '[HISTORY]'
 
-/** What stands above the header. A title, alone in its row, is what the list is called. */
+/**
+ * Returns the list title from the rows above the header: the first row with a single filled cell. Other rows are
+ * reported as skipped.
+ */
 function extractTitle(rows: readonly string[][], { reportSkipped }: ImportCollector): string {
   let title = ''
   for (const [index, row] of rows.entries()) {
@@ -38,7 +41,7 @@ function extractTitle(rows: readonly string[][], { reportSkipped }: ImportCollec
   return title
 }
 
-/** Finds what a row has in each column. */
+/** Creates functions that read a row's cells by column. */
 function createCellReaders({ names, columns }: ImportTable) {
   const columnIndexes = new Map<ImportColumn, number>()
   for (const [index, column] of columns.entries())
@@ -49,7 +52,10 @@ function createCellReaders({ names, columns }: ImportTable) {
       column =>
         row[columnIndexes.get(column) ?? -1] ?? '',
 
-    /** What is in no field of an item, with the name of its column. `left`: columns of which nothing was read. */
+    /**
+     * Returns the cells that fit no item field, prefixed with their column's name. `unusedColumns` are item columns
+     * whose content was not used.
+     */
     getNotes: (row: readonly string[], unusedColumns: readonly ImportColumn[]): string[] =>
       row.flatMap((cell, index) => {
         const column = columns[index]
@@ -63,7 +69,7 @@ function createCellReaders({ names, columns }: ImportTable) {
   }
 }
 
-/** A row with nothing but a word, which names those below it, as Tandoor's categories do. */
+/** Tracks label rows: rows with a single word that applies to the rows below, such as Tandoor's categories. */
 function createLabelTracker({ reportSkipped }: ImportCollector) {
   let label = { text: '', line: 0, isUsed: true }
   const close = () => {
@@ -104,7 +110,7 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
     if (isAmbiguous) hasAmbiguousNumber = true
     if (warning) reportWarning(text, { key: warning }, line)
     if (done === undefined) reportWarning(text, { key: 'file.tick' }, line)
-    // As where `1,5` stands between commas.
+    // Extra cells appear when, for example, an unquoted `1,5` is in a comma-separated file.
     if (names.length > 0 && row.length > names.length) reportWarning(text, { key: 'file.moreCells' }, line)
     const note = [
       ...getNotes(row, done === undefined ? [...unusedColumns, 'done'] : unusedColumns),
@@ -120,7 +126,7 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
     const getCell = cellGetter(row)
     const filled = row.filter(Boolean)
     const text = filled.join(' ')
-    // Markdown has a line of strokes below its header.
+    // A Markdown table has a row of dashes below its header.
     if (!hasVisibleCharacters(text) || (delimiter === '|' && /^[-: ]+$/.test(text))) continue
     if (getCell('list') === KOFFAN_HISTORY_MARKER && columns.includes('unsure')) {
       reportSkipped(KOFFAN_HISTORY_MARKER, { key: 'file.aside' }, line)
@@ -141,7 +147,10 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
   return 'lists' in result && hasAmbiguousNumber ? { ...result, decimal: notation.decimal } : result
 }
 
-/** Rows are put on lists by name; where several lists have one, our own files number them. */
+/**
+ * Creates a function that returns a row's list, by name. Our own exports number the lists if several have the same
+ * name.
+ */
 function createListLookup({ addList }: ImportCollector, title: string): (getCell: CellGetter) => ListData {
   const listsByKey = new Map<string, ListData>()
   return getCell => {

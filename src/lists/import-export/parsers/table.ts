@@ -2,20 +2,19 @@ import Papa from 'papaparse'
 import { foldText } from '../../../shared/text.ts'
 import { findColumnByHeader, guessColumns, type ItemColumn } from '../../quick-entry/cells.ts'
 
-/** Finds out whether a text is a table, as spreadsheets save them, and what is in its columns. */
+/** Detects whether a text is a table saved by a spreadsheet, and what its columns contain. */
 
-/** What a column holds: a field of an item, or of its list. */
+/** The meaning of a column in an imported table: a field of an item or of its list. */
 export type ImportColumn = ItemColumn | 'list' | 'template' | 'number' | 'label' | 'unsure' | 'nothing'
 
-/** What a row has in a column; empty where it has none. */
+/** Returns a row's cell in the given column, or an empty string if it has none. */
 export type CellGetter = (column: ImportColumn) => string
 
 export interface ImportTable {
-  /** The delimiter. */
   delimiter: string
-  /** In the order of the lines: the first one is line 1. */
+  /** All rows, including the header. Index 0 is line 1. */
   rows: string[][]
-  /** Where its items begin. */
+  /** The index of the first item row. */
   start: number
   /** The cells of the header. */
   names: readonly string[]
@@ -23,14 +22,17 @@ export interface ImportTable {
 }
 
 const DELIMITERS = ['\t', ';', ',', '|']
-/** Above the header there may be a title, who made it, and when. */
+/** How many rows are searched for the header, which may follow a title, an author and a date. */
 const MAX_HEADER_SEARCH_ROWS = 20
 /** How many rows are sampled to guess the columns. */
 const SAMPLE_ROWS = 60
-/** Nothing in a list has more; the rest of a row is left out, as millions of cells would hold the web server up. */
+/**
+ * The maximum cells per row. The rest is dropped, because no list needs more and millions of cells would block the
+ * server.
+ */
 const MAX_CELLS = 100
 
-/** Names that only files have, folded; Koffan's are among them. A section says where in a shop something stands: it is no shop. */
+/** Folded header names that occur only in files, including Koffan's. A section is a place within a shop, not a shop. */
 const FILE_COLUMNS = new Map<string, ImportColumn>([
   ...['lista', 'nome da lista', 'list', 'list name', 'nombre de la lista'].map(name => [name, 'list'] as const),
   ...['modelo', 'template', 'plantilla'].map(name => [name, 'template'] as const),
@@ -51,12 +53,12 @@ function mapHeaderColumns(names: readonly string[]): (ImportColumn | undefined)[
   )
   const fileColumns = folded.map(name => FILE_COLUMNS.get(name))
   const itemColumns = names.map(findColumnByHeader)
-  // `Lista` may stand above the items, too.
+  // `Lista` may also be the header of the item names.
   const hasName =
     itemColumns.some((column, index) => column === 'name' && fileColumns[index] === undefined) ||
     fileColumns.includes('name')
   const hasList = hasName && fileColumns.includes('list')
-  // `Modelo` means a template only beside a column of lists; otherwise it is a product's model.
+  // `Modelo` means a template only next to a list column; otherwise it is a product's model.
   return names.map(
     (_, index) =>
       (hasList || fileColumns[index] !== 'list' ? resolveFileColumn(fileColumns[index], hasList) : undefined) ??
@@ -67,7 +69,7 @@ function mapHeaderColumns(names: readonly string[]): (ImportColumn | undefined)[
 const resolveFileColumn = (column: ImportColumn | undefined, hasList: boolean): ImportColumn | undefined =>
   column === 'template' && !hasList ? 'other' : column
 
-/** If several columns could hold the names, those without letters are row numbers. */
+/** Marks name columns without letters as row numbers, if there are several name columns. */
 const markRowNumberColumns = (
   columns: readonly (ImportColumn | undefined)[],
   rows: readonly string[][]
@@ -89,17 +91,20 @@ function parseCsvRows(text: string, delimiter: string): string[][] {
   return rows.map(row => row.slice(0, MAX_CELLS + 1))
 }
 
-/** Between commas one name alone may be part of a sentence. */
+/**
+ * Returns whether a row is a header. With commas, two known column names are required, because one could be part of a
+ * sentence.
+ */
 const isHeader = (row: readonly string[], delimiter: string): boolean => {
   const columns = mapHeaderColumns(row)
   const candidates = delimiter === ',' ? columns : row.map(cell => cell.trim())
   return columns.includes('name') && candidates.filter(Boolean).length > 1
 }
 
-/** A heading of Markdown, or an item of it: with commas in it, it is no row. */
+/** Returns whether a row is a Markdown heading or list item, which is not a table row even if it contains commas. */
 const isMarkdownLine = ([first = '']: readonly string[]): boolean => /^\s*(?:#{1,6}(?:\s|$)|[-*+>]\s)/.test(first)
 
-/** What most rows have in each column, where no header says it. */
+/** Guesses each column's meaning by a majority of the rows, for a table without a header. */
 function voteOnColumns(rows: readonly string[][]): (ImportColumn | undefined)[] {
   const votes: Map<ImportColumn, number>[] = []
   for (const row of rows) {
@@ -117,7 +122,10 @@ function voteOnColumns(rows: readonly string[][]): (ImportColumn | undefined)[] 
   })
 }
 
-/** Without a header: rows of as many cells each, with more in them than names. */
+/**
+ * Guesses the columns of a table without a header. Returns undefined unless all rows have the same number of cells and
+ * hold more than names.
+ */
 function guessHeaderlessColumns(
   sample: readonly string[][],
   delimiter: string
@@ -128,14 +136,14 @@ function guessHeaderlessColumns(
   if (rows.some(row => row.length !== first.length || isMarkdownLine(row))) return undefined
   const columns = voteOnColumns(rows.map(row => row.map(cell => cell.trim())))
   const hasAmounts = columns.includes('quantity') || columns.includes('done')
-  // A line of text may have a comma, too.
+  // Plain text may also contain commas.
   return columns.includes('name') && (hasAmounts || delimiter === '\t' || delimiter === ';') ? columns : undefined
 }
 
-/** Excel writes into the first line what divides the cells, if it is told to. */
+/** Matches Excel's optional first line, which declares the delimiter. */
 const SEP_DIRECTIVE = /^sep=(.)\n/i
 
-/** The table in a text of lines that end with `\n`; undefined where it is none. */
+/** Detects and parses a table in a text with `\n` line endings. Returns undefined if the text is not a table. */
 export function detectTable(text: string): ImportTable | undefined {
   const [, declared] = SEP_DIRECTIVE.exec(text) ?? []
   const lines = text.slice(0, 200_000).split('\n', SAMPLE_ROWS)

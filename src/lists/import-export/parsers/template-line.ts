@@ -1,6 +1,6 @@
 import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 
-/** How Markdown says of a list that it is a template: a line of its own below its name. */
+/** In Markdown, a template is marked by a separate line below the list's name. */
 
 export const formatTemplateLine = (language: Language): string =>
   `*${getTranslatorForLanguage(language)('file.column.template')}*`

@@ -6,24 +6,24 @@ import { MAX_IMPORT_LINES, MAX_IMPORT_SIZE, type ParseFailure } from '../types.t
 import { TOO_MANY_ITEMS } from './collector.ts'
 import { formatSheet } from './sheets.ts'
 
-/** Makes text of an .xlsx, as if it had been copied out of the spreadsheet. */
+/** Converts an .xlsx workbook to text, as if its cells had been copied from the spreadsheet. */
 
-/** What a workbook may have unpacked: 10,000 rows are 3 MB. */
+/** The maximum uncompressed size of a workbook. 10,000 rows take about 3 MB. */
 const MAX_UNCOMPRESSED_BYTES = 24 * 1024 * 1024
-/** Rows that are read before other requests get their turn. */
+/** How many rows are read before yielding to other requests. */
 const ROWS_PER_YIELD = 200
 /** Columns beyond these are ignored. */
 const MAX_CELLS = 100
 
-/** A title, a header, and what was written below the items. */
+/** The rows allowed in addition to the items: a title, a header and any text below the items. */
 const MAX_NON_ITEM_ROWS = 100
 
-/** The library reads the shared parts of a workbook again for each sheet. */
+/** The number of sheets is limited because the library rereads a workbook's shared parts for each sheet. */
 const MAX_SHEETS = 50
 
 const ZIP_ENTRY_SIGNATURE = Buffer.from('PK\x01\x02', 'latin1')
 
-/** Adds up the sizes in the zip's directory. An entry that is larger than it claims is not unpacked. */
+/** Sums the sizes in the zip's directory. An entry that is larger than it claims is not decompressed. */
 function sumUncompressedSizes(bytes: Buffer): number {
   let size = 0
   for (
@@ -65,7 +65,9 @@ export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: stri
   }
 }
 
-/** Reads a sheet, with its empty rows so that line numbers stay right. Undefined if it has too many. */
+/**
+ * Reads a sheet, keeping its empty rows so that line numbers stay correct. Returns undefined if it has too many rows.
+ */
 async function readSheetRows(bytes: Buffer, sheet: number): Promise<string[][] | undefined> {
   const rows: string[][] = []
   let count = 0
@@ -83,7 +85,7 @@ async function readSheetRows(bytes: Buffer, sheet: number): Promise<string[][] |
   return rows
 }
 
-/** Cells with tabs between; of a single column the lines, as one writes them. */
+/** Formats rows as tab-separated text, or as plain lines if there is only one column. */
 const formatRows = (rows: string[][]): string =>
   rows.every(({ length }) => length <= 1)
     ? rows.map(([cell = '']) => cell.replace(/\s+/g, ' ')).join('\n')
@@ -95,7 +97,7 @@ function formatCell(value: CellValue): string {
     // Excel stores a time without a date on its first day.
     return day < '1900-01-02' ? time : time === '00:00' ? day : `${day} ${time}`
   }
-  // `1.125` could be a thousand and more.
+  // Add a fourth decimal, because `1.125` could be read as 1125.
   if (typeof value === 'number') return String(value).replace(/\.\d{3}$/, '$&0')
   if (typeof value === 'boolean') return value ? 'TRUE' : 'FALSE'
   return value === null || value === undefined ? '' : String(value)

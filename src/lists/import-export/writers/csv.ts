@@ -3,16 +3,19 @@ import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
 import { formatQuantity } from '../../items/quantity.ts'
 import type { ItemData, ListData } from '../types.ts'
 
-/** Lists as a spreadsheet opens them by a double click, where people speak a language. */
+/** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
 
-/** Spreadsheets expect semicolons where the comma is the decimal sign. */
+/** Spreadsheets expect semicolons where the comma is the decimal separator. */
 const DELIMITERS = { pt: ';', en: ',', es: ';' } as const
 
-/** A spreadsheet takes a cell that begins like this for a formula. Leading apostrophes are escaped, too, so that they read back. */
+/**
+ * Matches a cell that a spreadsheet would treat as a formula. Leading apostrophes are escaped too, so that they survive
+ * an import.
+ */
 const FORMULA_START = /^'*[=+\-@\t\r＝＋－＠]/
 const escapeFormula = (text: string): string => (FORMULA_START.test(text) ? `'${text}` : text)
 
-/** With four decimals where three could be taken for thousands. */
+/** Formats a quantity, with four decimals where three could be mistaken for thousands. */
 const formatQuantityCell = ({ thousandths }: ItemData, language: Language): string =>
   formatQuantity(thousandths, language).replace(/[.,]\d{3}$/, '$&0')
 
@@ -22,7 +25,7 @@ type CsvRow = Partial<Record<(typeof COLUMNS)[number], string>>
 export function formatCsv(lists: readonly ListData[], language: Language): string {
   const t = getTranslatorForLanguage(language)
   const keys = lists.map(({ name, isTemplate }) => `${name} ${isTemplate}`)
-  // Numbers tell lists of one name apart, and one that has neither a name nor items from nothing.
+  // List numbers distinguish lists with the same name, and keep an unnamed, empty list from becoming an empty row.
   const areNumbered =
     new Set(keys).size < keys.length ||
     lists.some(({ name, isTemplate, items }) => !name && !isTemplate && !items.length)
@@ -49,6 +52,6 @@ export function formatCsv(lists: readonly ListData[], language: Language): strin
     usedColumns.map(column => t(`file.column.${column}`)),
     ...rows.map(row => usedColumns.map(column => row[column] ?? ''))
   ]
-  // Without the mark Excel takes it for Windows-1252.
+  // Without the byte order mark, Excel assumes Windows-1252.
   return `\ufeff${Papa.unparse(table, { delimiter: DELIMITERS[language], newline: '\r\n' })}\r\n`
 }

@@ -4,7 +4,7 @@ import { escapeHeading } from '../parsers/headings.ts'
 import { formatTemplateLine } from '../parsers/template-line.ts'
 import type { ListData } from '../types.ts'
 
-/** Lists as people read and send them: each under its name, and what is of one shop under that. */
+/** Writes lists as Markdown for reading and sharing, with a heading for each list and a subheading for each shop. */
 
 const UNTICKED_PREFIX = '- [ ] '
 
@@ -18,7 +18,7 @@ function formatListLines({ name, isTemplate, items }: ListData, language: Langua
   for (const { type, ...item } of items) {
     if (item.shop !== currentShop) {
       if (lines.at(-1) !== '') lines.push('')
-      // An empty one ends the shop above it.
+      // An empty subheading ends the previous shop.
       lines.push(`## ${escapeHeading(item.shop)}`.trim(), '')
       currentShop = item.shop
     }

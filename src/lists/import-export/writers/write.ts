@@ -7,12 +7,15 @@ import { formatMarkdown } from './markdown.ts'
 export const EXPORT_FORMATS = ['csv', 'json', 'md'] as const
 export type ExportFormat = (typeof EXPORT_FORMATS)[number]
 
-/** A file that `readLists` makes the same lists of. `language`: of those who open it, which spreadsheets depend on. */
+/**
+ * Serialises lists into a file that `parseLists` parses back to the same lists.
+ * @param language the user's language, which determines the notation that spreadsheets expect
+ */
 export function serializeLists(lists: readonly ListData[], format: ExportFormat, language: Language): string {
   return { csv: formatCsv, json: formatJson, md: formatMarkdown }[format](lists, language)
 }
 
-/** Under the API's names. */
+/** Formats lists as JSON with the API's field names. */
 const formatJson = (lists: readonly ListData[]): string => {
   const exported = lists.map(({ name, isTemplate, items }) => ({
     name,

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
 
-test('boxes of any program are taken off, and what was ticked there is ticked', () => {
+test('strips checkboxes in any notation and keeps their ticked state', () => {
   const ticked =
     '[x] leite|[X] leite|[ x ] leite|[✓] leite|[✔️] leite|- [x] leite|* [X] leite|• [x] leite|1. [x] leite|(x) leite|☑ leite|☑️ leite|' +
     '☒ leite|✓ leite|✔ leite|✔︎ leite|✅ leite|✅leite|- ✓ leite|🗹 leite|~~leite~~|- ~~leite~~|~leite~|leite ✅|leite ✔️|- [ ] leite ✅|☑ 1. leite'
@@ -15,7 +15,7 @@ test('boxes of any program are taken off, and what was ticked there is ticked', 
     [unticked, false]
   ] as const) {
     for (const line of lines.split('|')) {
-      // Only lines that count have their numbers taken off.
+      // Numbers are stripped only from lines that are numbered in sequence.
       const [entry] = parseEntriesOrFail(/1\./.test(line) ? `${line}\n2. pão` : line)
       assert.deepEqual([entry?.name, entry?.done], ['leite', done], line)
     }
@@ -24,7 +24,7 @@ test('boxes of any program are taken off, and what was ticked there is ticked', 
   assert.deepEqual(getParseErrors('- [ ]\n☐\n✓\n•'), ['1 field.required'])
 })
 
-test('a box is read on either side of the shop', () => {
+test('parses a checkbox before or after the shop', () => {
   const ticked =
     '@Lidl: [x] leite|@Lidl: ☑ leite|@Lidl: ✓leite|@Lidl: - [x] leite|@Lidl: ~~leite~~|@Lidl: leite ✅|[x] @Lidl: leite|- [x] @Lidl: leite|' +
     '@Lidl [x] leite|@Lidl ☑ leite|- @Lidl: [X] leite|@Lidl @Lidl: [x] leite|leite ✓ @Lidl|~~leite~~ @Lidl|~~leite @Lidl~~|[x] leite @Lidl'
@@ -65,7 +65,7 @@ test('a box is read on either side of the shop', () => {
   }
 })
 
-test('what only looks like a box is kept', () => {
+test('keeps text that only looks like a checkbox', () => {
   for (const name of ['[x]leite', '[leite]', '(leite)', 'X leite', '[x](leite)', 'o leite', '❌ leite', '~10 ovos']) {
     const [entry] = parseEntriesOrFail(name)
     assert.deepEqual([entry?.name, entry?.done], [name, false], name)

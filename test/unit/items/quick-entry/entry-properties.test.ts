@@ -26,7 +26,7 @@ const arbitraryText = fc.oneof(
   fc.array(piece, { maxLength: 14 }).map(pieces => pieces.join(''))
 )
 
-test('any text gives items with a name within their limits, or is told what is wrong with it', () => {
+test('any text parses to items within the field limits, or to errors', () => {
   fc.assert(
     fc.property(arbitraryText, text => {
       const result = parseQuickEntryText(text)
@@ -47,7 +47,7 @@ test('any text gives items with a name within their limits, or is told what is w
   )
 })
 
-test('no word is lost: each is in an item, or told to be in none', () => {
+test('quick entry loses no word: each is in an item or reported as skipped', () => {
   const word = fc.stringMatching(/^[bcfjnpqrtvz]{4,8}$/)
   const lines =
     'W|W W|2 W W|W: 2|W: W|W – 2 L|W (2 W)|W 1 ½ x|W 2 W|W, W|W:|W W:|@W @W:|# W|## W W|# **W**|*W* W|- [x] W|☑ W|W ✅|1. W|➤ W|~~W~~|"W W" 2|' +
@@ -73,7 +73,7 @@ test('no word is lost: each is in an item, or told to be in none', () => {
   )
 })
 
-test('what was understood is the same when it is written down and read again', () => {
+test('parsed items survive formatting and parsing again', () => {
   fc.assert(
     fc.property(arbitraryText, fc.constantFrom(...SUPPORTED_LANGUAGES), (text, language) => {
       const result = parseQuickEntryText(text)
@@ -86,7 +86,7 @@ test('what was understood is the same when it is written down and read again', (
         reparsed.entries.map(({ explicit: _said, line: _line, ...item }) => item),
         shops.flatMap(shop => items.filter(item => item.shop === shop))
       )
-      // Nobody writes a shop so in a line: one with a tick or an at sign comes from a heading.
+      // A shop with a check mark or an at sign can only come from a heading, never from a line.
       for (const item of items.filter(({ shop }) => !/[@☑✅✔✓🗹🗸]/u.test(shop))) {
         const [entry] = parseEntriesOrFail(formatQuickEntry(item, language))
         const { name, thousandths, unit, shop, done } = item
@@ -110,7 +110,7 @@ test('what was understood is the same when it is written down and read again', (
   )
 })
 
-test('what it would itself write is read: quantity, unit, name and shop', () => {
+test('parses a formatted quantity and unit before or after the name, with a shop', () => {
   const letters = fc.stringMatching(/^[bcçfjnpqrtvz]{3,9}$/)
   const amount = fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
   fc.assert(

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
 
-test('the shop of a line goes before that of the heading', () => {
+test('a shop on the line overrides the heading', () => {
   assertParses('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
 })
 
-test('a line with a colon at its end is the shop of those below it', () => {
+test('a line ending in a colon sets the shop for the lines below', () => {
   assertParses('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
   assertParses(
     'sal\nPingo Doce :\n- leite\n\n@Aldi:\npão @Talho\novos',
@@ -29,7 +29,7 @@ test('a line with a colon at its end is the shop of those below it', () => {
   assertParses('Ingredientes:\nsal', '|sal')
 })
 
-test('what a list is called may stand above all others, with or without a colon', () => {
+test('skips a list title in the first line, with or without a colon', () => {
   for (const title of [
     'Compras',
     '🛒 Lista de compras — 18/12',
@@ -48,7 +48,7 @@ test('what a list is called may stand above all others, with or without a colon'
   assertParses('- Compras\n- leite', '|Compras', '|leite')
 })
 
-test('headings with nothing below them are named, and nothing is added', () => {
+test('a heading with no items below it is an error', () => {
   const errorLines: Record<string, number[]> = {
     'Lidl:': [1],
     'Pingo Doce :': [1],

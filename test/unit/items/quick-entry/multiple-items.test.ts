@@ -9,7 +9,7 @@ const getAlternatives = (text: string): string[] => {
   return result.alternatives.map(summariseEntry)
 }
 
-test('a line that names three things or more is as many items, and may be one instead', () => {
+test('a line with three or more names is split, with one item as the alternative', () => {
   for (const [text, ...items] of [
     ['leite, pão e ovos', 'leite', 'pão', 'ovos'],
     ['milk, bread and eggs', 'milk', 'bread', 'eggs'],
@@ -27,7 +27,7 @@ test('a line that names three things or more is as many items, and may be one in
   assertParses('Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
 })
 
-test('a line that may name two things is one item, and may be two instead', () => {
+test('an ambiguous pair stays one item, with two items as the alternative', () => {
   for (const [text, ...items] of [
     ['pão e ovos', 'pão', 'ovos'],
     ['sal e pimenta', 'sal', 'pimenta'],
@@ -45,7 +45,7 @@ test('a line that may name two things is one item, and may be two instead', () =
   }
 })
 
-test('a line of a whole week is as many items as it names', () => {
+test('a long line is split into all the items that it names', () => {
   assertParses(
     'pão, ovos, manteiga, arroz, 2 kg laranjas @Mercado, meio quilo de carne picada, uma dúzia de iogurtes, detergente da loiça, azeite e 6 latas de atum',
     ...['|pão', '|ovos', '|manteiga', '|arroz', '2 kg|laranjas|Mercado', '0,5 kg|carne picada', '12|iogurtes'],
@@ -53,7 +53,7 @@ test('a line of a whole week is as many items as it names', () => {
   )
 })
 
-test('an amount in words begins another item, in each language', () => {
+test('a quantity in words starts a new item, in every language', () => {
   for (const [text, ...items] of [
     ['pão, ovos, meia dúzia de laranjas', '|pão', '|ovos', '6|laranjas'],
     ['pão, meio quilo de carne, leite', '|pão', '0,5 kg|carne', '|leite'],
@@ -71,7 +71,7 @@ test('an amount in words begins another item, in each language', () => {
   }
 })
 
-test('two short names with a comma between are two items, and may be one instead', () => {
+test('two short comma-separated names are split, with one item as the alternative', () => {
   for (const [text, ...items] of [
     ['leite, pão', '|leite', '|pão'],
     ['Leite, pão de forma', '|Leite', '|pão de forma'],
@@ -91,7 +91,7 @@ test('two short names with a comma between are two items, and may be one instead
   assertParses('"leite, pão", fruta (maçã, pera), ovos', '|leite, pão', '|fruta (maçã, pera)', '|ovos')
 })
 
-test('a line that names one thing, and one of several lines, are nothing else', () => {
+test('there is no alternative for a single product, and no splitting in multi-line text', () => {
   for (const text of [
     'leite',
     'quilo e meio de carne',

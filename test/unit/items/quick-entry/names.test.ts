@@ -1,7 +1,7 @@
 import { test } from 'node:test'
 import { assertEachParses, assertParses } from './entry-helpers.ts'
 
-test('what is quoted is the name, and marks of emphasis are no part of it', () => {
+test('quotes delimit the name, and emphasis markers are stripped', () => {
   assertEachParses({
     '2 “19 Crimes”': '2|19 Crimes',
     '„7 vidas“ x2': '2|7 vidas',
@@ -32,11 +32,11 @@ const ambiguousNames = (
   'omega 3|Fraldas 4|farinha 55|leite fase 2|bolo para 4|um quarto de queijo|Dos Equis|três quartos de queijo|six pack|cinco estrelas|buy|leite @ 1.99|um pouco de salsa|a/b|uma caixa|caixa de ovos|pacotes de massa|a box|<b>pão</b>|"Pão" integral|televisão 32"|🥚🥚|牛奶|#leite|leite @,|2|1 2 3 champô'
 ).split('|')
 
-test('in doubt a line is a name, and loses nothing', () => {
+test('an ambiguous line is kept whole as the name', () => {
   assertEachParses(Object.fromEntries(ambiguousNames.map(name => [name, `|${name}`])))
 })
 
-test('a number before what is sold under a name with a unit in it counts the whole name', () => {
+test('a product name that starts with a unit word is not split into unit and name', () => {
   for (const name of [
     'sacos de lixo',
     'barras de cereais',

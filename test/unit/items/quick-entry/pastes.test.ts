@@ -4,7 +4,7 @@ import { MAX_LINE_LENGTH, MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/qu
 import { MAX_TEXT_LENGTH } from '../../../../src/shared/text.ts'
 import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
 
-test('a list that Mealie copied is read', () => {
+test('parses a list copied from Mealie', () => {
   assertParses(
     '# Fruta\n- [ ] 2 kg laranjas\n- [x] maçãs\n\n# Talho\n- [ ] frango\n- [ ] \n',
     '2 kg|laranjas|Fruta',
@@ -17,27 +17,27 @@ test('a list that Mealie copied is read', () => {
   )
 })
 
-test('plain lines of any system are read, with bullets or numbers', () => {
+test('parses plain, bulleted and numbered lines with any line ending', () => {
   assertParses('leite\r\npão\rovos\u2028sal\n', '|leite', '|pão', '|ovos', '|sal')
   assertParses('* leite\n• pão\n– 2 ovos', '|leite', '|pão', '2|ovos')
   assertParses('1. leite\n2. 2 kg arroz\n3) 7up', '|leite', '2 kg|arroz', '|7up')
   assertParses('# Lidl\n1. leite\n# Talho\n1. frango\n2. peru', '|leite|Lidl', '|frango|Talho', '|peru|Talho')
 })
 
-test('numbers that do not count the lines are kept', () => {
+test('keeps leading numbers that do not number the lines', () => {
   assertParses('1. FC Porto cachecol', '|1. FC Porto cachecol')
   assertParses('2. leite\n3. pão', '|2. leite', '|3. pão')
   assertParses('1. leite\npão', '|1. leite', '|pão')
 })
 
-test('the unseen marks of direction that messengers put in front are left out', () => {
+test('strips the direction marks that chat apps prepend', () => {
   for (const mark of ['\u200e', '\u200f', ' \u200e ', '\u202a\u200e']) {
     const [entry] = parseEntriesOrFail(`${mark}2 kg arroz`)
     assert.deepEqual([entry?.name, entry?.thousandths, entry?.unit], ['arroz', 2000, 'kg'])
   }
 })
 
-test('what comes along unseen is left out, wherever it stands', () => {
+test('strips invisible characters at any position', () => {
   for (const char of '\u200b \u200c \u200d \u200e \u200f \u2060 \u2063 \ufeff \u00ad \u061c \u180e \u202a \u2066'.split(
     ' '
   )) {
@@ -58,12 +58,12 @@ test('what comes along unseen is left out, wherever it stands', () => {
     assert.deepEqual([entry?.name, entry?.note], ['leite', 'meio gordo'])
     assert.deepEqual(getParseErrors(`- ${char}`), ['1 field.required'])
   }
-  // What letters need stays: between them, and where a word ends so.
+  // Invisible characters that a script needs are kept: between letters, or at the end of a word.
   for (const name of ['می\u200cخواهم', 'क्\u200dष', 'אב\u200fג', 'അവന്\u200d', '👩\u200d🍳', '❤️'])
     assertParses(name, `|${name}`)
 })
 
-test('a line that is only a shop, empty, too long or unprintable is refused', () => {
+test('rejects a line that is only a shop, is empty, is too long or has control characters', () => {
   for (const line of [
     '@Lidl',
     ' @Pingo Doce ',
@@ -89,7 +89,7 @@ test('a line that is only a shop, empty, too long or unprintable is refused', ()
   assertParses('🥛'.repeat(MAX_TEXT_LENGTH), `|${'🥛'.repeat(MAX_TEXT_LENGTH)}`)
 })
 
-test('a paste is refused whole, with each line that is wrong', () => {
+test('rejects the whole paste and reports each invalid line', () => {
   assert.deepEqual(getParseErrors(`leite\n@Lidl\n\npão\n${'a'.repeat(141)}\n\u0001`), [
     '2 quick.onlyShop',
     '5 field.tooLong',
@@ -97,7 +97,7 @@ test('a paste is refused whole, with each line that is wrong', () => {
   ])
 })
 
-test(`a paste has at most ${MAX_QUICK_ENTRY_LINES} lines, empty ones not counted`, () => {
+test(`a paste may have at most ${MAX_QUICK_ENTRY_LINES} non-empty lines`, () => {
   const lines = Array.from({ length: MAX_QUICK_ENTRY_LINES }, (_, index) => `artigo ${index}`)
   assert.equal(parseEntriesOrFail(lines.join('\n\n')).length, MAX_QUICK_ENTRY_LINES)
   assert.deepEqual(getParseErrors([...lines, 'leite'].join('\n')), [`${MAX_QUICK_ENTRY_LINES + 1} quick.tooManyLines`])

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assertEachParses, parseEntriesOrFail } from './entry-helpers.ts'
 
-test('a quantity stands before the name, with a unit or without', () => {
+test('parses a quantity before the name, with or without a unit', () => {
   assertEachParses({
     '2kg laranjas': '2 kg|laranjas',
     '2 Kg de laranjas': '2 kg|laranjas',
@@ -41,7 +41,7 @@ test('a quantity stands before the name, with a unit or without', () => {
   })
 })
 
-test('a quantity stands after the name', () => {
+test('parses a quantity after the name', () => {
   assertEachParses({
     leite: '|leite',
     'água 1.500 ml': '1500 ml|água',
@@ -70,7 +70,7 @@ test('a quantity stands after the name', () => {
   })
 })
 
-test('numbers may be words, in each language', () => {
+test('parses number words in every language', () => {
   assertEachParses({
     'meio quilo de fiambre': '0,5 kg|fiambre',
     'Meio litro de natas': '0,5 l|natas',
@@ -113,7 +113,7 @@ test('numbers may be words, in each language', () => {
   })
 })
 
-test('what somebody will do with it is no part of the name', () => {
+test('strips a leading verb such as “buy”', () => {
   assertEachParses({
     'comprar café': '|café',
     'Comprar 2 kg laranjas @Lidl': '2 kg|laranjas|Lidl',
@@ -124,7 +124,7 @@ test('what somebody will do with it is no part of the name', () => {
   })
 })
 
-test('a pack is a unit', () => {
+test('parses a container word as the unit', () => {
   assertEachParses({
     '1.5 pacotes de massa': '1,5 pacotes|massa',
     'arroz (2 pacotes)': '2 pacotes|arroz',
@@ -139,7 +139,7 @@ test('a pack is a unit', () => {
   })
 })
 
-test('signs between a name and its quantity belong to neither', () => {
+test('strips separators between the name and the quantity', () => {
   assertEachParses({
     'Leite: 2 L': '2 l|Leite',
     'Leite:2L': '2 l|Leite',
@@ -183,7 +183,7 @@ test('signs between a name and its quantity belong to neither', () => {
   })
 })
 
-test('it is said which parts were written, so that the rest may be filled in', () => {
+test('reports which fields were explicit, so that the others can be filled in', () => {
   const explicitParts = (text: string) => parseEntriesOrFail(text)[0]?.explicit
   assert.deepEqual(explicitParts('leite'), { quantity: false, unit: false, shop: false })
   assert.deepEqual(explicitParts('1 leite'), { quantity: true, unit: false, shop: false })

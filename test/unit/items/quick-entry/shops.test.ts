@@ -4,7 +4,7 @@ import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.t
 import { splitShops } from '../../../../src/lists/shops/shop-names.ts'
 import { assertEachParses, summariseEntry } from './entry-helpers.ts'
 
-test('a shop stands behind an at sign, before the item or after it', () => {
+test('parses an @shop before or after the item', () => {
   assertEachParses({
     '2 kg laranjas @Pingo Doce': '2 kg|laranjas|Pingo Doce',
     'farinha (2.000 gramas) @Lidl': '2000 g|farinha|Lidl',
@@ -40,7 +40,7 @@ test('a shop stands behind an at sign, before the item or after it', () => {
   })
 })
 
-test('a line may begin with a shop that is known', () => {
+test('a line may start with a known @shop without a colon', () => {
   const shops = ['Lidl', 'Pingo Doce', 'Pingo', '24h']
   const parse = (text: string) => {
     const result = parseQuickEntryText(text, { shops })
@@ -55,7 +55,7 @@ test('a line may begin with a shop that is known', () => {
     assert.equal(parse(text), 'quick.onlyShop', text)
 })
 
-test('a shop that is known needs no at sign, in each language', () => {
+test('a known shop needs no at sign, in every language', () => {
   const shops = ['Continente', 'Lidl', 'Tesco', 'Mercadona', '']
   const parse = (text: string) => {
     const result = parseQuickEntryText(text, { shops })
@@ -81,7 +81,7 @@ test('a shop that is known needs no at sign, in each language', () => {
   assert.deepEqual(Object.fromEntries(Object.keys(expected).map(text => [text, parse(text)])), expected)
 })
 
-test('a shop is that of the item before it, up to the next comma, unless another shop follows', () => {
+test('a shop applies to the item before it and ends at the next comma, unless another shop follows', () => {
   const parse = (text: string, ...shops: string[]) => {
     const result = parseQuickEntryText(text, { shops })
     return result.ok ? result.entries.map(summariseEntry) : result.errors.map(({ error }) => error.key)
@@ -107,7 +107,7 @@ test('a shop is that of the item before it, up to the next comma, unless another
   for (const [text, known, ...expected] of rows) assert.deepEqual(parse(text, ...known), expected, text)
 })
 
-test('the shops of an item are divided by commas, each once, however it is written', () => {
+test('shops are split at commas and deduplicated, ignoring case and accents', () => {
   assert.deepEqual(splitShops('Lidl, Pingo Doce,lidl ,, LÍDL'), ['Lidl', 'Pingo Doce'])
   assert.deepEqual(splitShops(' , '), [])
 })
