@@ -5,9 +5,34 @@ import { type PageForm, parseListPageForms } from '../lab/workload/forms.ts'
  * The items that a user adds in rotation. Repeated names are merged into the existing item, so that no list grows long.
  */
 const ITEM_NAMES = [
-  ...['Leite', 'Pão', 'Ovos', 'Manteiga', 'Queijo', 'Iogurte', 'Arroz', 'Massa', 'Feijão', 'Grão'],
-  ...['Azeite', 'Sal', 'Açúcar', 'Farinha', 'Café', 'Chá', 'Bananas', 'Maçãs', 'Laranjas', 'Limões'],
-  ...['Batatas', 'Cebolas', 'Alho', 'Cenouras', 'Tomates', 'Alface', 'Frango', 'Bacalhau']
+  'Leite',
+  'Pão',
+  'Ovos',
+  'Manteiga',
+  'Queijo',
+  'Iogurte',
+  'Arroz',
+  'Massa',
+  'Feijão',
+  'Grão',
+  'Azeite',
+  'Sal',
+  'Açúcar',
+  'Farinha',
+  'Café',
+  'Chá',
+  'Bananas',
+  'Maçãs',
+  'Laranjas',
+  'Limões',
+  'Batatas',
+  'Cebolas',
+  'Alho',
+  'Cenouras',
+  'Tomates',
+  'Alface',
+  'Frango',
+  'Bacalhau'
 ]
 
 /** An HTTP client that holds a signed-in user's cookies and CSRF token, for a load generator to send. */

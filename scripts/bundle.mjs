@@ -55,14 +55,15 @@ const EXTERNAL_PACKAGES = ['argon2', '@photostructure/sqlite', 'sharp', 'pg-nati
  * they load lazily, possibly after a rebuild. Tests and the lab import the others.
  */
 const ENTRY_POINTS = [
-  ...[
-    'cli',
-    'files/worker',
-    'files/picture',
-    'lists/import-export/parsers/workbook',
-    'lists/import-export/parsers/read-thread'
-  ],
-  ...['server', 'open-store', 'config/config', 'store/events']
+  'cli',
+  'files/worker',
+  'files/picture',
+  'lists/import-export/parsers/workbook',
+  'lists/import-export/parsers/read-thread',
+  'server',
+  'open-store',
+  'config/config',
+  'store/events'
 ]
 
 /**

@@ -92,8 +92,15 @@ const binaryFinders = {
 }
 
 const REQUIRED_TOOLS = [
-  ...['cc', 'openssl', 'prlimit', 'mariadb-dump', 'pg_dump', 'pg_restore'],
-  ...['pgbouncer', 'systemd-analyze', 'busybox']
+  'cc',
+  'openssl',
+  'prlimit',
+  'mariadb-dump',
+  'pg_dump',
+  'pg_restore',
+  'pgbouncer',
+  'systemd-analyze',
+  'busybox'
 ]
 
 /**

@@ -310,7 +310,9 @@ export async function buildApp({
       registerSuggestionRoutes(authenticatedScope, { suggestionService, shopService })
       registerShopRoutes(authenticatedScope, { shopService })
       registerAccountRoutes(authenticatedScope, {
-        ...{ store, accountService, tokenService },
+        store,
+        accountService,
+        tokenService,
         hasPictures: config.files !== undefined,
         hasMail: config.mail !== undefined
       })

@@ -29,8 +29,20 @@ export async function startPacketCapture(lab: Lab, host: Host, file: string, fil
   const child = spawn(
     'docker',
     [
-      ...['run', '--rm', '--name', container, '--network', `container:${lab.container(host)}`],
-      ...[...tcpdump, '-i', 'eth0', '-U', '--immediate-mode', '-w', '-', ...filter.split(' ')]
+      'run',
+      '--rm',
+      '--name',
+      container,
+      '--network',
+      `container:${lab.container(host)}`,
+      ...tcpdump,
+      '-i',
+      'eth0',
+      '-U',
+      '--immediate-mode',
+      '-w',
+      '-',
+      ...filter.split(' ')
     ],
     { detached: true }
   )
@@ -54,7 +66,16 @@ export async function startPacketCapture(lab: Lab, host: Host, file: string, fil
     await end()
     const mount = ['--volume', `${dirname(file)}:/capture:ro`]
     const text = await runDocker([
-      ...['run', '--rm', ...mount, ...tcpdump, '-nn', '-tt', '-r', `/capture/${basename(file)}`, '-v', '-A']
+      'run',
+      '--rm',
+      ...mount,
+      ...tcpdump,
+      '-nn',
+      '-tt',
+      '-r',
+      `/capture/${basename(file)}`,
+      '-v',
+      '-A'
     ])
     // tcpdump prints a packet's details and content on continuation lines.
     return text.split(/\n(?=\d+\.\d+ )/).map(packet => packet.replace(/\s+/g, ' '))

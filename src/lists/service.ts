@@ -96,7 +96,9 @@ export function createListService({ lists, changes, history, members }: Store) {
   /** Returns the summary of a first list that has no row yet. */
   const getPlaceholderSummary = async (db: DbSession, accountId: number): Promise<ListSummary> => ({
     ...toListInfo(placeholderFirstList(accountId), { actorId: accountId }),
-    ...{ open: await lists.countFirstListItems(db, accountId), done: 0, role: 'owner' }
+    open: await lists.countFirstListItems(db, accountId),
+    done: 0,
+    role: 'owner'
   })
 
   return {

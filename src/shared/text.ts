@@ -88,7 +88,16 @@ const PRINTABLE_ASCII = /^[ -~]*$/
 
 /** Characters that Unicode treats as distinct but users write interchangeably: `ß` and `ss`, `’` and `'`. */
 const LOOKALIKES: Readonly<Record<string, string>> = {
-  ...{ ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i', ς: 'σ' },
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ð: 'd',
+  þ: 'th',
+  ı: 'i',
+  ς: 'σ',
   ...Object.fromEntries([...'’‘ʼ′`'].map(character => [character, "'"])),
   ...Object.fromEntries([...'“”„'].map(character => [character, '"'])),
   ...Object.fromEntries([...'‐–—−'].map(character => [character, '-']))

@@ -92,8 +92,11 @@ export async function openPage(
 ): Promise<Page> {
   const baseURL = options.baseURL ?? site.server.url
   const context = await site.browser.newContext({
-    ...{ locale: 'pt-PT', reducedMotion: 'reduce', serviceWorkers: 'block' },
-    ...{ ...options, baseURL }
+    locale: 'pt-PT',
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+    ...options,
+    baseURL
   })
   context.setDefaultTimeout(TIMEOUTS.response)
   if (blocksEventStream) await context.route('**/eventos', route => route.abort())

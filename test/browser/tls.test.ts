@@ -16,8 +16,21 @@ describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (ski
     const folder = await createTempFolder(t)
     const [key, certificate] = [join(folder, 'key.pem'), join(folder, 'certificate.pem')]
     await run('openssl', [
-      ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=localhost'],
-      ...['-addext', 'subjectAltName=DNS:localhost', '-keyout', key, '-out', certificate]
+      'req',
+      '-x509',
+      '-newkey',
+      'rsa:2048',
+      '-nodes',
+      '-days',
+      '2',
+      '-subj',
+      '/CN=localhost',
+      '-addext',
+      'subjectAltName=DNS:localhost',
+      '-keyout',
+      key,
+      '-out',
+      certificate
     ])
     const combinedPem = join(folder, 'both.pem')
     await writeFile(combinedPem, `${await readFile(certificate, 'utf8')}${await readFile(key, 'utf8')}`)

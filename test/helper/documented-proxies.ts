@@ -93,8 +93,21 @@ export async function startDocumentedProxy(
   const setup = { folder, http: await freePort(), https: await freePort(), server }
   const [key, certificate] = [join(folder, 'carrinho.key'), join(folder, 'carrinho.pem')]
   await run('openssl', [
-    ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=localhost'],
-    ...['-addext', 'subjectAltName=DNS:localhost', '-keyout', key, '-out', certificate]
+    'req',
+    '-x509',
+    '-newkey',
+    'rsa:2048',
+    '-nodes',
+    '-days',
+    '2',
+    '-subj',
+    '/CN=localhost',
+    '-addext',
+    'subjectAltName=DNS:localhost',
+    '-keyout',
+    key,
+    '-out',
+    certificate
   ])
   // HAProxy needs the certificate and key in one file; the other proxies read only the certificate from it.
   await appendFile(certificate, await readFile(key))

@@ -11,18 +11,25 @@ const english = { 'accept-language': 'en' }
 
 /** Every page that a shopper can view. */
 const PAGES = [
-  ...['/', '/carrinho/', '/carrinho/opcoes', '/carrinho/historico', '/carrinho/imprimir', '/carrinho/texto'],
-  ...[
-    '/listas/',
-    '/listas/ultima',
-    '/conta',
-    '/conta/copia.json',
-    '/conta/tokens',
-    '/carrinho/habituais',
-    '/lojas',
-    '/procurar?q=leite'
-  ],
-  ...['/logout', '/servidor', '/whoami', '/cluster', '/api']
+  '/',
+  '/carrinho/',
+  '/carrinho/opcoes',
+  '/carrinho/historico',
+  '/carrinho/imprimir',
+  '/carrinho/texto',
+  '/listas/',
+  '/listas/ultima',
+  '/conta',
+  '/conta/copia.json',
+  '/conta/tokens',
+  '/carrinho/habituais',
+  '/lojas',
+  '/procurar?q=leite',
+  '/logout',
+  '/servidor',
+  '/whoami',
+  '/cluster',
+  '/api'
 ]
 
 export const getReadiness = async ({ url }: TestServer) => {

@@ -120,7 +120,9 @@ forEachEngine('API: idempotency keys', engine => {
       ['POST', '/lists', { name: 'Praia' }]
     ]
     const calls = writes.map(([method, path, body]) => ({
-      ...{ method, path, body },
+      method,
+      path,
+      body,
       headers: { 'idempotency-key': randomUUID(), 'if-match': '*' }
     }))
     const originals: TestResponse[] = []

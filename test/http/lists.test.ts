@@ -19,8 +19,13 @@ forEachEngine('lists', engine => {
     await client.addItem({ tipo: 'Batatas', quantidade: 3, local: '' })
     await client.addItem({ tipo: 'Sumo', quantidade: 1, local: '' })
     for (const path of [
-      ...['/carrinho/', '/carrinho/mover', '/carrinho/imprimir', '/carrinho/historico', '/carrinho/historico/2'],
-      ...['/procurar?q=Batatas', '/procurar?q=Sumo']
+      '/carrinho/',
+      '/carrinho/mover',
+      '/carrinho/imprimir',
+      '/carrinho/historico',
+      '/carrinho/historico/2',
+      '/procurar?q=Batatas',
+      '/procurar?q=Sumo'
     ]) {
       const pageText = visibleText((await client.get(path)).text)
       assert.match(pageText, /Batatas \(?3|Sumo/, path)

@@ -281,8 +281,18 @@ forEachEngine('authorisation of every route', engine => {
    * Builds the fields of all list forms at once, so that a route with a missing access check would change something.
    */
   const buildForm = ({ url }: Route, { list, item = '', picture = '', other }: SharedList): Record<string, string> => ({
-    ...{ entry: 'sal', name: 'Sal', id: item, done: item, step: `${item}:1000`, hash: picture, version: '2' },
-    ...{ template: '1', role: 'reader', do: 'mover', from: other ?? list, to: other ?? 'first' },
+    entry: 'sal',
+    name: 'Sal',
+    id: item,
+    done: item,
+    step: `${item}:1000`,
+    hash: picture,
+    version: '2',
+    template: '1',
+    role: 'reader',
+    do: 'mover',
+    from: other ?? list,
+    to: other ?? 'first',
     ...(url.endsWith('/:item') && { product_type: 'Sal', quantity: '3', local: '' })
   })
 

@@ -84,7 +84,12 @@ test('checkChangeVersions expects no change for a quantity step on a removed ite
 
 test('checkChangeVersions expects a change only for a clear that removed items', () => {
   const clearRequest = (cleared: string[], operation: string): RequestRecord => ({
-    ...{ at: 3, ms: 1, what: 'clear', who: 'c01', asked: ['a'], outcome: 'ok' },
+    at: 3,
+    ms: 1,
+    what: 'clear',
+    who: 'c01',
+    asked: ['a'],
+    outcome: 'ok',
     cleared,
     operation
   })

@@ -29,8 +29,17 @@ test('a form submission includes hidden, text and checked fields, controls linke
   assert.deepEqual(items?.buildSubmission({}, items.findButton('/carrinho/marcar', '9')), {
     path: '/carrinho/marcar',
     form: {
-      ...{ csrf_token: 't', operation: 'k2', boxes: '1', was: '8:3', done: '8', artigo: '9' },
-      ...{ entry: '', product_type: '', quantity: '1', unit: '', local: '' }
+      csrf_token: 't',
+      operation: 'k2',
+      boxes: '1',
+      was: '8:3',
+      done: '8',
+      artigo: '9',
+      entry: '',
+      product_type: '',
+      quantity: '1',
+      unit: '',
+      local: ''
     }
   })
   assert.throws(() => items?.buildSubmission({ merge: '1' }), /has no field merge/)
@@ -41,8 +50,13 @@ test('with scripts, parseForms assigns the add fields to their enclosing form', 
   assert.deepEqual(add?.buildSubmission({ product_type: 'chá' }), {
     path: '/carrinho/',
     form: {
-      ...{ csrf_token: 't', operation: 'k1', merge: '1', product_type: 'chá' },
-      ...{ quantity: '1', unit: '', local: '' }
+      csrf_token: 't',
+      operation: 'k1',
+      merge: '1',
+      product_type: 'chá',
+      quantity: '1',
+      unit: '',
+      local: ''
     }
   })
 })

@@ -31,8 +31,21 @@ async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts
   const [certificate, key] = [join(folder, 'server.pem'), join(folder, 'server.key')]
   if (hosts !== undefined) {
     await run('openssl', [
-      ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '2', '-subj', '/CN=a database'],
-      ...['-addext', `subjectAltName=${hosts}`, '-keyout', key, '-out', certificate]
+      'req',
+      '-x509',
+      '-newkey',
+      'rsa:2048',
+      '-nodes',
+      '-days',
+      '2',
+      '-subj',
+      '/CN=a database',
+      '-addext',
+      `subjectAltName=${hosts}`,
+      '-keyout',
+      key,
+      '-out',
+      certificate
     ])
     // The server runs as its own system user, and PostgreSQL rejects a key that another user owns.
     const user = { mariadb: 'mysql', postgres: 'postgres' }[engine]

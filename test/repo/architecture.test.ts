@@ -286,7 +286,8 @@ describe('the browser’s side', () => {
     assert.equal(wanted.length, both.length)
     assert.deepEqual(
       wanted.flatMap(({ path, own, packages, text }) => [
-        ...[...own.filter(target => !both.includes(target) && target !== 'i18n/catalogue.ts'), ...packages],
+        ...own.filter(target => !both.includes(target) && target !== 'i18n/catalogue.ts'),
+        ...packages,
         ...(/\bnode:/.test(text) ? [`${path}: node`] : [])
       ]),
       []

@@ -7,7 +7,12 @@ import { twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
-  ...{ type, thousandths: 1500, unit: 'kg', shop: 'Praça', note: 'maduro', done: false },
+  type,
+  thousandths: 1500,
+  unit: 'kg',
+  shop: 'Praça',
+  note: 'maduro',
+  done: false,
   ...overrides
 })
 const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })

@@ -107,12 +107,16 @@ export function createTokenService(
         if (validTokens.length >= MAX_TOKENS_PER_ACCOUNT) return 'full'
         const [token] = deriveTokens(now) as [string]
         await tokens.add(tx, {
-          ...{ id, accountId, hash: computeDigest(token), name, scope, createdAt: now, expiresAt },
-          ...{
-            revokedAt: null,
-            lastUsedAt: null,
-            forgetAt: expiresAt === null ? NEVER : expiresAt + INVALID_TOKEN_RETENTION_MS
-          }
+          id,
+          accountId,
+          hash: computeDigest(token),
+          name,
+          scope,
+          createdAt: now,
+          expiresAt,
+          revokedAt: null,
+          lastUsedAt: null,
+          forgetAt: expiresAt === null ? NEVER : expiresAt + INVALID_TOKEN_RETENTION_MS
         })
         return { token, id }
       }

@@ -29,7 +29,9 @@ const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   return {
     name: type,
     quantity: thousandths === undefined ? undefined : thousandths / QUANTITY_SCALE,
-    ...{ unit, shop, note },
+    unit,
+    shop,
+    note,
     done: doneAt === undefined ? undefined : doneAt !== null,
     pictures: pictures === undefined ? undefined : parsePictureHashes(pictures)
   }
@@ -39,7 +41,12 @@ const toHistoryEntryJson = (
   { version, kind, at, accountId, who, canUndo, undoneBy, detail }: HistoryEntry,
   toPublicId: (id: number) => string
 ) => ({
-  ...{ version, kind, at: new Date(at).toISOString(), who, canUndo, undoneBy },
+  version,
+  kind,
+  at: new Date(at).toISOString(),
+  who,
+  canUndo,
+  undoneBy,
   ...(accountId === GUEST_ACTOR_ID && { byGuest: true }),
   ...(detail.undoes !== undefined && { undoes: detail.undoes }),
   ...(detail.member && {

@@ -129,7 +129,8 @@ export function registerImportExportApiRoutes(
         const t = getTranslatorForLanguage(getApiLanguage(request))
         const toRemarksJson = (all: readonly ImportRemark[]) =>
           all.map(({ line, text, why }) => ({
-            ...{ line: line ?? null, text },
+            line: line ?? null,
+            text,
             detail: t(why.key, why.params)
           }))
         const remarks = { unread: toRemarksJson(parsed.unread), doubts: toRemarksJson(parsed.doubts) }
@@ -185,8 +186,14 @@ async function parseUpload(
 }
 
 const toPreviewJson = ({ name, isTemplate, items }: ListData) => ({
-  ...{ name, isTemplate },
+  name,
+  isTemplate,
   items: items.map(({ type, thousandths, unit, shop, note, done }) => ({
-    ...{ name: type, quantity: thousandths / QUANTITY_SCALE, unit, shop, note, done }
+    name: type,
+    quantity: thousandths / QUANTITY_SCALE,
+    unit,
+    shop,
+    note,
+    done
   }))
 })

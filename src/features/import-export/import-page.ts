@@ -72,15 +72,14 @@ export async function registerImportRoutes(
     const lang = getRequestLanguage(reply.request)
     const countItems = (lists: readonly ListData[]) => lists.reduce((sum, { items }) => sum + items.length, 0)
     return reply.page('lists/import', {
-      ...{
-        text,
-        isLost,
-        file: FILE_FIELD,
-        textField: TEXT_FIELD,
-        maxMegabytes: MAX_IMPORT_MB,
-        operation: generateUniqueKey()
-      },
-      ...{ fields: listForm.fields, form: { name } },
+      text,
+      isLost,
+      file: FILE_FIELD,
+      textField: TEXT_FIELD,
+      maxMegabytes: MAX_IMPORT_MB,
+      operation: generateUniqueKey(),
+      fields: listForm.fields,
+      form: { name },
       read: parsed && {
         ...parsed,
         shown: MAX_PREVIEW_ROWS,
@@ -120,7 +119,9 @@ export async function registerImportRoutes(
       }
       const rejectField = (field: string, fieldError: FieldError) =>
         respond(request, reply, {
-          ...{ status: 400, error: 'invalid', errors: { [field]: fieldError } },
+          status: 400,
+          error: 'invalid',
+          errors: { [field]: fieldError },
           page: formErrors => renderPage(reply, input, formErrors)
         })
       const upload = fields[FILE_FIELD]
@@ -138,7 +139,9 @@ export async function registerImportRoutes(
       request.db.resetDeadline()
       if (parsed === 'busy') {
         return respond(request, reply, {
-          ...{ status: 503, error: 'busy', errors: { [TEXT_FIELD]: { key: 'import.busy' } } },
+          status: 503,
+          error: 'busy',
+          errors: { [TEXT_FIELD]: { key: 'import.busy' } },
           page: formErrors => renderPage(reply, input, formErrors)
         })
       }
@@ -164,7 +167,9 @@ export async function registerImportRoutes(
       return respond(request, reply, {
         redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
         flash: {
-          ...{ kind: 'success', key: 'flash.imported', params: { count: lists.length, name: lists[0]?.name ?? '' } },
+          kind: 'success',
+          key: 'flash.imported',
+          params: { count: lists.length, name: lists[0]?.name ?? '' },
           undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
         },
         json: { status, lists: result.lists }
@@ -182,7 +187,9 @@ export async function registerImportRoutes(
     const fieldError: FieldError =
       error.code === 'busy' ? { key: 'import.busy' } : { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } }
     return respond(request, reply, {
-      ...{ status: error.statusCode ?? 400, error: error.code, errors: { [FILE_FIELD]: fieldError } },
+      status: error.statusCode ?? 400,
+      error: error.code,
+      errors: { [FILE_FIELD]: fieldError },
       page: formErrors => renderPage(reply, EMPTY_INPUT, formErrors)
     })
   }

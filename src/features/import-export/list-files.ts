@@ -34,7 +34,11 @@ export async function loadListForExport(
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
     items: view.items.map(({ type, thousandths, unit, shop, note, doneAt }) => ({
-      ...{ type, thousandths, unit, shop, note },
+      type,
+      thousandths,
+      unit,
+      shop,
+      note,
       done: doneAt !== null
     }))
   }

@@ -158,7 +158,9 @@ export function registerBulkItemApiRoutes(
       if (missing.length > 0) await itemNotFoundProblem(request, itemService, missing)
       return markIfReplayed(reply, outcome.status).send({
         ...toChangeJson(outcome),
-        ...{ removed: removed.map(String), kept: kept.map(String), missing: missing.map(String) }
+        removed: removed.map(String),
+        kept: kept.map(String),
+        missing: missing.map(String)
       })
     }
   )

@@ -110,8 +110,12 @@ export function registerSharingApiRoutes(
   { config, listService, sharingService }: { config: Config; listService: ListService; sharingService: SharingService }
 ): void {
   for (const schema of [
-    ...[memberSchema, membersSchema, newInvitationSchema, invitationSchema],
-    ...[newGuestLinkSchema, guestLinkSchema]
+    memberSchema,
+    membersSchema,
+    newInvitationSchema,
+    invitationSchema,
+    newGuestLinkSchema,
+    guestLinkSchema
   ]) {
     api.addSchema(schema)
   }

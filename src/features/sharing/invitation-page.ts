@@ -35,7 +35,10 @@ export async function registerInvitationRoutes(
       // A link that is no longer valid reveals nothing about the list, which may have another name or owner by now.
       if (closed && !isMember) return reply.page('sharing/invitation-closed', { closed })
       return reply.page('sharing/invited', {
-        ...{ owner, role, token, isMember },
+        owner,
+        role,
+        token,
+        isMember,
         name: listDisplayName(request, { name: list, isFirst: false, owner }),
         base: `/listas/${invitation.listId}`,
         operation: generateUniqueKey(),

@@ -130,7 +130,9 @@ export function registerSharingRoutes(
       // After a transfer, the former owner's first list has the URL of an ordinary list.
       redirectTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
       flash: {
-        ...{ kind: 'success', key: `flash.member.${role}`, params: { name } },
+        kind: 'success',
+        key: `flash.member.${role}`,
+        params: { name },
         ...(cancelled > 0 && { also: [{ key: 'flash.linksCancelled', params: { count: cancelled } }] })
       },
       json: { status: result.status, version: result.version }

@@ -68,7 +68,9 @@ export function registerUsualItemsRoutes(
   /** Renders the page with an error, because nothing was selected. */
   const rejectEmptySelection = (request: FastifyRequest, reply: FastifyReply) =>
     respond(request, reply, {
-      ...{ status: 400, error: 'invalid', message: getRequestTranslator(request)('move.none') },
+      status: 400,
+      error: 'invalid',
+      message: getRequestTranslator(request)('move.none'),
       page: formErrors => renderPage(request, reply, '', formErrors)
     })
 
@@ -106,7 +108,8 @@ export function registerUsualItemsRoutes(
       redirectTo: `${list.base}/`,
       flash: {
         kind: 'success',
-        ...{ key: 'flash.filled', params: { count: result.items.length } },
+        key: 'flash.filled',
+        params: { count: result.items.length },
         undo: { path: `${list.base}/anular`, version }
       },
       json: { status, version }

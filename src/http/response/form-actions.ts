@@ -84,7 +84,9 @@ export function rejectForm(
   const { error, key, params } = describeRejection(reason, overrideKey)
   const fieldError = { key, ...(params && { params }) }
   return respond(request, reply, {
-    ...{ status: 409, error, page },
+    status: 409,
+    error,
+    page,
     ...(json && { json }),
     ...(field === undefined
       ? { message: getRequestTranslator(request)(key, params) }

@@ -62,7 +62,9 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
 
 /** Picks the fields of a list that a change records. */
 export const toListContent = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListContent => ({
-  ...{ name, putAwayAt, removedAt },
+  name,
+  putAwayAt,
+  removedAt,
   isTemplate: isTemplate === 1
 })
 

@@ -177,7 +177,8 @@ export function undoOperations({ accounts, changes, history, items, members }: S
             items: ItemChange[],
             { id: listId, version }: LockedList
           ) => ({
-            ...{ items, ...buildUndoDetail(undoneChange) },
+            items,
+            ...buildUndoDetail(undoneChange),
             pair: { listId, version }
           })
           await recordChange(

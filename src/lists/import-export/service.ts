@@ -49,12 +49,17 @@ export function createImportService(store: Store, { remove }: Pick<ListService, 
           const { name, isTemplate, items } = listData
           const contents = items.map(({ done, ...item }) => ({
             ...item,
-            ...{ uid: null, doneAt: done ? changeRequest.at : null, pictures: null }
+            uid: null,
+            doneAt: done ? changeRequest.at : null,
+            pictures: null
           }))
           allContents.push(...contents)
           const list = await lists.add(tx, {
-            ...{ ownerId: accountId, createdAt: changeRequest.at },
-            ...{ name, isTemplate, version: getImportedListVersion(listData) }
+            ownerId: accountId,
+            createdAt: changeRequest.at,
+            name,
+            isTemplate,
+            version: getImportedListVersion(listData)
           })
           listIds.push(list.id)
           if (contents.length > 0) {

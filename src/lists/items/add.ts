@@ -31,7 +31,12 @@ export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'
 
 /** Converts a parsed quick-entry line into an item to add. */
 export const toNewItem = ({ name, thousandths, unit, shop, note, done }: ParsedLine): NewItem => ({
-  ...{ type: name, thousandths, unit, shop, note, done }
+  type: name,
+  thousandths,
+  unit,
+  shop,
+  note,
+  done
 })
 
 /** The effect of an add request on one item: the item was created, or an addition was merged into it. */
@@ -134,7 +139,12 @@ export function addItemOperations({ changes, suggestions }: Store) {
     if (legacyDigest !== undefined) changeRequest.digest = legacyDigest
     if (!added.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
     const contents = added.map(({ uid = null, type, thousandths, unit, shop, note, done }) => ({
-      ...{ uid, type, thousandths, unit, shop: shop || (defaultShop ?? ''), note },
+      uid,
+      type,
+      thousandths,
+      unit,
+      shop: shop || (defaultShop ?? ''),
+      note,
       doneAt: done ? changeRequest.at : null,
       pictures: null
     }))

@@ -97,7 +97,9 @@ export function planMerge<I extends ItemContent>(
   sumsDuplicates = true
 ): MergePlan<I> {
   const existingRows = existing.map(item => ({
-    ...{ item, content: getContent(item), wasTicked: false },
+    item,
+    content: getContent(item),
+    wasTicked: false,
     wasOpen: item.doneAt === null
   }))
   const newItems: MergeRow[] = []

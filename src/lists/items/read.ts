@@ -39,7 +39,13 @@ export const toListInfo = (
   { id, name, version, firstOf, isTemplate, putAwayAt, removedAt, createdAt }: ListRow,
   { actorId, owner }: Pick<ListAccess, 'actorId' | 'owner'>
 ): ListInfo => ({
-  ...{ id, name, version, putAwayAt, removedAt, createdAt, owner },
+  id,
+  name,
+  version,
+  putAwayAt,
+  removedAt,
+  createdAt,
+  owner,
   isFirst: firstOf === actorId,
   isTemplate: isTemplate === 1
 })

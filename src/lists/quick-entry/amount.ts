@@ -295,8 +295,13 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
  */
 type AmountParser = (text: string, placeholder: string) => NamedAmount | undefined
 const LEADING_PARSERS: readonly AmountParser[] = [
-  ...[parseBracketedAmount, parseLeadingMultiplier, parseQuarters, parseAmountInWords],
-  ...[parseLeadingUnit, parseLeadingCount, parseCountInWords]
+  parseBracketedAmount,
+  parseLeadingMultiplier,
+  parseQuarters,
+  parseAmountInWords,
+  parseLeadingUnit,
+  parseLeadingCount,
+  parseCountInWords
 ]
 const TRAILING_PARSERS: readonly AmountParser[] = [parseTrailingMultiplier, parseTrailingUnit]
 const ALL_PARSERS = [...LEADING_PARSERS, parseSeparatedAmount, ...TRAILING_PARSERS, parseTrailingCount]

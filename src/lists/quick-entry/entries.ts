@@ -162,7 +162,8 @@ export function parseQuickEntryText(
     const stripped = stripLinePrefix(content, isNumbered)
     const cells = splitTableRow(untrimmed, stripped.text, table)
     const toParsedLine = ({ text: _text, ...value }: ParsedItem & { note?: string }): ParsedLine => ({
-      ...{ note: '', ...value },
+      note: '',
+      ...value,
       done: (value.done || stripped.done) && !isBulleted,
       shop: value.shop || shop,
       explicit: { ...value.explicit, shop: value.explicit.shop || shop !== '' },

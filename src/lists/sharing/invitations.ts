@@ -96,7 +96,12 @@ export function invitationOperations({ changes, members }: Store, secrets: reado
         const [token] = deriveTokens(now) as [string]
         const validLinks = await members.findValidInvitations(tx, listId, now)
         const row = {
-          ...{ id, hash: computeDigest(token), listId, role, createdAt: now, expiresAt: now + lifetimeMs },
+          id,
+          hash: computeDigest(token),
+          listId,
+          role,
+          createdAt: now,
+          expiresAt: now + lifetimeMs,
           isReusable: isReusable || isGuest ? 1 : 0,
           isGuest: isGuest ? 1 : 0,
           usedAt: null,

@@ -36,7 +36,12 @@ const RETRYABLE_CODES = new Set([
 ])
 const UNKNOWN_OUTCOME_CODES = new Set([
   1053, // server shutdown in progress: not started, or interrupted as with 1317
-  ...[1152, 1158, 1159, 1160, 1161, 1184], // the server lost the connection, or timed out on it
+  1152,
+  1158,
+  1159,
+  1160,
+  1161,
+  1184, // the server lost the connection, or timed out on it
   1180, // error during COMMIT
   1317, // interrupted
   1927, // connection killed

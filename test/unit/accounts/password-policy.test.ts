@@ -10,28 +10,39 @@ const ana = { name: 'Inês Magalhães', email: 'ines.m.compras@padaria.example.p
 describe('password policy', () => {
   test('rejects common passwords regardless of case, accents, width and punctuation', () => {
     for (const password of [
-      ...['password', '12345678', '123456789', 'qwertyuiop', 'iloveyou', 'password1', 'password123', 'qwerty123'],
-      ...['1q2w3e4r', '1qaz2wsx', 'abcd1234', 'sunshine', 'football', 'trustno1', 'passw0rd', 'p@ssw0rd', 'welcome1'],
-      ...[
-        'PASSWORD',
-        'Password1',
-        'SunShine',
-        'ｐａｓｓｗｏｒｄ',
-        'pass-word',
-        'p a s s w o r d',
-        'iloveyou!',
-        'pássword'
-      ],
-      ...[
-        'palavra-passe',
-        'palavrapasse',
-        'senha123',
-        'contraseña',
-        'carrinho',
-        'Contrasena',
-        'teamomucho',
-        'felicidade'
-      ]
+      'password',
+      '12345678',
+      '123456789',
+      'qwertyuiop',
+      'iloveyou',
+      'password1',
+      'password123',
+      'qwerty123',
+      '1q2w3e4r',
+      '1qaz2wsx',
+      'abcd1234',
+      'sunshine',
+      'football',
+      'trustno1',
+      'passw0rd',
+      'p@ssw0rd',
+      'welcome1',
+      'PASSWORD',
+      'Password1',
+      'SunShine',
+      'ｐａｓｓｗｏｒｄ',
+      'pass-word',
+      'p a s s w o r d',
+      'iloveyou!',
+      'pássword',
+      'palavra-passe',
+      'palavrapasse',
+      'senha123',
+      'contraseña',
+      'carrinho',
+      'Contrasena',
+      'teamomucho',
+      'felicidade'
     ]) {
       assert.equal(findPasswordWeakness(password, ana), 'field.passwordCommon', password)
     }
@@ -63,17 +74,23 @@ describe('password policy', () => {
 
   test("rejects passwords built from the owner's name or e-mail address and a few digits", () => {
     for (const password of [
-      ...['ines.m.compras@padaria.example.pt', 'INES.M.COMPRAS@PADARIA.EXAMPLE.PT', 'ines.m.compras', 'inescompras'],
-      ...[
-        'Inês Magalhães',
-        'inesmagalhaes',
-        'magalhaes',
-        'MagalhãesInês',
-        'magalhaes2024',
-        '1999ines.magalhaes',
-        'ines+compras1'
-      ],
-      ...['padaria.example', 'padaria2020', 'Carrinho2027', 'carrinho-ines', 'inesinesines', 'ines19991224']
+      'ines.m.compras@padaria.example.pt',
+      'INES.M.COMPRAS@PADARIA.EXAMPLE.PT',
+      'ines.m.compras',
+      'inescompras',
+      'Inês Magalhães',
+      'inesmagalhaes',
+      'magalhaes',
+      'MagalhãesInês',
+      'magalhaes2024',
+      '1999ines.magalhaes',
+      'ines+compras1',
+      'padaria.example',
+      'padaria2020',
+      'Carrinho2027',
+      'carrinho-ines',
+      'inesinesines',
+      'ines19991224'
     ]) {
       assert.equal(findPasswordWeakness(password, ana), 'field.passwordOwn', password)
     }
@@ -81,8 +98,16 @@ describe('password policy', () => {
 
   test('accepts other passwords, without character-class rules', () => {
     for (const password of [
-      ...['uma frase curta', 'pão com manteiga', 'correct horse battery staple', 'ines gosta de maçãs', 'x7Fq!p2z'],
-      ...['magalhaes e o forno velho', 'só ovos e azeite', '日本語のパスワード', '🍊🥖🧀🍇🍋🥑🥔🥚', '4821973560417']
+      'uma frase curta',
+      'pão com manteiga',
+      'correct horse battery staple',
+      'ines gosta de maçãs',
+      'x7Fq!p2z',
+      'magalhaes e o forno velho',
+      'só ovos e azeite',
+      '日本語のパスワード',
+      '🍊🥖🧀🍇🍋🥑🥔🥚',
+      '4821973560417'
     ]) {
       assert.equal(findPasswordWeakness(password, ana), undefined, password)
     }

@@ -12,7 +12,10 @@ import { scaledCaseCount } from '../../helper/quick-run.ts'
 const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
   type,
   thousandths: QUANTITY_SCALE,
-  ...{ unit: '', shop: '', note: '', done: false },
+  unit: '',
+  shop: '',
+  note: '',
+  done: false,
   ...overrides
 })
 const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })

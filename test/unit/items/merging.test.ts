@@ -6,7 +6,14 @@ import { formatAmount, inflectUnit, unitKey } from '../../../src/lists/items/qua
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
 const item = (type: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
-  ...{ uid: null, type, thousandths: 1000, unit: '', shop: '', note: '', doneAt: null, pictures: null },
+  uid: null,
+  type,
+  thousandths: 1000,
+  unit: '',
+  shop: '',
+  note: '',
+  doneAt: null,
+  pictures: null,
   ...overrides
 })
 /** Formats an item as `2 Leite @Lidl`, with `x` before a ticked one. */

@@ -67,7 +67,9 @@ export function registerListActionRoutes(
       redirectTo: getReturnUrl(request),
       flash: {
         kind: version === undefined ? 'info' : 'success',
-        ...{ key, also, ...(params ? { params } : {}) },
+        key,
+        also,
+        ...(params ? { params } : {}),
         ...(version === undefined ? {} : { undo: { path: `${request.list.base}/anular`, version } })
       },
       json:
@@ -115,7 +117,10 @@ export function registerListActionRoutes(
     const amount = formatAmount(thousandths, item?.unit ?? '', getRequestLanguage(request))
     const message = { key: 'list.js.counted' as const, params: { type: item?.type ?? '', amount }, also }
     return respondDone(request, reply, version, message, {
-      ...{ status, found: true, thousandths, amount },
+      status,
+      found: true,
+      thousandths,
+      amount,
       // A new quantity comes from a message's button, and the script has no text of its own for that.
       ...('value' in step && { message: getRequestTranslator(request)(message.key, message.params) })
     })

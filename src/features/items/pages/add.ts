@@ -82,7 +82,9 @@ export function registerAddItemRoute(
   })
   const rejectFields = (request: FastifyRequest, reply: FastifyReply, isQuick: boolean, errors: FieldErrors) =>
     respond(request, reply, {
-      ...{ status: 400, error: 'invalid', errors },
+      status: 400,
+      error: 'invalid',
+      errors,
       ...errorResponse(request, reply, getAddFormState(getFormBody(request), isQuick))
     })
 

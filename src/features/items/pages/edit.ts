@@ -148,7 +148,9 @@ export function registerEditItemRoutes(
         const item = await findItem(request)
         if (!item) return respondItemRemoved(request, reply)
         return respond(request, reply, {
-          ...{ status: 400, error: 'invalid', errors: checked.errors },
+          status: 400,
+          error: 'invalid',
+          errors: checked.errors,
           ...pageWith({ item, form, seen: getSeenValues(fields), choices: [] })
         })
       }

@@ -39,7 +39,9 @@ export function registerFollowUpRoute(
     const also = await saveAccompanyingTicks(itemService, request)
     const items = parsed.entries.map(toNewItem)
     const result = await itemService.addEnteredItems(db, list, items, {
-      ...{ key: getRowIdempotencyKey(fields, 'more', value), merge: true, insteadOf },
+      key: getRowIdempotencyKey(fields, 'more', value),
+      merge: true,
+      insteadOf,
       isWritten: insteadOf.length > 0
     })
     const redirectTo = buildReturnUrl(list, fields)

@@ -37,7 +37,10 @@ export function registerPendingTicksRoute(scope: FastifyInstance, { itemService 
     return reply.page('items/pending', {
       base: list.base,
       rows: rows.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
-        ...{ id, type, shop, isTicked: doneAt === null },
+        id,
+        type,
+        shop,
+        isTicked: doneAt === null,
         amount: formatAmountLabel(thousandths, unit, lang)
       })),
       was: rows.flatMap(({ id, version, doneAt }) => (doneAt === null ? [] : `${id}:${version}`)).join(),

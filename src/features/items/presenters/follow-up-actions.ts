@@ -26,8 +26,12 @@ function buildAddAction(
   replacedIds: readonly number[] = []
 ): FlashAction | undefined {
   const lines = items.map(({ name, thousandths, unit, shop }) => ({
-    ...{ name, thousandths, unit, shop },
-    ...{ note: '', done: false }
+    name,
+    thousandths,
+    unit,
+    shop,
+    note: '',
+    done: false
   }))
   const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
   return Buffer.byteLength(JSON.stringify(value)) > MAX_VALUE_BYTES
@@ -53,7 +57,10 @@ export function buildAddMoreAction(
   duplicates: readonly DuplicateItem[]
 ): FlashAction | undefined {
   const items = duplicates.map(({ requested: { thousandths }, item: { type: name, unit, shop } }) => ({
-    ...{ name, thousandths, unit, shop }
+    name,
+    thousandths,
+    unit,
+    shop
   }))
   const [only, second] = duplicates
   if (!only || second) return buildAddAction(context, { key: 'offer.each' }, items)

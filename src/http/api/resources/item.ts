@@ -252,7 +252,10 @@ export function parseItemFields(body: Parameters<typeof checkItemFields>[0], poi
 
 /** Validates a new item from a request body, and fills in the defaults. */
 export const parseNewItem = ({ id, ...body }: NewItemBody, pointer?: string): NewItem => ({
-  ...{ unit: '', shop: '', note: '', thousandths: 1000 },
+  unit: '',
+  shop: '',
+  note: '',
+  thousandths: 1000,
   ...(parseItemFields(body, pointer) as Pick<NewItem, 'type'>),
   ...(id !== undefined && { uid: id })
 })

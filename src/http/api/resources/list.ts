@@ -4,7 +4,11 @@ import type { ListSummary } from '../../../lists/service.ts'
 export const toIsoDateOrNull = (timestamp: number | null) =>
   timestamp === null ? null : new Date(timestamp).toISOString()
 export const toBaseListJson = ({ id, name, version, isFirst, isTemplate, putAwayAt }: ListInfo) => ({
-  ...{ id: String(id), name, version, isFirst, isTemplate },
+  id: String(id),
+  name,
+  version,
+  isFirst,
+  isTemplate,
   putAwayAt: toIsoDateOrNull(putAwayAt)
 })
 /** Converts a list to its API representation, with its item counts and the caller's role. */

@@ -23,7 +23,10 @@ const formatJson = (lists: readonly ListData[]): string => {
     items: items.map(({ type, thousandths, unit, shop, note, done }) => ({
       name: type,
       quantity: thousandths / QUANTITY_SCALE,
-      ...{ unit, shop, note, done }
+      unit,
+      shop,
+      note,
+      done
     }))
   }))
   return `${JSON.stringify({ lists: exported }, null, 2)}\n`

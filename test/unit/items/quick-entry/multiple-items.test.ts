@@ -48,8 +48,16 @@ test('an ambiguous pair stays one item, with two items as the alternative', () =
 test('a long line is split into all the items that it names', () => {
   assertParses(
     'pão, ovos, manteiga, arroz, 2 kg laranjas @Mercado, meio quilo de carne picada, uma dúzia de iogurtes, detergente da loiça, azeite e 6 latas de atum',
-    ...['|pão', '|ovos', '|manteiga', '|arroz', '2 kg|laranjas|Mercado', '0,5 kg|carne picada', '12|iogurtes'],
-    ...['|detergente da loiça', '|azeite', '6 latas|atum']
+    '|pão',
+    '|ovos',
+    '|manteiga',
+    '|arroz',
+    '2 kg|laranjas|Mercado',
+    '0,5 kg|carne picada',
+    '12|iogurtes',
+    '|detergente da loiça',
+    '|azeite',
+    '6 latas|atum'
   )
 })
 
