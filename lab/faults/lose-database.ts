@@ -32,9 +32,7 @@ export const cutOffFromDatabase: FaultFactory = (...hosts) => {
       const logs = await Promise.all(
         hosts.map(host => runDocker(['logs', '--since', since.toISOString(), lab.container(host)]))
       )
-      return logs.every(log => /database does not answer|no database here/.test(log))
-        ? `${hosts.join(' and ')} logged the loss`
-        : undefined
+      return logs.every(log => /database unreachable/.test(log)) ? `${hosts.join(' and ')} logged the loss` : undefined
     }
   }
 }

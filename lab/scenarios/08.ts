@@ -147,10 +147,10 @@ export const scenario: Scenario = {
 const SLOW_TRANSACTION_SCRIPT = `
   import { readConfig } from '/app/dist/config.js'
   import { openStore } from '/app/dist/open-store.js'
-  import { noEvents } from '/app/dist/events.js'
-  const { begin, dialect } = await openStore(readConfig(process.env), noEvents)
+  import { NOOP_STORE_EVENTS } from '/app/dist/events.js'
+  const { createSession, dialect } = await openStore(readConfig(process.env), NOOP_STORE_EVENTS)
   const since = Date.now()
-  await dialect.transaction(begin(20_000), async run => {
+  await dialect.transaction(createSession(20_000), async run => {
     while (Date.now() < since + 3000) await run('select pg_sleep(0.5)', [], true)
   })
   console.log(Date.now() - since + ' ms')

@@ -84,7 +84,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
         'create table c2 (id_cliente int, nome text, email text, password text)',
         'create view clientes as select * from c2'
       ],
-      message: /clientes is no table/
+      message: /clientes is not an ordinary table/
     },
     {
       title: 'the sessions table of another application',
@@ -92,12 +92,12 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
         ...legacyMysqlTables(),
         'create table sessions (id int primary key, session_id varchar(255), data blob)'
       ],
-      message: /table sessions of another program/
+      message: /table sessions belongs to another application/
     },
     {
       title: 'the schema_migrations table of another application',
       tables: [...legacyMysqlTables(), 'create table schema_migrations (version varchar(255) primary key)'],
-      message: /table schema_migrations of another program/
+      message: /table schema_migrations belongs to another application/
     },
     {
       title: 'a capitalised table name',
@@ -182,12 +182,12 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'a view in place of a table',
       tables: ["create view clientes as select 1 as id_cliente, 'x' as nome, 'y' as email, 'z' as password"],
-      message: /clientes is no table/
+      message: /clientes is not an ordinary table/
     },
     {
       title: 'the sessions table of another application',
       tables: ['create table sessions (id serial primary key, session_id text, data bytea)'],
-      message: /table sessions of another program/
+      message: /table sessions belongs to another application/
     },
     {
       title: 'tables in a schema outside the search_path',

@@ -130,7 +130,7 @@ forEachEngine('mail delivery', engine => {
     await requestReset(server, fullEmail)
     await eventually(() => {
       const log = server.logs.join('\n')
-      assert.match(log, /"answer":"550 5\.1\.1".*a mail was refused/)
+      assert.match(log, /"answer":"550 5\.1\.1".*mail rejected/)
       assert.match(log, /"answer":"452 4\.2\.2".*mail delivery failed, will retry/)
     })
     await eventually(async () => {

@@ -251,15 +251,15 @@ forEachEngine(
       )
       assert.equal(await other.exited, 2)
       assert.equal(other.logs.filter(line => line.startsWith('FILES_DIR: ')).length, 1, other.logs.join('\n'))
-      assert.match(other.logs.join('\n'), /is not the folder that web01 keeps pictures in/)
+      assert.match(other.logs.join('\n'), /is not shared with web01/)
       // Simulate a server that is running anyway with its own folder, and so has no marker file in this one.
       await database.query(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', 'web01', ${Date.now() + 3_600_000})`
       )
       await eventually(async () => {
         const { stdout } = await runCli(['status'], database.env)
-        assert.match(stdout, /pictures: web01 has not the folder of web03: FILES_DIR has to be the same/)
-        assert.match(stdout, /pictures: web03 has not the folder of web01/)
+        assert.match(stdout, /pictures: web01 does not share FILES_DIR with web03/)
+        assert.match(stdout, /pictures: web03 does not share FILES_DIR with web01/)
       })
     })
 
@@ -279,7 +279,7 @@ forEachEngine(
       const headers = { 'content-type': 'image/jpeg' }
       assertProblem(await apiClient.post(path, undefined, { raw: await createPhoto(), headers }), 503, 'pictures_off')
       assert.deepEqual((await apiClient.get(path)).json(), { version: 1, pictures: [] })
-      assert.match((await runCli(['status'], database.env)).stdout, /pictures: no server keeps any/)
+      assert.match((await runCli(['status'], database.env)).stdout, /pictures: no server has FILES_DIR set/)
     })
   },
   ['mariadb', 'postgres']

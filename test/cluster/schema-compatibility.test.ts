@@ -150,12 +150,12 @@ forEachEngine('different releases on one schema', engine => {
       assert.match(
         output,
         new RegExp(
-          `9001-broken serves releases from ${NEXT_RELEASE} on: old \\(${RELEASE_VERSION}\\) can serve no more`
+          `9001-broken requires release ${NEXT_RELEASE} or newer: old \\(${RELEASE_VERSION}\\) can no longer serve`
         )
       )
     await waitUntilUnready(oldServer, INCOMPATIBLE_MESSAGE)
     await eventually(() =>
-      assert.equal(oldServer.logs.filter(line => line.includes('cannot serve on the schema')).length, 1)
+      assert.equal(oldServer.logs.filter(line => line.includes('database schema is incompatible')).length, 1)
     )
     const page = await client.get('/carrinho/')
     assert.equal(page.status, 503)
@@ -197,7 +197,7 @@ forEachEngine('different releases on one schema', engine => {
     assert.equal(code, 0, output)
     assert.match(
       output,
-      new RegExp(`a newer release brought 9001-mark, on which this one \\(${RELEASE_VERSION}\\) can serve`)
+      new RegExp(`a newer release applied 9001-mark; this release \\(${RELEASE_VERSION}\\) is compatible`)
     )
     assert.deepEqual(await database.query('select * from schema_migrations order by version'), before)
     const server = await startServer(t, database.env)

@@ -13,9 +13,9 @@ forEachEngine(
       await database.query('update lists set version = 1')
 
       assert.match((await runCli(['status'], database.env)).stdout, /^lists with a broken version counter: 1 /m)
-      assert.match((await runCli(['migrate'], database.env)).stdout, /^freed 1 list\(s\) that refused every change$/m)
+      assert.match((await runCli(['migrate'], database.env)).stdout, /^repaired the version counter of 1 list\(s\)$/m)
       assert.doesNotMatch((await runCli(['migrate'], database.env)).stdout, /freed/)
-      assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /refuse every change/)
+      assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /broken version counter/)
 
       assert.equal((await client.addItem({ tipo: 'Figos' })).status, 303)
       const names = (await client.items()).map(({ tipo }) => tipo)

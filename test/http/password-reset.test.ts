@@ -162,7 +162,7 @@ forEachEngine('password reset', engine => {
     const log = site.server.logs.join('\n')
     for (const event of ['reset.asked', 'password.reset', 'reset.refused'])
       assert.match(log, new RegExp(`"event":"${event}"`))
-    assert.match(log, /"kind":"reset".*a mail was sent/)
+    assert.match(log, /"kind":"reset".*mail sent/)
     for (const secret of [token, email, NEW_PASSWORD]) assert.ok(!log.includes(secret))
     for (const table of ['mails', 'password_resets']) {
       assert.ok(!JSON.stringify(await site.database.query(`select * from ${table}`)).includes(token))

@@ -109,7 +109,7 @@ forEachEngine(
         const server = await startServer(t, site.database.env)
         const client = await signedIn(t, server)
         const getWarnings = () =>
-          server.logs.filter(line => line.includes('refused a form')).map(line => JSON.parse(line))
+          server.logs.filter(line => line.includes('rejected cross-site form')).map(line => JSON.parse(line))
         for (let round = 0; round < 5; round++)
           await postViaProxy(client, { host: 'web01:5000', origin: 'https://shop.example' })
         // Logging is asynchronous, so the line may arrive after the response.

@@ -334,7 +334,7 @@ forEachEngine('a failure to store a suggestion', engine => {
     assert.equal((await client.items()).length, 1)
     const { logs } = site.server
     await eventually(() => {
-      const isLogged = logs.some(line => line.includes('could not be remembered'))
+      const isLogged = logs.some(line => line.includes('failed to update suggestions'))
       assert.ok(isLogged, `not in the log:\n${logs.slice(-20).join('\n')}`)
     })
     assert.equal((await client.get('/health/ready')).status, 200)
