@@ -183,7 +183,7 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
         'alter table clientes add unique (nome), add constraint by_email unique (email)',
         'create unique index by_lower on clientes (lower(email))'
       ],
-      expectedRepair: /once/
+      expectedRepair: /was a unique index/
     },
     {
       title: 'an accent-insensitive collation',

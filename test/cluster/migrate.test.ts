@@ -25,7 +25,7 @@ forEachEngine(
       assert.equal(new Set(versions.map(row => row.version)).size, versions.length)
       const rerun = await runCli(['migrate'], database.env)
       assert.equal(rerun.code, 0)
-      assert.doesNotMatch(rerun.stdout, /mended/, 'a schema created by migrate needs no repair')
+      assert.doesNotMatch(rerun.stdout, /repaired/, 'a schema created by migrate needs no repair')
       assert.deepEqual(await database.query('select version from schema_migrations'), versions)
       const server = await startServer(t, database.env)
       const client = await signedIn(t, server)

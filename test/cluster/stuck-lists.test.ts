@@ -14,7 +14,7 @@ forEachEngine(
 
       assert.match((await runCli(['status'], database.env)).stdout, /^lists with a broken version counter: 1 /m)
       assert.match((await runCli(['migrate'], database.env)).stdout, /^repaired the version counter of 1 list\(s\)$/m)
-      assert.doesNotMatch((await runCli(['migrate'], database.env)).stdout, /freed/)
+      assert.doesNotMatch((await runCli(['migrate'], database.env)).stdout, /repaired/)
       assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /broken version counter/)
 
       assert.equal((await client.addItem({ tipo: 'Figos' })).status, 303)
