@@ -1,4 +1,4 @@
-import type { ptCatalogue } from './pt.ts'
+import type { ptCatalogue } from './pt/index.ts'
 
 /**
  * A translated text with `{name}` placeholders, or a singular and plural pair that is chosen by the parameter `count`.

@@ -1,8 +1,8 @@
 import { isolateBidi } from '../shared/text.ts'
 import type { MessageCatalogue, MessageDescriptor, MessageKey, MessageParams, MessageTemplate } from './catalogue.ts'
-import { enCatalogue } from './en.ts'
-import { esCatalogue } from './es.ts'
-import { ptCatalogue } from './pt.ts'
+import { enCatalogue } from './en/index.ts'
+import { esCatalogue } from './es/index.ts'
+import { ptCatalogue } from './pt/index.ts'
 import { TIME_FORMATS, type TimeFormatName } from './times.ts'
 
 export type { MessageDescriptor, MessageKey, MessageParams } from './catalogue.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, describe, type TestContext, test } from 'node:test'
-import { createOpenIdProvider } from '../../src/features/openid/provider.ts'
+import { createOpenIdProvider } from '../../src/accounts/openid/provider.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { createInvitationLink } from '../helper/invitations.ts'
 import { createMailbox, type Mailbox } from '../helper/mailbox.ts'

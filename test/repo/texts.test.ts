@@ -3,17 +3,16 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import type { MessageTemplate } from '../../src/i18n/catalogue.ts'
-import { enCatalogue } from '../../src/i18n/en.ts'
-import { esCatalogue } from '../../src/i18n/es.ts'
-import { ptCatalogue } from '../../src/i18n/pt.ts'
+import { enCatalogue } from '../../src/i18n/en/index.ts'
+import { esCatalogue } from '../../src/i18n/es/index.ts'
+import { ptCatalogue } from '../../src/i18n/pt/index.ts'
 import { REPO_ROOT } from '../helper.ts'
 
 test('each message key is defined in exactly one texts file', () => {
-  const files = readdirSync(join(REPO_ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter(path =>
-    path.endsWith('.pt.ts')
-  )
+  const folder = join(REPO_ROOT, 'src/i18n/pt')
+  const files = readdirSync(folder).filter(name => name !== 'index.ts')
   const keys = files.flatMap(path =>
-    [...readFileSync(join(REPO_ROOT, 'src', path), 'utf8').matchAll(/^ {2}'?([\w.-]+)'?:/gm)].map(([, key]) => key)
+    [...readFileSync(join(folder, path), 'utf8').matchAll(/^ {2}'?([\w.-]+)'?:/gm)].map(([, key]) => key)
   )
   assert.ok(files.length > 5)
   assert.deepEqual(

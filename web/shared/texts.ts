@@ -1,4 +1,4 @@
-import type { ptCatalogue } from '../../src/i18n/pt.ts'
+import type { ptCatalogue } from '../../src/i18n/pt/index.ts'
 import { isolateBidi } from '../../src/shared/text.ts'
 
 export type MessageKey = keyof typeof ptCatalogue

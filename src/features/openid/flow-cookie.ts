@@ -1,5 +1,6 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { AuthorizationChecks } from '../../accounts/openid/provider.ts'
 import type { OpenIdLogin } from '../../accounts/openid/service.ts'
 import {
   clearCookie,
@@ -10,7 +11,6 @@ import {
   trustedCookieValues
 } from '../../http/request/cookies.ts'
 import { computeDigest } from '../../shared/crypto.ts'
-import type { AuthorizationChecks } from './provider.ts'
 
 /** The options that a user brings from the login page: where to go afterwards, and whether the computer is shared. */
 export interface LoginOptions {

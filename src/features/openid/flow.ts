@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { createOpenIdProvider, type OpenIdProvider, OpenIdProviderError } from '../../accounts/openid/provider.ts'
 import type { Config } from '../../config/config.ts'
 import { isCrossSite } from '../../http/auth/csrf.ts'
 import { toSafeNextPath } from '../../http/auth/require-login.ts'
@@ -6,7 +7,6 @@ import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { respond } from '../../http/response/respond.ts'
 import type { MessageKey, MessageParams } from '../../i18n/index.ts'
 import { createOpenIdFlowCookie, type LoginOptions, type OpenIdFlowCookie } from './flow-cookie.ts'
-import { createOpenIdProvider, type OpenIdProvider, OpenIdProviderError } from './provider.ts'
 
 /** The path of the redirect URI, which the operator registers with the provider. */
 export const OPENID_CALLBACK_PATH = '/login/openid/callback'

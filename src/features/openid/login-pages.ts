@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
+import type { OpenIdUser } from '../../accounts/openid/provider.ts'
 import { buildIdentity, passwordConfirmationForm } from '../../accounts/schema.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
 import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
@@ -26,7 +27,6 @@ import {
   UNCONFIRMED_LOGIN_PARAM
 } from './flow.ts'
 import type { LoginOptions } from './flow-cookie.ts'
-import type { OpenIdUser } from './provider.ts'
 import {
   finishOpenIdSignup,
   OPENID_EMAIL_PATH,

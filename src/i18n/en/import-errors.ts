@@ -1,0 +1,45 @@
+import type { Translations } from '../catalogue.ts'
+import type { file as portuguese } from '../pt/import-errors.ts'
+
+export const file: Translations<typeof portuguese> = {
+  'file.column.name': 'Item',
+  'file.column.quantity': 'Quantity',
+  'file.column.unit': 'Unit',
+  'file.column.shop': 'Shop',
+  'file.column.note': 'Note',
+  'file.column.done': 'Bought',
+  'file.column.list': 'List',
+  'file.column.template': 'Template',
+  'file.column.number': 'List no.',
+  'file.empty': 'It is empty. Choose another file, or paste the list here.',
+  'file.tooLarge': 'It is too large: files of up to {max} MB are taken. Split it in two.',
+  'file.tooMany': 'It has more than {max} items. Split it in two and bring one at a time.',
+  'file.tooManyLines': 'It has more than {max} lines. Split it in two and bring one at a time.',
+  'file.picture': 'It is a picture, and what is in it cannot be read here. Bring the list as text or as a spreadsheet.',
+  'file.pdf': 'It is a PDF, and what is in it cannot be read here. Open it, copy the text and paste it here.',
+  'file.sheet':
+    'It is a spreadsheet of a kind that cannot be read here. Open it, choose “Save as”, then “CSV”, and bring that file.',
+  'file.document': 'It is a document with formatted text. Open it, copy the text and paste it here.',
+  'file.zip': 'It is a compressed folder (ZIP). Open it and bring the file with the list that is inside.',
+  'file.unknown': 'It is neither text nor a spreadsheet. Bring the list as text, CSV or JSON.',
+  'file.page': 'It is a web page. Open it, copy the text of the list and paste it here.',
+  'file.cutOff':
+    'It begins as a JSON file, but cannot be read to its end: perhaps it arrived incomplete. Save or download it again.',
+  'file.noLists': 'It is a JSON file, but has no shopping list in it. Bring one that has lists or items.',
+  'file.products': 'These are products and recipes, and no shopping list. Bring a file that has a list.',
+  'file.onlyNames':
+    'This file has only the names of the lists, and not what is on them. Copy the items of each and paste them here.',
+  'file.onlyNumbers':
+    'It has only the product’s number, and not its name. In Grocy, download /api/objects/uihelper_shopping_list instead.',
+  'file.nothing': 'It has no item that can be read. Write one item a line, for example: 2 kg oranges',
+  'file.noName': 'The item’s name is missing.',
+  'file.onlyHeading': 'It is a heading with no items below it.',
+  'file.aside': 'It is not an item, and was left out.',
+  'file.noteCut': 'The note is too long: its first {max} characters were kept.',
+  'file.quantity': 'This quantity cannot be read. It becomes 1, and what is written goes into the note.',
+  'file.rounded': 'The quantity has more than three decimals and was rounded.',
+  'file.thousands': 'This may mean thousands or decimals. Check that the quantity is right.',
+  'file.moreCells': 'This line has more columns than the header. Check that everything is in its place.',
+  'file.tick': 'It is not clear whether this means that it was bought. It is still to buy.',
+  'file.part': 'The file has only a part of the list: its oldest items are missing.'
+}

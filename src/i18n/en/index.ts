@@ -1,0 +1,44 @@
+import type { MessageCatalogue } from '../catalogue.ts'
+import { accountDataTexts } from './account-data.ts'
+import { accountTexts } from './accounts.ts'
+import { apiTexts } from './api-docs.ts'
+import { clusterTexts } from './cluster.ts'
+import { commonTexts } from './common.ts'
+import { historyTexts } from './history.ts'
+import { homeTexts } from './home.ts'
+import { file } from './import-errors.ts'
+import { importExportTexts } from './import-export.ts'
+import { itemTexts } from './items.ts'
+import { listTexts } from './lists.ts'
+import { mail } from './mail.ts'
+import { openIdTexts } from './openid.ts'
+import { passwordResetTexts } from './password-reset.ts'
+import { pictureTexts } from './pictures.ts'
+import { searchTexts } from './search.ts'
+import { sharingTexts } from './sharing.ts'
+import { shopTexts } from './shops.ts'
+import { suggestionTexts } from './suggestions.ts'
+import { tokenTexts } from './tokens.ts'
+
+export const enCatalogue: MessageCatalogue = {
+  ...commonTexts,
+  ...accountTexts,
+  ...passwordResetTexts,
+  ...accountDataTexts,
+  ...itemTexts,
+  ...sharingTexts,
+  ...shopTexts,
+  ...suggestionTexts,
+  ...pictureTexts,
+  ...openIdTexts,
+  ...searchTexts,
+  ...listTexts,
+  ...historyTexts,
+  ...clusterTexts,
+  ...homeTexts,
+  ...tokenTexts,
+  ...importExportTexts,
+  ...apiTexts,
+  ...file,
+  ...mail
+}

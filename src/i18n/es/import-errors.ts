@@ -1,0 +1,48 @@
+import type { Translations } from '../catalogue.ts'
+import type { file as portuguese } from '../pt/import-errors.ts'
+
+export const file: Translations<typeof portuguese> = {
+  'file.column.name': 'Artículo',
+  'file.column.quantity': 'Cantidad',
+  'file.column.unit': 'Unidad',
+  'file.column.shop': 'Tienda',
+  'file.column.note': 'Nota',
+  'file.column.done': 'Comprado',
+  'file.column.list': 'Lista',
+  'file.column.template': 'Plantilla',
+  'file.column.number': 'N.º de la lista',
+  'file.empty': 'Está vacío. Elige otro archivo, o pega aquí la lista.',
+  'file.tooLarge': 'Es demasiado grande: caben archivos de hasta {max} MB. Divídelo en dos.',
+  'file.tooMany': 'Tiene más de {max} artículos. Divídelo en dos y trae uno cada vez.',
+  'file.tooManyLines': 'Tiene más de {max} líneas. Divídelo en dos y trae uno cada vez.',
+  'file.picture':
+    'Es una imagen, y aquí no se puede leer lo que hay en ella. Trae la lista como texto o como hoja de cálculo.',
+  'file.pdf': 'Es un PDF, y aquí no se puede leer lo que hay en él. Ábrelo, copia el texto y pégalo aquí.',
+  'file.sheet':
+    'Es una hoja de cálculo en un formato que aquí no se lee. Ábrela, elige «Guardar como», después «CSV», y trae ese archivo.',
+  'file.document': 'Es un documento de texto con formato. Ábrelo, copia el texto y pégalo aquí.',
+  'file.zip': 'Es una carpeta comprimida (ZIP). Ábrela y trae el archivo de la lista que está dentro.',
+  'file.unknown': 'No es texto ni una hoja de cálculo. Trae la lista como texto, CSV o JSON.',
+  'file.page': 'Es una página de Internet. Ábrela, copia el texto de la lista y pégalo aquí.',
+  'file.cutOff':
+    'Empieza como un archivo JSON, pero no se puede leer hasta el final: quizá llegó incompleto. Guárdalo o descárgalo otra vez.',
+  'file.noLists':
+    'Es un archivo JSON, pero no tiene ninguna lista de la compra. Trae uno que tenga listas o artículos.',
+  'file.products': 'Son productos y recetas, y no una lista de la compra. Trae un archivo que tenga una lista.',
+  'file.onlyNames':
+    'Este archivo solo tiene los nombres de las listas, y no lo que hay en ellas. Copia los artículos de cada una y pégalos aquí.',
+  'file.onlyNumbers':
+    'Solo tiene el número del producto, y no su nombre. En Grocy, descarga mejor /api/objects/uihelper_shopping_list.',
+  'file.nothing':
+    'No tiene ningún artículo que se pueda leer. Escribe un artículo en cada línea, por ejemplo: 2 kg naranjas',
+  'file.noName': 'Falta el nombre del artículo.',
+  'file.onlyHeading': 'Es un título sin artículos debajo.',
+  'file.aside': 'No es un artículo, y se quedó fuera.',
+  'file.noteCut': 'La nota es demasiado larga: se guardan los primeros {max} caracteres.',
+  'file.quantity': 'Esta cantidad no se puede leer. Queda 1, y lo que está escrito va a la nota.',
+  'file.rounded': 'La cantidad tiene más de tres decimales y se redondeó.',
+  'file.thousands': 'Puede querer decir miles o decimales. Mira si la cantidad es correcta.',
+  'file.moreCells': 'Esta línea tiene más columnas que la cabecera. Mira si todo está en su sitio.',
+  'file.tick': 'No se sabe si esto quiere decir que ya está comprado. Queda por comprar.',
+  'file.part': 'El archivo solo tiene una parte de la lista: faltan los artículos más antiguos.'
+}
