@@ -1,11 +1,11 @@
-import type { Store } from '../open-store.ts'
 import type { AuthLimits, LoginThrottle } from './login/throttle.ts'
 import type { TaskQueue } from './passwords/fair-queue.ts'
 import type { PasswordHasher } from './passwords/hashing.ts'
+import type { AccountStore } from './store.ts'
 
 /** The dependencies shared by all parts of the account service. */
 export interface AccountDeps {
-  store: Store
+  store: AccountStore
   passwords: PasswordHasher
   throttle: LoginThrottle
   limits: AuthLimits

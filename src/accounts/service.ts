@@ -1,5 +1,4 @@
 import { type Config, PASSWORD_HASH_CONCURRENCY } from '../config/config.ts'
-import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { AccountDeps } from './deps.ts'
 import { findAccount } from './find-account.ts'
@@ -11,12 +10,13 @@ import type { PasswordHasher } from './passwords/hashing.ts'
 import { resetOperations } from './passwords/reset.ts'
 import { settingsOperations } from './settings.ts'
 import { signupOperations } from './signup.ts'
+import type { AccountStore } from './store.ts'
 
 export type AccountService = ReturnType<typeof createAccountService>
 
 /** Creates the service for login, sign-up, account settings, password reset and OpenID Connect. */
 export function createAccountService(
-  store: Store,
+  store: AccountStore,
   passwords: PasswordHasher,
   throttle: LoginThrottle,
   config: AuthLimits & Partial<Pick<Config, 'mail'>>

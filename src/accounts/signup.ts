@@ -1,4 +1,3 @@
-import type { Store } from '../open-store.ts'
 import { toLoginKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { deleteAccountRows } from './data/purge.ts'
@@ -6,6 +5,7 @@ import type { AccountDeps } from './deps.ts'
 import { type Account, type Authenticated, type ClientInfo, getPasswordFingerprint } from './login/device-token.ts'
 import { type ThrottledResult, throttleSubjects, toThrottledResult } from './login/throttle.ts'
 import type { SignupInput } from './schema.ts'
+import type { AccountStore } from './store.ts'
 
 /**
  * Runs `claim` under the network's sign-up throttle. `claim` returns undefined if the e-mail address is taken. That
@@ -33,7 +33,7 @@ export async function claimEmailThrottled<R>(
  * unique to this account.
  */
 export async function addAccount(
-  store: Store,
+  store: AccountStore,
   db: DbSession,
   { name, email, password }: SignupInput
 ): Promise<Account | undefined> {

@@ -1,4 +1,5 @@
-import type { Store } from '../open-store.ts'
+import type { Database } from '../store/database.ts'
+import type { DbSession } from '../store/db-session.ts'
 import { getErrorLabel, getRootCause } from '../store/errors.ts'
 import { NoConnection } from '../store/pool/errors.ts'
 import type { PeerRegistry } from './peers.ts'
@@ -39,7 +40,7 @@ interface DatabaseStatusChange {
  * only this server is cut off. Returns a function that stops the monitor.
  */
 export function startDatabaseMonitor(
-  store: Store,
+  store: Database & { probeWrite(db: DbSession): Promise<void> },
   serverState: ServerState,
   peers: Pick<PeerRegistry, 'findPeerWithDatabase' | 'findWritablePeer'>,
   onChange: (change: DatabaseStatusChange) => void
@@ -127,7 +128,10 @@ export function startDatabaseMonitor(
 }
 
 /** Tries a write. Until one succeeds, readiness keeps reporting the storage as full or read-only. */
-async function runWriteProbe(store: Store, serverState: ServerState): Promise<void> {
+async function runWriteProbe(
+  store: Database & { probeWrite(db: DbSession): Promise<void> },
+  serverState: ServerState
+): Promise<void> {
   const probe = store.probeWrite(store.createJobSession('storage trial', WRITE_PROBE_TIMEOUT_MS))
   await probe.then(
     () => {

@@ -1,8 +1,8 @@
 import { get } from 'node:http'
 import { json } from 'node:stream/consumers'
 import { getHeartbeatIntervalMs, PEER_EXPIRY_MS } from '../config/heartbeat-intervals.ts'
-import type { Store } from '../open-store.ts'
-import type { ServerRow } from './queries.ts'
+import type { Database } from '../store/database.ts'
+import type { ServerRow, serverQueries } from './queries.ts'
 import type { ServerState } from './server-state.ts'
 
 const SCHEMA_WAIT_INTERVAL_MS = 500
@@ -32,7 +32,7 @@ export interface PeerRegistry {
  * peers.
  */
 export function startPeerRegistry(
-  store: Store,
+  store: Database & { servers: typeof serverQueries },
   serverState: ServerState,
   onError: (error: unknown) => void
 ): PeerRegistry {

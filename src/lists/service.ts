@@ -1,4 +1,3 @@
-import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { Rollback } from '../store/errors.ts'
 import type { ChangeKind } from '../store/tables.ts'
@@ -19,6 +18,7 @@ import { type ListInfo, toListInfo } from './items/service.ts'
 import { dropConflictingUids } from './items/uids.ts'
 import { assertCanOwnLists, type ListLimitExceeded, MAX_LISTS_WITH_DELETED } from './limits.ts'
 import type { ListWithCounts } from './queries.ts'
+import type { ListStore } from './store.ts'
 
 export type ListService = ReturnType<typeof createListService>
 
@@ -51,7 +51,7 @@ function assertNotStale({ version }: LockedList, precondition: Precondition): vo
   if (isStale(precondition, version - 1)) throw new Rollback({ status: 'stale' } satisfies StaleList)
 }
 
-export function createListService({ lists, changes, history, members }: Store) {
+export function createListService({ lists, changes, history, members }: ListStore) {
   /** Changes a list's own settings, not its items. */
   const updateSettings = async (
     db: DbSession,

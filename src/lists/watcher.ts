@@ -1,5 +1,5 @@
-import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
+import type { ListStore } from './store.ts'
 
 const POLL_INTERVAL_MS = 1000
 const POLL_TIMEOUT_MS = 3000
@@ -23,7 +23,7 @@ export type ListWatcher = ReturnType<typeof createListWatcher>
  * Creates a watcher that notifies listeners of each new version of their account's lists, whichever server wrote it. It
  * polls the database once a second, with one query for all listeners, and not at all while there are none.
  */
-export function createListWatcher({ lists, createJobSession }: Store, onError: (error: unknown) => void) {
+export function createListWatcher({ lists, createJobSession }: ListStore, onError: (error: unknown) => void) {
   const accounts = new Map<number, WatchedAccount>()
   let timer: NodeJS.Timeout | undefined
 

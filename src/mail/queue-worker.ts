@@ -1,10 +1,10 @@
 import { createResetToken } from '../accounts/passwords/reset-links.ts'
+import type { AccountStore } from '../accounts/store.ts'
 import type { ServerState } from '../cluster/server-state.ts'
 import type { MailConfig } from '../config/mail.ts'
-import type { Store } from '../open-store.ts'
 import { AppError } from '../shared/errors.ts'
 import type { DbSession } from '../store/db-session.ts'
-import type { MailRow } from './queries.ts'
+import type { MailRow, mailQueries } from './queries.ts'
 import { mergeDuplicateMails, reserveMailSlot } from './rate-limit.ts'
 import { classifySmtpError, createSmtpSender } from './smtp.ts'
 import { renderMail, toSafeRecipientName } from './templates.ts'
@@ -38,7 +38,7 @@ interface ClaimedMail {
 }
 
 interface MailWorkerDeps {
-  store: Store
+  store: AccountStore & { mails: typeof mailQueries }
   serverState: Pick<ServerState, 'isSchemaCompatible'>
   mail: MailConfig
   log: (level: 'debug' | 'info' | 'warn', fields: object, message: string) => void

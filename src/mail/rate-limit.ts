@@ -1,11 +1,10 @@
 import { LOGIN_FAILURE_WINDOW_MS } from '../accounts/login/throttle.ts'
-import type { Store } from '../open-store.ts'
 import { computeDigest } from '../shared/crypto.ts'
 import { toLoginKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { MailKind } from '../store/tables.ts'
 import { getMailboxKey } from './mailbox-key.ts'
-import type { MailRow } from './queries.ts'
+import type { MailRow, mailQueries } from './queries.ts'
 
 /**
  * The limit per mailbox. Twelve is the most that the `/recuperar` throttle allows for one address, so only aliases are
@@ -24,7 +23,7 @@ const MAX_MERGED = 100
  * @returns `reserved`, or the time at which the next slot is free
  */
 export async function reserveMailSlot(
-  { mails }: Store,
+  { mails }: { mails: typeof mailQueries },
   db: DbSession,
   { id: mailId, kind }: Pick<MailRow, 'id' | 'kind'>,
   address: string
@@ -54,7 +53,11 @@ export async function reserveMailSlot(
  * Keeps only the newest of `mail` and the untried mails with the same account, kind and address, because it reports the
  * latest change.
  */
-export async function mergeDuplicateMails({ mails }: Store, db: DbSession, mail: MailRow): Promise<void> {
+export async function mergeDuplicateMails(
+  { mails }: { mails: typeof mailQueries },
+  db: DbSession,
+  mail: MailRow
+): Promise<void> {
   const untried = await mails.listUntried(db, mail, MAX_MERGED)
   const duplicates = untried.filter(
     ({ id, address }) => id !== mail.id && toLoginKey(address ?? '') === toLoginKey(mail.address ?? '')

@@ -108,7 +108,7 @@ export async function migrate(env: Env): Promise<void> {
   const [{ readAdminCommandConfig }, { NOOP_STORE_EVENTS }, { openDialect }, migrations] = await Promise.all([
     import('../../src/config/config.ts'),
     import('../../src/store/events.ts'),
-    import('../../src/open-store.ts'),
+    import('../../src/store/database.ts'),
     import('../../src/store/migrations/migrate.ts')
   ])
   const dialect = await openDialect(readAdminCommandConfig(env), NOOP_STORE_EVENTS)

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { before, test } from 'node:test'
 import { promisify } from 'node:util'
 import { readAdminCommandConfig } from '../../src/config/config.ts'
-import { openDialect } from '../../src/open-store.ts'
+import { openDialect } from '../../src/store/database.ts'
 import { getRootCause } from '../../src/store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import {

@@ -5,7 +5,7 @@ import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
 import semver from 'semver'
 import { readAdminCommandConfig } from '../../src/config/config.ts'
-import { openDialect } from '../../src/open-store.ts'
+import { openDialect } from '../../src/store/database.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { mountFakeNetworkDrive } from '../helper/network-drive.ts'
 import {

@@ -1,6 +1,6 @@
-import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
+import type { AccountStore } from '../store.ts'
 import { purgeAccountWithin, purgeAccountWithRetry } from './purge.ts'
 import type { OwnedRow, RowKey } from './queries.ts'
 
@@ -14,7 +14,7 @@ type ExportedRow = Record<string, unknown>
 
 export type AccountDataService = ReturnType<typeof createAccountDataService>
 
-export function createAccountDataService(store: Store) {
+export function createAccountDataService(store: AccountStore) {
   const { accountData, history } = store
 
   /**

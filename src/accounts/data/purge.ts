@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { handOverOperations } from '../../lists/sharing/hand-over.ts'
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { ACCOUNT_TABLES, AUTHORED_ROW_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
+import type { AccountStore } from '../store.ts'
 
 /** Rows deleted per statement: few enough that locks are short and a cluster replicates them at once. */
 const DELETE_BATCH_ROWS = 500
@@ -11,7 +11,7 @@ const MAX_PURGE_ATTEMPTS = 5
 const RETRY_DELAY_MS = 500
 
 /** Deletes an account's sessions, tokens and memberships. Runs in the transaction that closes the account. */
-export async function revokeAccountAccess({ accountData }: Store, db: Db, accountId: number): Promise<void> {
+export async function revokeAccountAccess({ accountData }: AccountStore, db: Db, accountId: number): Promise<void> {
   for (const table of ACCOUNT_TABLES) if (table.grantsAccess) await accountData.removeAll(db, table, accountId)
 }
 
@@ -22,7 +22,7 @@ export async function revokeAccountAccess({ accountData }: Store, db: Db, accoun
  * run
  */
 export async function deleteAccountRows(
-  { accountData, history, pictures }: Pick<Store, 'accountData' | 'history' | 'pictures'>,
+  { accountData, history, pictures }: Pick<AccountStore, 'accountData' | 'history' | 'pictures'>,
   accountId: number,
   nextSession: () => DbSession | undefined,
   skipTables: readonly string[] = []
@@ -73,7 +73,7 @@ export async function deleteAccountRows(
  * interrupted.
  */
 async function purgeAccount(
-  store: Store,
+  store: AccountStore,
   accountId: number,
   nextSession: () => DbSession | undefined
 ): Promise<boolean> {
@@ -90,7 +90,7 @@ async function purgeAccount(
 
 /** Deletes as much of a closed account as `limitMs` allows. Returns true if the account is completely deleted. */
 export async function purgeAccountWithin(
-  store: Store,
+  store: AccountStore,
   db: DbSession,
   accountId: number,
   limitMs: number
@@ -108,7 +108,7 @@ export async function purgeAccountWithin(
  * Deletes a closed account without a time limit, retrying on failure.
  * @throws the error of the last attempt
  */
-export async function purgeAccountWithRetry(store: Store, accountId: number): Promise<void> {
+export async function purgeAccountWithRetry(store: AccountStore, accountId: number): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       await purgeAccount(store, accountId, () => store.createJobSession('deleting an account'))
@@ -122,7 +122,7 @@ export async function purgeAccountWithRetry(store: Store, accountId: number): Pr
 }
 
 /** Finishes deleting closed accounts that a crashed server left half deleted. */
-export async function resumeAccountPurges(store: Store): Promise<void> {
+export async function resumeAccountPurges(store: AccountStore): Promise<void> {
   const closedAccountIds = await store.accounts.findClosed(store.createJobSession('deleting accounts'))
   for (const accountId of closedAccountIds) await purgeAccountWithRetry(store, accountId)
 }

@@ -1,7 +1,7 @@
-import type { Store } from '../../open-store.ts'
 import { computeDigest, generateUniqueKey } from '../../shared/crypto.ts'
 import { toLoginKey } from '../../shared/normalize-email.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import type { AccountStore } from '../store.ts'
 import type { DeviceToken } from './device-token.ts'
 import type { LoginFailure } from './queries.ts'
 
@@ -111,7 +111,7 @@ export type LoginThrottle = ReturnType<typeof createLoginThrottle>
  * Creates the login throttle, which all servers share through the database. Only failures cause writes, and rows are
  * only inserted.
  */
-export function createLoginThrottle({ loginFailures }: Store) {
+export function createLoginThrottle({ loginFailures }: AccountStore) {
   /** Returns the milliseconds to wait before an attempt, or 0 if it may proceed. Ignores the rows in `ownFailures`. */
   const getWaitMs = async (
     db: DbSession,

@@ -1,6 +1,6 @@
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import type { MailNotification } from '../notifications.ts'
+import type { AccountStore } from '../store.ts'
 
 interface PasswordReplacement {
   accountId: number
@@ -16,7 +16,7 @@ interface PasswordReplacement {
  * Sets a password, ends the account's sessions and invalidates its reset links. Returns the number of sessions ended.
  */
 export const replacePassword = (
-  { accounts, sessions, resets, mails, openIdLogins }: Store,
+  { accounts, sessions, resets, mails, openIdLogins }: AccountStore,
   db: DbSession,
   { accountId, hash, notifications = [], keepSessionHash, beforeReplace }: PasswordReplacement
 ): Promise<number> =>

@@ -1,6 +1,6 @@
-import type { Store } from '../../open-store.ts'
 import { computeDigest, generateSecret } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import type { AccountStore } from '../store.ts'
 
 const RESET_LINK_TTL_MS = 60 * 60_000
 
@@ -16,7 +16,7 @@ export interface ResetLink {
 }
 
 /** Creates the token of a single-use password reset link that is valid for an hour. Only its hash is stored. */
-export async function createResetToken({ resets }: Store, db: DbSession, accountId: number): Promise<string> {
+export async function createResetToken({ resets }: AccountStore, db: DbSession, accountId: number): Promise<string> {
   const token = generateSecret()
   const createdAt = Date.now()
   const row = {
@@ -31,7 +31,11 @@ export async function createResetToken({ resets }: Store, db: DbSession, account
 }
 
 /** Finds a reset link and its account without consuming the link. Returns undefined for an unknown token. */
-export async function findResetLink({ resets }: Store, db: DbSession, token: string): Promise<ResetLink | undefined> {
+export async function findResetLink(
+  { resets }: AccountStore,
+  db: DbSession,
+  token: string
+): Promise<ResetLink | undefined> {
   const found = await resets.find(db, computeDigest(token))
   if (!found) return undefined
   const { accountId: id, name, email, closedAt, expiresAt } = found

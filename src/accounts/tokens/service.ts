@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import type { Store } from '../../open-store.ts'
 import { computeDigest, deriveSecrets, generateUniqueKey } from '../../shared/crypto.ts'
 import { hasControlCharacters } from '../../shared/text.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { lockAccount } from '../../store/lock-account.ts'
+import type { AccountStore } from '../store.ts'
 import type { TokenWithAccount } from './queries.ts'
 import type { TokenScope } from './schema.ts'
 
@@ -55,7 +55,7 @@ export type TokenService = ReturnType<typeof createTokenService>
 
 /** Creates the service for API tokens. `onTouchError` is called if a token's last use could not be recorded. */
 export function createTokenService(
-  { tokens, createJobSession }: Store,
+  { tokens, createJobSession }: AccountStore,
   onTouchError: (error: unknown) => void = () => {}
 ) {
   /**
@@ -158,7 +158,7 @@ export function createTokenService(
 }
 
 /** Revokes the account's valid tokens and returns their number. The caller retries it, or runs it in a transaction. */
-export function revokeAllTokens({ tokens }: Store, db: Db, accountId: number): Promise<number> {
+export function revokeAllTokens({ tokens }: AccountStore, db: Db, accountId: number): Promise<number> {
   const now = Date.now()
   return tokens.revokeAll(db, accountId, now, now + INVALID_TOKEN_RETENTION_MS)
 }

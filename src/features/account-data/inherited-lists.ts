@@ -1,4 +1,4 @@
-import type { Store } from '../../open-store.ts'
+import type { ListStore } from '../../lists/store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 /** A shared list that outlives the deletion of its owner's account. */
@@ -12,7 +12,7 @@ export interface InheritedList {
 }
 
 export async function findInheritedLists(
-  { lists, members }: Pick<Store, 'lists' | 'members'>,
+  { lists, members }: Pick<ListStore, 'lists' | 'members'>,
   db: DbSession,
   ownerId: number
 ): Promise<InheritedList[]> {

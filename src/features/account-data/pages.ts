@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { AccountDataService } from '../../accounts/data/export.ts'
 import { passwordConfirmationForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
+import type { AccountStore } from '../../accounts/store.ts'
 import { getClientInfo, removeDeviceToken } from '../../http/auth/device-cookie.ts'
 import { rejectPassword } from '../../http/auth/failed-attempts.ts'
 import { listDisplayName } from '../../http/auth/list-access.ts'
@@ -12,7 +13,6 @@ import { signOut } from '../../http/auth/session.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import type { Store } from '../../open-store.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import { findInheritedLists } from './inherited-lists.ts'
 
@@ -25,7 +25,7 @@ export function registerAccountDataRoutes(
     store,
     accountService,
     accountDataService
-  }: { store: Store; accountService: AccountService; accountDataService: AccountDataService }
+  }: { store: AccountStore; accountService: AccountService; accountDataService: AccountDataService }
 ): void {
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) => {
     const { db } = request

@@ -8,6 +8,7 @@ import {
   passwordConfirmationForm
 } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
+import type { AccountStore } from '../../accounts/store.ts'
 import type { TokenService } from '../../accounts/tokens/service.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
 import { rejectPassword, rejectThrottled } from '../../http/auth/failed-attempts.ts'
@@ -21,7 +22,6 @@ import {
   withConfirmedEmail
 } from '../../http/response/email-confirmation.ts'
 import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import type { Store } from '../../open-store.ts'
 import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 
 const ACCOUNT_PATH = '/conta'
@@ -35,7 +35,7 @@ const OPEN_SECTION_PARAM = 'abrir'
 type FormName = 'identity' | 'password' | 'ending'
 
 interface AccountRoutesDeps {
-  store: Store
+  store: AccountStore
   accountService: AccountService
   tokenService: Pick<TokenService, 'list'>
   hasPictures: boolean

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { ServerState } from '../../cluster/server-state.ts'
-import type { Store } from '../../open-store.ts'
+import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 /** The database ping's timeout is short, because the calling peer has a request waiting. */
@@ -14,7 +14,7 @@ const PADDING = ' '.repeat(2000)
 
 export function registerHealthRoutes(
   app: FastifyInstance,
-  { serverState, store }: { serverState: ServerState; store: Store }
+  { serverState, store }: { serverState: ServerState; store: Database }
 ): void {
   const handleReadiness = async (_request: unknown, reply: FastifyReply) => {
     const { ready, status, reasons } = serverState.getReadiness()

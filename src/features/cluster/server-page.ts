@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerState } from '../../cluster/server-state.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { formatDate, formatDuration, formatTime } from '../../i18n/index.ts'
-import type { Store } from '../../open-store.ts'
+import type { Database } from '../../store/database.ts'
 
 /** A database node that does not respond in this time is shown as absent. */
 const NODE_PING_TIMEOUT_MS = 1000
@@ -11,7 +11,7 @@ const NODE_PING_TIMEOUT_MS = 1000
  * Pings the database and returns the engine, and the name and role of the node that responded. Both are null if none
  * did.
  */
-export async function fetchDatabaseNode(request: FastifyRequest, { dialect: { engine } }: Store) {
+export async function fetchDatabaseNode(request: FastifyRequest, { dialect: { engine } }: Database) {
   try {
     const { node, role } = await request.db.ping(NODE_PING_TIMEOUT_MS)
     return { engine, node, role }
@@ -24,7 +24,7 @@ const getLocalAddress = (request: FastifyRequest) => request.socket.localAddress
 
 export interface ServerInfoDeps {
   serverState: ServerState
-  store: Store
+  store: Database
 }
 
 /**

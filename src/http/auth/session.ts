@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto'
 import fastifySession, { type SessionStore } from '@fastify/session'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
+import type { AccountStore } from '../../accounts/store.ts'
 import type { Config } from '../../config/config.ts'
-import type { Store } from '../../open-store.ts'
 import { computeDigest } from '../../shared/crypto.ts'
 import { createBackgroundFailureLogger } from '../logging/background-log.ts'
 import {
@@ -63,7 +63,7 @@ const createSessionId = (isShared: boolean): string =>
 /** Registers login sessions, which are stored in the database and identified by a signed cookie. */
 export async function registerSessions(
   app: FastifyInstance,
-  { config, store }: { config: Config; store: Store }
+  { config, store }: { config: Config; store: AccountStore }
 ): Promise<void> {
   const cookies = createSessionCookieCodec(config.sessionSecrets)
 
@@ -233,7 +233,7 @@ function withCurrentRequest<R>(request: FastifyRequest | undefined, call: () => 
  * query.
  */
 function createDatabaseSessionStore(
-  store: Store,
+  store: AccountStore,
   config: Config,
   onTouchError: (error: unknown) => void
 ): SessionStore {

@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
-import type { Store } from '../../open-store.ts'
+import type { Database } from '../../store/database.ts'
 import type { StoreEvents } from '../../store/events.ts'
 
 export type Metrics = ReturnType<typeof createMetrics>
@@ -94,7 +94,7 @@ export function registerMetrics(
     metrics,
     serverState,
     store: { dialect }
-  }: { config: Config; metrics: Metrics; serverState: ServerState; store: Store }
+  }: { config: Config; metrics: Metrics; serverState: ServerState; store: Database }
 ): void {
   const registers = [metrics.registry]
   new Gauge({

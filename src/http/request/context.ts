@@ -4,8 +4,8 @@ import { Socket } from 'node:net'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
-import type { Store } from '../../open-store.ts'
 import { clientDisconnectedError, retryOnPeerError } from '../../shared/errors.ts'
+import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
 import { hasSentInterim } from '../response/interim-responses.ts'
@@ -57,7 +57,7 @@ export function registerRequestContext(
     serverState,
     store,
     logThrottled
-  }: { config: Config; serverState: ServerState; store: Store; logThrottled: LogThrottle }
+  }: { config: Config; serverState: ServerState; store: Database; logThrottled: LogThrottle }
 ): void {
   app.decorateRequest('db')
   app.decorateRequest('errorCode', undefined)

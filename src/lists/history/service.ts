@@ -1,10 +1,10 @@
-import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { diffItemContent, isEffectiveChange, revertChanges } from '../changes/diff.ts'
 import { type Item, indexContentsById } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { toLegacyQuantity } from '../items/quantity.ts'
+import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange, HistorySearchLimits } from './queries.ts'
 import { canUndo, findOtherAuthorName, undoOperations } from './undo.ts'
 
@@ -45,7 +45,7 @@ type Author = Pick<ChangeWithAuthor, 'accountId' | 'who'>
 
 export type HistoryService = ReturnType<typeof createHistoryService>
 
-export function createHistoryService(store: Store) {
+export function createHistoryService(store: ListStore) {
   const { history, items, members } = store
 
   /** Yields a list's changes before a version, latest first, within ITEM_SEARCH_LIMITS. */

@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ChangeKind } from '../../store/tables.ts'
@@ -14,6 +13,7 @@ import {
   revertChanges
 } from '../changes/diff.ts'
 import { indexContentsById, type LockedList, listWriter, toListContent } from '../changes/list-writer.ts'
+import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { applyItemChanges, revertMove } from './undo-items.ts'
 
@@ -72,7 +72,7 @@ const buildUndoDetail = ({ version, detail }: HistoryChange) => ({
 })
 
 /** Creates the operations that undo changes of a list. */
-export function undoOperations({ accounts, changes, history, items, members }: Store) {
+export function undoOperations({ accounts, changes, history, items, members }: ListStore) {
   /**
    * Returns the other list of a move, if it still exists and the account may write to it. An undo never reads or
    * changes any other list.

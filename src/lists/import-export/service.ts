@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import { computeDigest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { createOwnerAccess } from '../access.ts'
@@ -13,6 +12,7 @@ import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { assertCanOwnLists, type ListLimitExceeded } from '../limits.ts'
 import type { ListService } from '../service.ts'
+import type { ListStore } from '../store.ts'
 import type { ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
@@ -24,7 +24,7 @@ export type ImportService = ReturnType<typeof createImportService>
 export const getImportedListVersion = ({ items }: ListData): number => (items.length > 0 ? 2 : 1)
 
 /** Creates the service that imports lists atomically and undoes imports. */
-export function createImportService(store: Store, { remove }: Pick<ListService, 'remove'>) {
+export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
   const { lists, changes, history } = store
 
   return {

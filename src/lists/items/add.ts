@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -12,6 +11,7 @@ import {
 } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
+import type { ListStore } from '../store.ts'
 import { createKnownNameResolver } from './known-names.ts'
 import { planMerge } from './merge.ts'
 import { isValidQuantity } from './quantity.ts'
@@ -106,7 +106,7 @@ type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }
 /** Every requested item is already on the list and unticked, so nothing changed. */
 type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[] }
 
-export function addItemOperations({ changes, suggestions }: Store) {
+export function addItemOperations({ changes, suggestions }: ListStore) {
   const applyKnownNames = createKnownNameResolver({ suggestions })
 
   const add = async (

@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -15,6 +14,7 @@ import {
 import { type ChangeDetail, filterFoundRefs, filterMissingRefs, type ItemChange } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
+import type { ListStore } from '../store.ts'
 import type { StaleItem } from './edit.ts'
 
 /** The rejection when requested items are not on the list; `missing` names them. Nothing was changed. */
@@ -31,7 +31,7 @@ export interface StrictOption {
 }
 
 /** Creates the operations that tick, remove or clear any number of items as one change. */
-export function bulkItemOperations({ changes }: Store) {
+export function bulkItemOperations({ changes }: ListStore) {
   return {
     /**
      * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users

@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -18,6 +17,7 @@ import {
 import { diffItemContent, type EditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
+import type { ListStore } from '../store.ts'
 import { isValidQuantity } from './quantity.ts'
 import type { FoundItem } from './queries.ts'
 
@@ -49,7 +49,7 @@ type ConflictRejection = { status: 'conflict'; conflicts: EditConflict[] }
  * is resolved by its idempotency key even if the item has been removed.
  */
 export const createItemChanger =
-  ({ changes }: Pick<Store, 'changes'>) =>
+  ({ changes }: Pick<ListStore, 'changes'>) =>
   <R extends { status: string }>(
     db: DbSession,
     changeRequest: ChangeRequest,
@@ -66,7 +66,7 @@ export const createItemChanger =
     })
 
 /** Creates the operations that change a single item, identified by its id or uid. */
-export function singleItemOperations({ items, changes }: Store) {
+export function singleItemOperations({ items, changes }: ListStore) {
   const changeItem = createItemChanger({ changes })
 
   return {

@@ -1,8 +1,8 @@
-import type { Store } from '../../open-store.ts'
 import { foldText } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { findKnownNameReading, findNumberedNameReadings } from '../quick-entry/amount.ts'
+import type { ListStore } from '../store.ts'
 import { mergeKey } from './merge.ts'
 
 /** The width of the column for folded names. */
@@ -34,7 +34,7 @@ interface EnteredItems {
  * on the list keeps its shop.
  */
 export const createKnownNameResolver =
-  ({ suggestions }: Pick<Store, 'suggestions'>) =>
+  ({ suggestions }: Pick<ListStore, 'suggestions'>) =>
   async (
     db: Db,
     accountId: number,

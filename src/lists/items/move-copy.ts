@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
@@ -13,6 +12,7 @@ import { filterMissingRefs, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent, withItemListId } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
+import type { ListStore } from '../store.ts'
 import { type AddItemsResult, addOrMergeItems, assertCapacity, toAddItemsResult } from './add.ts'
 import { dedupeItems, type ItemsNotFound, type NothingToDo, type StrictOption } from './bulk.ts'
 
@@ -20,7 +20,7 @@ type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQu
 type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
 
 /** Creates the operations that move or copy items between lists that an account can access. */
-export function moveCopyOperations({ items, changes, members }: Store) {
+export function moveCopyOperations({ items, changes, members }: ListStore) {
   return {
     /**
      * Moves items to another list that the actor may write to. An item loses its uid if that is in use there. With

@@ -1,8 +1,8 @@
-import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { buildShopOrdering, type ShopOrdering } from '../shops/groups.ts'
+import type { ListStore } from '../store.ts'
 import type { FoundItem } from './queries.ts'
 import { MAX_ITEMS } from './schema.ts'
 
@@ -51,7 +51,7 @@ export const toListInfo = (
 })
 
 /** Creates the operations that read a list and its items. */
-export function itemReadOperations({ items }: Store) {
+export function itemReadOperations({ items }: ListStore) {
   const readBatch = async (
     db: DbSession,
     accountId: number,

@@ -1,4 +1,4 @@
-import type { Store } from '../../open-store.ts'
+import type { ListStore } from '../store.ts'
 import { addItemOperations } from './add.ts'
 import { bulkItemOperations } from './bulk.ts'
 import { singleItemOperations } from './edit.ts'
@@ -16,7 +16,7 @@ export { MAX_ITEMS } from './schema.ts'
 export type ItemService = ReturnType<typeof createItemService>
 
 /** Creates the service that reads, adds, edits, removes, moves and copies the items of lists. */
-export const createItemService = (store: Store) => ({
+export const createItemService = (store: ListStore) => ({
   ...itemReadOperations(store),
   ...singleItemOperations(store),
   ...addItemOperations(store),

@@ -2,9 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ServerState } from '../../cluster/server-state.ts'
 import { FileStoreError } from '../../files/errors.ts'
 import type { FileStore } from '../../files/files.ts'
-import type { Store } from '../../open-store.ts'
 import { ConfigError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import type { ListStore } from '../store.ts'
 
 const CHECK_INTERVAL_MS = 15_000
 /** A server without a heartbeat for this long is no longer expected to have a marker file. */
@@ -16,7 +16,7 @@ const MAX_HEARTBEAT_GAP_MS = 1.25 * CHECK_INTERVAL_MS + QUERY_TIMEOUT_MS
 const POLL_INTERVAL_MS = 250
 
 /** Returns the `file_folders` rows of the servers that have sent a heartbeat recently. */
-export const findLivePictureFolders = ({ pictures }: Store, db: DbSession, now = Date.now()) =>
+export const findLivePictureFolders = ({ pictures }: ListStore, db: DbSession, now = Date.now()) =>
   pictures.findFolders(db, now - LIVE_WINDOW_MS)
 
 interface FolderWatch {
@@ -24,7 +24,7 @@ interface FolderWatch {
 }
 
 interface FolderWatchDeps {
-  store: Store
+  store: ListStore
   files: FileStore
   serverState: ServerState
   report: (result: { unseen: string[] } | { error: unknown }) => void
@@ -141,7 +141,7 @@ export async function watchPictureFolder({
  * Deletes the rows of servers that have no marker here and are not running. A restored backup has such rows, and an
  * older release leaves one when it stops while the database is slow.
  */
-async function deleteStoppedServers(store: Store, files: FileStore, ownId: string): Promise<void> {
+async function deleteStoppedServers(store: ListStore, files: FileStore, ownId: string): Promise<void> {
   const rows = await findLivePictureFolders(store, createCheckSession(store))
   const ids = rows.map(row => row.id)
   const missing = await files.writeMarker(ownId, ids, true)
@@ -155,7 +155,7 @@ async function deleteStoppedServers(store: Store, files: FileStore, ownId: strin
  * Waits for a server's next heartbeat, and returns false once it is overdue. On a cluster, the heartbeat in `servers`
  * arrives much sooner.
  */
-async function isRunning(store: Store, id: string, seenAt: number): Promise<boolean> {
+async function isRunning(store: ListStore, id: string, seenAt: number): Promise<boolean> {
   const since = Date.now()
   const overdueAt = Math.min(seenAt, since) + MAX_HEARTBEAT_GAP_MS
   while (Date.now() < overdueAt) {
@@ -170,7 +170,7 @@ async function isRunning(store: Store, id: string, seenAt: number): Promise<bool
   return false
 }
 
-const createCheckSession = (store: Store): DbSession =>
+const createCheckSession = (store: ListStore): DbSession =>
   store.createJobSession('checking picture folder', QUERY_TIMEOUT_MS)
 
 /** Error codes that indicate a misconfiguration rather than an outage. */

@@ -1,7 +1,6 @@
 import type { FileStore } from '../../files/files.ts'
 import { hashContent } from '../../files/folder.ts'
 import type { PictureRejection } from '../../files/jobs.ts'
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -21,6 +20,7 @@ import { getChangedItemId } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { createItemChanger, type ItemNotFound, type StaleItem } from '../items/edit.ts'
+import type { ListStore } from '../store.ts'
 import { isPictureHash, joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from './hashes.ts'
 import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'
 
@@ -50,7 +50,7 @@ interface AddedPicture {
 
 export type PictureService = ReturnType<typeof createPictureService>
 
-export function createPictureService({ changes, items, pictures }: Store, files: FileStore) {
+export function createPictureService({ changes, items, pictures }: ListStore, files: FileStore) {
   const changeItem = createItemChanger({ changes })
 
   /** Sets an item's pictures to those that `getHashes` returns. If it returns undefined, they stay unchanged. */

@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import type { FileStore } from '../../files/files.ts'
-import type { Store } from '../../open-store.ts'
+import type { ListStore } from '../store.ts'
 import { UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 
 const DAY_MS = 24 * 60 * 60_000
@@ -28,13 +28,13 @@ interface SweepOptions {
  * that no row refers to. Each round checks a sample from a random starting point, so that everything is covered within
  * hours. Returns the number of rows and files deleted.
  */
-export async function sweepPictures(store: Store, files: FileStore, options: SweepOptions = {}): Promise<number> {
+export async function sweepPictures(store: ListStore, files: FileStore, options: SweepOptions = {}): Promise<number> {
   if (files.problem !== undefined) return 0
   return (await deleteUnusedRows(store, options)) + (await deleteOrphanedFiles(store, files, options))
 }
 
 async function deleteUnusedRows(
-  { createJobSession, pictures }: Store,
+  { createJobSession, pictures }: ListStore,
   { now = Date.now(), whole = false }: SweepOptions
 ): Promise<number> {
   let removed = 0
@@ -59,7 +59,7 @@ async function deleteUnusedRows(
   }
 }
 
-async function deleteOrphanedFiles(store: Store, files: FileStore, options: SweepOptions): Promise<number> {
+async function deleteOrphanedFiles(store: ListStore, files: FileStore, options: SweepOptions): Promise<number> {
   const { keepFilesMs = MIN_FILE_AGE_MS, whole = false } = options
   let removed = 0
   const subfolderCount = whole ? 256 : SUBFOLDERS_PER_ROUND
@@ -86,7 +86,7 @@ async function deleteOrphanedFiles(store: Store, files: FileStore, options: Swee
   return removed
 }
 
-async function findReferenced({ createJobSession, pictures }: Store, hashes: string[]): Promise<Set<string>> {
+async function findReferenced({ createJobSession, pictures }: ListStore, hashes: string[]): Promise<Set<string>> {
   if (hashes.length === 0) return new Set()
   return pictures.findReferencedHashes(createJobSession('sweeping pictures'), hashes)
 }

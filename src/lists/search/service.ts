@@ -1,7 +1,7 @@
-import type { Store } from '../../open-store.ts'
 import { foldText } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { resolveThousandths } from '../items/quantity.ts'
+import type { ListStore } from '../store.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 
 const MAX_RESULTS = 100
@@ -24,7 +24,7 @@ const FIRST_LIST = { id: 'first', name: '', putAwayAt: null } as const
 
 export type SearchService = ReturnType<typeof createSearchService>
 
-export function createSearchService({ search }: Store) {
+export function createSearchService({ search }: ListStore) {
   return {
     /**
      * Finds the items on all of an account's lists that contain every word of the query in their name, shop or note,

@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { createOwnerAccess, type ListAccess } from '../access.ts'
@@ -9,6 +8,7 @@ import type { HistorySearchLimits } from '../history/queries.ts'
 import { UNDO_WINDOW_MS } from '../history/undo.ts'
 import { assertCanJoinList, assertCanOwnLists, type JoinLimitExceeded } from '../limits.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
+import type { ListStore } from '../store.ts'
 
 /** How much history is searched for pictures. A hand-over must fit into one transaction, however long the history is. */
 const PICTURE_SEARCH_LIMITS: HistorySearchLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
@@ -22,7 +22,7 @@ interface HandOverOptions {
   isLeaving?: boolean
 }
 
-export function handOverOperations({ changes, members, history }: Store) {
+export function handOverOperations({ changes, members, history }: ListStore) {
   /** Finds the hashes of the pictures on a list, and of those that an undo could restore. */
   const findPictures = async (tx: Db, list: LockedList, now: number): Promise<Set<string>> => {
     const hashes = collectPictureHashes(await listWriter.findAll(tx, list))

@@ -1,4 +1,3 @@
-import type { Store } from '../../open-store.ts'
 import { computeDigest, deriveSecrets, generateUniqueKey } from '../../shared/crypto.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
@@ -8,6 +7,7 @@ import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeR
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { assertCanJoinList, type JoinLimitExceeded } from '../limits.ts'
+import type { ListStore } from '../store.ts'
 import type { FoundInvitation, InvitationRow } from './queries.ts'
 
 /** The maximum number of members of a list, not counting its owner. */
@@ -56,7 +56,7 @@ const findClosedReason = (
  * Creates the operations for a list's invitations and guest links.
  * @param secrets the site's secrets, from which the links' tokens are derived
  */
-export function invitationOperations({ changes, members }: Store, secrets: readonly string[]) {
+export function invitationOperations({ changes, members }: ListStore, secrets: readonly string[]) {
   const findInvitation = async (db: DbSession, token: string): Promise<Invitation | undefined> => {
     const found = await members.findInvitation(db, computeDigest(token), 0)
     return found?.listExists ? { ...found, closed: findClosedReason(found, Date.now()) } : undefined

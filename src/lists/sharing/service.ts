@@ -1,10 +1,10 @@
-import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
 import { isFirstList, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
+import type { ListStore } from '../store.ts'
 import { handOverOperations } from './hand-over.ts'
 import { invitationOperations } from './invitations.ts'
 import type { Member } from './queries.ts'
@@ -17,7 +17,7 @@ export type SharingService = ReturnType<typeof createSharingService>
  * Creates the service for a list's members, links and ownership. Joining, leaving and role changes are versioned
  * changes, so they appear in the list's history.
  */
-export function createSharingService(store: Store, secrets: readonly string[]) {
+export function createSharingService(store: ListStore, secrets: readonly string[]) {
   const { changes, members, accounts } = store
 
   return {

@@ -1,6 +1,6 @@
-import type { Store } from '../../open-store.ts'
 import { foldText } from '../../shared/text.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
+import type { ListStore } from '../store.ts'
 import { SHOP_LIST_KEY, serializeShopOrder } from './groups.ts'
 import { createShopOrderUpdater, dedupeNames, parseOrderNames, parseTrips } from './order-rows.ts'
 import { splitShops } from './shop-names.ts'
@@ -41,7 +41,7 @@ function truncateStops(stops: readonly (readonly string[])[]): string[][] {
  * Creates a background learner that derives each shop's item order from the order in which items are ticked.
  * @param onError receives errors from learning, which no request waits for
  */
-export function createShopOrderLearner(store: Store, onError: (error: unknown) => void) {
+export function createShopOrderLearner(store: ListStore, onError: (error: unknown) => void) {
   const { shopOrders, createJobSession } = store
   const updateOrder = createShopOrderUpdater(store)
   let queue = Promise.resolve()

@@ -1,6 +1,6 @@
-import type { Store } from '../../open-store.ts'
 import { foldText } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import type { ListStore } from '../store.ts'
 import { type OrderRequest, parseShopOrder, serializeShopOrder } from './groups.ts'
 import type { ShopOrderRow } from './queries.ts'
 import type { ShoppingTrip } from './shop-order.ts'
@@ -68,7 +68,7 @@ export function removeNameFromOrder(
  * be idempotent.
  */
 export const createShopOrderUpdater =
-  ({ shopOrders }: Pick<Store, 'shopOrders'>) =>
+  ({ shopOrders }: Pick<ListStore, 'shopOrders'>) =>
   (
     db: DbSession,
     accountId: number,

@@ -1,7 +1,7 @@
-import type { Store } from '../../open-store.ts'
 import { foldText } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { createChangeRequest, isStale, type Precondition, preconditionDigestParts } from '../changes/change-log.ts'
+import type { ListStore } from '../store.ts'
 import { buildShopOrdering, groupByShop, SHOP_LIST_KEY, type ShopOrdering, serializeShopOrder } from './groups.ts'
 import { canAddShopOrder, createShopOrderLearner } from './learning.ts'
 import {
@@ -53,7 +53,7 @@ export type ShopService = ReturnType<typeof createShopService>
  * Creates the service for an account's order of shops, and of the items within each shop.
  * @param onError receives errors from background learning, which no request waits for
  */
-export function createShopService(store: Store, onError: (error: unknown) => void = () => {}) {
+export function createShopService(store: ListStore, onError: (error: unknown) => void = () => {}) {
   const { shopOrders, changes } = store
   const updateOrder = createShopOrderUpdater(store)
 

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Store } from '../../open-store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../items/known-names.ts'
 import { inflectUnit } from '../items/quantity.ts'
+import type { ListStore } from '../store.ts'
 import { getPurchaseScore, type SuggestionRow } from './queries.ts'
 
 /** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
@@ -70,7 +70,10 @@ const toPurchasedItem = ({ type, shop, unit, thousandths }: ItemContent): Purcha
  * Creates the service that learns what each account buys and suggests item names. Its writes run in the background.
  * @param onError receives the error of a failed background write
  */
-export function createSuggestionService({ suggestions, createJobSession }: Store, onError: (error: unknown) => void) {
+export function createSuggestionService(
+  { suggestions, createJobSession }: ListStore,
+  onError: (error: unknown) => void
+) {
   const queue: [accountId: number, item: PurchasedItem, at: number, event: ItemEvent][] = []
   let running = Promise.resolve()
 

@@ -18,7 +18,7 @@ async function serve(t: TestContext, listener: RequestListener): Promise<string>
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-describe('requestSite', () => {
+describe('fetchFromApp', () => {
   const appHeaders = { 'x-served-by': 'web01' }
   const page = '<body data-lang="en">'
   const error = '{"error":"not_found","message":"","requestId":"1"}'

@@ -1,0 +1,33 @@
+import type { ListStore } from '../lists/store.ts'
+import type { Db, DbSession } from '../store/db-session.ts'
+import { accountDataQueries } from './data/queries.ts'
+import { loginFailureQueries } from './login/queries.ts'
+import type { MailNotification } from './notifications.ts'
+import { openIdLoginQueries } from './openid/queries.ts'
+import { resetQueries } from './passwords/reset-queries.ts'
+import { accountQueries } from './queries.ts'
+import { createSessionQueries } from './sessions/queries.ts'
+import { probeDatabaseWrite } from './sessions/write-probe.ts'
+import { tokenQueries } from './tokens/queries.ts'
+
+/** Collects the queries on accounts and their credentials. */
+export function createAccountQueries() {
+  const sessions = createSessionQueries()
+  return {
+    accounts: accountQueries,
+    accountData: accountDataQueries,
+    sessions,
+    loginFailures: loginFailureQueries,
+    tokens: tokenQueries,
+    openIdLogins: openIdLoginQueries,
+    resets: resetQueries,
+
+    /** Checks whether the database accepts writes, by making one. */
+    probeWrite: (db: DbSession): Promise<void> => probeDatabaseWrite(sessions, db)
+  }
+}
+
+/** The part of the store that account services and routes may use. They queue mail, and a higher layer sends it. */
+export interface AccountStore extends Omit<ListStore, 'accounts'>, ReturnType<typeof createAccountQueries> {
+  mails: { add(db: Db, mail: MailNotification): Promise<void> }
+}

@@ -1,0 +1,47 @@
+import type { Config } from '../config/config.ts'
+import { DbSession } from './db-session.ts'
+import type { Dialect } from './dialect.ts'
+import type { StoreEvents } from './events.ts'
+import { createSchemaStatusReader } from './migrations/compatibility.ts'
+
+/**
+ * Loads only the driver of the configured engine and creates its dialect. Opens no connection yet, except to the
+ * embedded database.
+ * @throws ConfigError if the embedded database cannot be opened
+ */
+export async function openDialect(config: Config, events: StoreEvents): Promise<Dialect> {
+  const { database, limits, causalReads } = config
+  switch (database.engine) {
+    case 'sqlite': {
+      const { createSqliteDialect } = await import('./drivers/sqlite.ts')
+      return createSqliteDialect({ database, events, limits })
+    }
+    case 'mysql': {
+      const { createMysqlDialect } = await import('./drivers/mysql.ts')
+      return createMysqlDialect({ database, limits, causalReads, events })
+    }
+    case 'postgres': {
+      const { createPostgresDialect } = await import('./drivers/postgres.ts')
+      return createPostgresDialect({ database, limits, causalReads, events })
+    }
+  }
+}
+
+/** The connection to the database, without the queries of any table. */
+export type Database = ReturnType<typeof createDatabase>
+
+/** Creates the factories for the sessions that queries run in. */
+export function createDatabase(dialect: Dialect, limits: Config['limits'], events: StoreEvents) {
+  return {
+    dialect,
+    readSchemaVersion: createSchemaStatusReader(dialect),
+
+    /** Creates a database session that times out after `timeoutMs`, by default a request's deadline. @see DbSession */
+    createSession: (timeoutMs: number = limits.requestMs, requestId?: string, writableWithinMs?: number): DbSession =>
+      new DbSession(dialect, events, timeoutMs, requestId, undefined, writableWithinMs),
+
+    /** Creates a database session for a background job. `job` names it in the log. */
+    createJobSession: (job: string, timeoutMs: number = limits.requestMs): DbSession =>
+      new DbSession(dialect, events, timeoutMs, undefined, job)
+  }
+}
