@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import { text } from 'node:stream/consumers'
-import { isPostgresHost, queryPostgres, terminatePostgresSessions } from '../probes/postgres.ts'
+import { isPostgresHost, queryPostgres, terminatePostgresSessions } from '../probes/postgres-query.ts'
 import { runDocker } from '../runner/docker.ts'
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'

@@ -1,4 +1,4 @@
-import { isPostgresHost, terminatePostgresSessions } from '../probes/postgres.ts'
+import { isPostgresHost, terminatePostgresSessions } from '../probes/postgres-query.ts'
 import type { Lab } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
 import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'

@@ -1,7 +1,8 @@
 import { COUNTED_CHANGE_KINDS, type ListChangeSummary } from '../checker/change-versions.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
-import { findPostgresPrimaries, isPostgresHost, POSTGRES_HOSTS } from './postgres.ts'
+import { findPostgresPrimaries } from './postgres.ts'
+import { isPostgresHost, POSTGRES_HOSTS } from './postgres-query.ts'
 
 const COUNT_COLUMNS = ['version', 'changes', 'numbers', 'first', 'last', 'came', 'went', 'items'] as const
 

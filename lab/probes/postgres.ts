@@ -1,32 +1,13 @@
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import { runDocker } from '../runner/docker.ts'
-import { HOST_POLL_INTERVAL_MS, type Lab } from '../runner/lab.ts'
+import { HOST_POLL_INTERVAL_MS } from '../runner/lab.ts'
 import type { Host } from '../runner/network.ts'
 import { HEAL_TIMEOUT_MS, STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-
-export const POSTGRES_HOSTS: readonly Host[] = ['pg01', 'pg02', 'pg03']
-export const PGPOOL_HOSTS: readonly Host[] = ['pgpool01', 'pgpool02', 'pgpool03']
-
-export const isPostgresHost = (host: Host): boolean => POSTGRES_HOSTS.includes(host)
-
-/**
- * Runs a query as a superuser, who has reserved slots and can connect even when the connection table is full.
- * @throws CommandError
- */
-export const queryPostgres = async (lab: Lab, host: Host, sql: string): Promise<string> =>
-  (await lab.exec(host, ['psql', '-U', 'postgres', '-h', '127.0.0.1', '-AXtqc', sql])).trim()
+import { PGPOOL_HOSTS, POSTGRES_HOSTS, queryPostgres } from './postgres-query.ts'
 
 /** Runs a query on one host. Returns an empty string if it fails. */
 export const tryQueryPostgres = ({ lab }: ScenarioContext, host: Host, sql: string): Promise<string> =>
   queryPostgres(lab, host, sql).catch(() => '')
-
-/**
- * Terminates the application's sessions on the host, as an administrator would.
- * @throws CommandError
- */
-export const terminatePostgresSessions = async (lab: Lab, host: Host): Promise<void> => {
-  await queryPostgres(lab, host, "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'carrinho'")
-}
 
 export async function findPostgresPrimaries(context: ScenarioContext, hosts = POSTGRES_HOSTS): Promise<Host[]> {
   const primaries: Host[] = []

@@ -2,13 +2,12 @@ import { countSuccessesBy } from '../checker/statistics.ts'
 import { killHosts } from '../faults/index.ts'
 import {
   findPostgresPrimaries,
-  PGPOOL_HOSTS,
-  POSTGRES_HOSTS,
   tryQueryPostgres,
   waitForAllPgpoolBackends,
   waitForPgpoolHeartbeats,
   waitForPostgresRoles
 } from '../probes/postgres.ts'
+import { PGPOOL_HOSTS, POSTGRES_HOSTS } from '../probes/postgres-query.ts'
 import type { FaultRecord } from '../report/result.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'

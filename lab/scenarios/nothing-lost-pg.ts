@@ -11,7 +11,8 @@ import {
   stopHosts,
   throttleCpu
 } from '../faults/index.ts'
-import { PGPOOL_HOSTS, POSTGRES_HOSTS, waitForAllPgpoolBackends, waitForPostgresRoles } from '../probes/postgres.ts'
+import { waitForAllPgpoolBackends, waitForPostgresRoles } from '../probes/postgres.ts'
+import { PGPOOL_HOSTS, POSTGRES_HOSTS } from '../probes/postgres-query.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'
 import type { Scenario } from '../runner/scenario.ts'

@@ -1,4 +1,5 @@
-import { PGPOOL_HOSTS, POSTGRES_HOSTS, queryPostgres, tryQueryPostgres } from '../probes/postgres.ts'
+import { tryQueryPostgres } from '../probes/postgres.ts'
+import { PGPOOL_HOSTS, POSTGRES_HOSTS, queryPostgres } from '../probes/postgres-query.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import { runDocker } from '../runner/docker.ts'
 import { HOST_POLL_INTERVAL_MS, Lab } from '../runner/lab.ts'

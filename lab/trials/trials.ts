@@ -11,7 +11,7 @@ import {
 } from '../checker/statistics.ts'
 import type { Fault } from '../faults/index.ts'
 import { MachineStallMonitor } from '../probes/machine-watch.ts'
-import { isPostgresHost } from '../probes/postgres.ts'
+import { isPostgresHost } from '../probes/postgres-query.ts'
 import type { FaultRecord } from '../report/result.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { Host } from '../runner/network.ts'

@@ -8,7 +8,7 @@ import type { Engine } from './engines.ts'
 import { DEFAULT_SERVER_ENV, type Env, REPO_ROOT } from './processes.ts'
 import { request } from './requests.ts'
 import { defer, type Scope } from './scope.ts'
-import type { TestServer } from './servers.ts'
+import type { TestServer } from './test-server.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
 type BuiltModules = typeof import('../../src/server.ts') & typeof import('../../src/config/config.ts')

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { type ChildProcess, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { before } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,21 +10,10 @@ import { buildChildEnv, CLI_PATH, DEFAULT_SERVER_ENV, type Env, killOnExit, REPO
 import { isQuickRun } from './quick-run.ts'
 import { request } from './requests.ts'
 import { defer, isSuiteScope, type Scope, suiteScope } from './scope.ts'
+import type { TestServer } from './test-server.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
-export interface TestServer {
-  url: string
-  port: number
-  name: string
-  process: ChildProcess
-  /** The lines of standard output and standard error, in order of arrival. */
-  logs: string[]
-  /** Resolves with the exit code, or null if a signal ended the process. */
-  exited: Promise<number | null>
-  /** Sends a signal (SIGTERM by default), and resolves with the exit code. */
-  stop(signal?: NodeJS.Signals): Promise<number | null>
-  kill(): Promise<void>
-}
+export type { TestServer }
 
 export interface ServerOptions {
   /** The health check to wait for; `none` returns as soon as the process is spawned. */

@@ -38,7 +38,7 @@ export class ItemList extends HTMLElement {
   /** Loads the shop filter for cached pages; app.ts sets this. */
   static loadShopFilter: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
 
-  readonly changes = new ListActions(this)
+  readonly changes: ListActions = new ListActions(this)
   private readonly panel = new ItemPanel(this, this.changes)
   private readonly taps = new TapGuard()
   /** The server's latest HTML, without local changes. */

@@ -1,7 +1,7 @@
 import { getQuantityStep } from '../../src/lists/items/quantity.ts'
 import { isTemporaryId } from '../outbox/entry.ts'
 import { queryRequired } from '../shared/dom.ts'
-import { findAmountButton, findClosestRow, readItemName, readRowAmount } from './item-rows.ts'
+import { findAmountButton, findClosestRow, ROW_CLASSES, readItemName, readRowAmount } from './item-rows.ts'
 
 interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
@@ -71,7 +71,8 @@ export class ItemPanel {
     const amount = findAmountButton(row)
     amount?.setAttribute('aria-expanded', 'true')
     // A row does not show a quantity of 1 without a unit.
-    queryRequired(panel, '.n').textContent = amount?.classList.contains('n') ? amount.textContent : '1'
+    const hasAmount = amount?.classList.contains(ROW_CLASSES.amount)
+    queryRequired(panel, `.${ROW_CLASSES.amount}`).textContent = amount && hasAmount ? amount.textContent : '1'
     queryRequired(panel, 'button').setAttribute('aria-disabled', String(thousandths <= getQuantityStep(unit)))
   }
 

@@ -6,6 +6,9 @@ import type { RowChange } from '../outbox/entry.ts'
 import { createElement } from '../shared/dom.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
 
+/** The classes of a row's parts. They cannot change: during an upgrade, scripts of one release get rows from another. */
+export const ROW_CLASSES = { name: 'i', details: 'm', amount: 'n' } as const
+
 /** Returns all rows of one item. An item with several shops has a row under each. */
 export const findItemRows = (list: ParentNode, id: string): Element[] =>
   Array.from(list.querySelectorAll(`[data-item="${id}"]`))
@@ -13,7 +16,8 @@ export const findItemRows = (list: ParentNode, id: string): Element[] =>
 export const findClosestRow = (target: EventTarget | null): Element | null =>
   (target as Element | null)?.closest('li') ?? null
 
-export const readItemName = (row: Element | undefined): string => row?.querySelector('.i')?.textContent ?? ''
+export const readItemName = (row: Element | undefined): string =>
+  row?.querySelector(`.${ROW_CLASSES.name}`)?.textContent ?? ''
 
 export const findCheckbox = (row: Element | null | undefined): HTMLInputElement | null =>
   row?.querySelector<HTMLInputElement>('input[name="done"]') ?? null
@@ -40,7 +44,7 @@ export function setRowAmount(row: Element, thousandths: number, unit = readRowAm
   const button = findAmountButton(row)
   if (!button) return
   button.textContent = amount || '…'
-  button.classList.toggle('n', amount !== '')
+  button.classList.toggle(ROW_CLASSES.amount, amount !== '')
   button.setAttribute('aria-label', `${t('list.edit')} ${label}`)
   findCheckbox(row)?.setAttribute('aria-label', label)
 }
@@ -67,7 +71,7 @@ export function createItemRow(id: string): HTMLLIElement {
   row.id = `i-${id}`
   const label = createElement('label')
   const box = Object.assign(createElement('input'), { type: 'checkbox', name: 'done', value: id, autocomplete: 'off' })
-  label.append(box, createElement('span', 'i'))
+  label.append(box, createElement('span', ROW_CLASSES.name))
   const button = Object.assign(createElement('button'), { name: 'artigo', value: id })
   row.append(label, button)
   return row

@@ -5,7 +5,6 @@ import { entryStore, hasUnstoredEntries, outbox } from '../outbox/page-outbox.ts
 import type { JsonObject } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import type { showEditor } from './item-editor.ts'
-import type { ItemList } from './item-list.ts'
 import {
   findAmountButton,
   findCheckbox,
@@ -25,6 +24,18 @@ export interface FollowUpAction {
   value: string
 }
 
+/** The list element that the actions are applied to: an `<item-list>`. */
+interface ActionTarget extends HTMLElement {
+  readonly isOffline: boolean
+  readonly entryTarget: Pick<OutboxEntry, 'account' | 'list'>
+  closePanel(): void
+  recordOwnChange(entry: OutboxEntry): void
+  redraw(): Promise<void>
+  refreshNow(): Promise<void>
+  refreshWhenQuiet(delayMs?: number): void
+  showOutbox(): void
+}
+
 type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<OutboxEntry, 'list'>>
 
 /** The user's actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
@@ -32,9 +43,9 @@ export class ListActions {
   /** Loads the offline editor; app.ts sets this. */
   static loadEditor: () => Promise<{ showEditor?: typeof showEditor }> = async () => ({})
 
-  private readonly list: ItemList
+  private readonly list: ActionTarget
 
-  constructor(list: ItemList) {
+  constructor(list: ActionTarget) {
     this.list = list
   }
 

@@ -10,7 +10,15 @@ import {
 } from '../outbox/entry.ts'
 import { createElement, setText } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { createItemRow, findCheckbox, findItemRows, readRowAmount, setRowAmount, setRowDeleted } from './item-rows.ts'
+import {
+  createItemRow,
+  findCheckbox,
+  findItemRows,
+  ROW_CLASSES,
+  readRowAmount,
+  setRowAmount,
+  setRowDeleted
+} from './item-rows.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -40,7 +48,7 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: RowEffect): v
   const { id, name, thousandths, unit, delta, isTicked, isRemoved } = effect
   const found = findItemRows(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
-    if (name !== undefined) setText(row.querySelector('.i'), name)
+    if (name !== undefined) setText(row.querySelector(`.${ROW_CLASSES.name}`), name)
     if (delta !== undefined) setRowAmount(row, Math.max(readRowAmount(row).thousandths + delta, 1))
     if (thousandths !== undefined) setRowAmount(row, thousandths, unit)
     const box = findCheckbox(row)

@@ -2,10 +2,11 @@ import { splitShops } from '../../src/lists/shops/shop-names.ts'
 import { foldText } from '../../src/shared/text.ts'
 import { createElement, parseHtmlPage } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
+import { ROW_CLASSES } from './item-rows.ts'
 
 /** Reads the shops of a row in the basket. Its label shows them, followed by who ticked the item. */
 function readRowShops(row: Element): string[] {
-  const label = row.querySelector('.m')?.firstChild
+  const label = row.querySelector(`.${ROW_CLASSES.details}`)?.firstChild
   return splitShops(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')
 }
 
