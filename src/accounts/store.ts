@@ -1,8 +1,8 @@
 import type { ListStore } from '../lists/store.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
+import type { mails } from '../store/tables.ts'
 import { accountDataQueries } from './data/queries.ts'
 import { loginFailureQueries } from './login/queries.ts'
-import type { MailNotification } from './notifications.ts'
 import { openIdLoginQueries } from './openid/queries.ts'
 import { resetQueries } from './passwords/reset-queries.ts'
 import { accountQueries } from './queries.ts'
@@ -29,5 +29,5 @@ export function createAccountQueries() {
 
 /** The part of the store that account services and routes may use. They queue mail, and a higher layer sends it. */
 export interface AccountStore extends Omit<ListStore, 'accounts'>, ReturnType<typeof createAccountQueries> {
-  mails: { add(db: Db, mail: MailNotification): Promise<void> }
+  mails: { add(db: Db, mail: typeof mails.$inferSelect): Promise<void> }
 }

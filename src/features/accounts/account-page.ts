@@ -10,6 +10,7 @@ import {
 import type { AccountService } from '../../accounts/service.ts'
 import type { AccountStore } from '../../accounts/store.ts'
 import type { TokenService } from '../../accounts/tokens/service.ts'
+import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
 import { rejectPassword, rejectThrottled } from '../../http/auth/failed-attempts.ts'
 import { getAccount } from '../../http/auth/require-login.ts'
@@ -38,13 +39,12 @@ interface AccountRoutesDeps {
   store: AccountStore
   accountService: AccountService
   tokenService: Pick<TokenService, 'list'>
-  hasPictures: boolean
-  hasMail: boolean
+  config: Config
 }
 
 export function registerAccountRoutes(
   app: FastifyInstance,
-  { store, accountService, tokenService, hasPictures, hasMail }: AccountRoutesDeps
+  { store, accountService, tokenService, config }: AccountRoutesDeps
 ): void {
   const renderPage = async (
     request: FastifyRequest,
@@ -80,8 +80,8 @@ export function registerAccountRoutes(
       lacksPassword: !(await accountService.hasPassword(request.db, id)),
       isJoined: await accountService.isLinkedToOpenId(request.db, id),
       sessions,
-      hasPictures,
-      hasMail,
+      hasPictures: config.files !== undefined,
+      hasMail: config.mail !== undefined,
       hasOthers: sessions.some(session => !session.current)
     })
   }

@@ -1,4 +1,5 @@
 import type { FastifyInstance } from 'fastify'
+import type { Config } from '../../config/config.ts'
 import { API_PREFIX } from '../../http/api/plugin.ts'
 import { PROBLEM_STATUSES, type ProblemCode } from '../../http/api/problem.ts'
 import { getProblemParams } from '../../http/response/error-map.ts'
@@ -38,10 +39,10 @@ interface OpenApiDocument {
 /** Registers `/api`, which renders the OpenAPI document as a page without any third-party script. */
 export function registerApiDocsRoute(
   app: FastifyInstance,
-  { getOpenApiDocument, limit }: { getOpenApiDocument: () => object; limit: number }
+  { getOpenApiDocument, config }: { getOpenApiDocument: () => object; config: Config }
 ): void {
   const getMessageParams = (code: string) =>
-    code === 'rate_limited' ? { max: limit, wait: '…' } : getProblemParams(code as ProblemCode)
+    code === 'rate_limited' ? { max: config.apiLimit, wait: '…' } : getProblemParams(code as ProblemCode)
   let cachedView: object | undefined
   app.get('/api', (_request, reply) => {
     cachedView ??= toViewModel(getOpenApiDocument() as OpenApiDocument)

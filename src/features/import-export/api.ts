@@ -40,7 +40,7 @@ interface ImportExportApiDeps {
   listService: ListService
   importService: ImportService
   shopService: Pick<ShopService, 'findKnownNames'>
-  uploadLimiter: UploadLimiter
+  importUploadLimiter: UploadLimiter
 }
 
 const invalidBodyProblem = (error: FieldError): Problem =>
@@ -49,7 +49,7 @@ const invalidBodyProblem = (error: FieldError): Problem =>
 /** Registers the API routes that export lists as files and import them. */
 export function registerImportExportApiRoutes(
   api: FastifyInstance,
-  { itemService, listService, importService, shopService, uploadLimiter }: ImportExportApiDeps
+  { itemService, listService, importService, shopService, importUploadLimiter }: ImportExportApiDeps
 ): void {
   for (const schema of importSchemas) api.addSchema(schema)
   const fileSchema = Type.Unsafe<unknown>({ type: 'string', format: 'binary', description: 'The file.' })
@@ -96,7 +96,7 @@ export function registerImportExportApiRoutes(
   )
 
   api.register(async uploadScope => {
-    registerRawUploads(uploadScope, uploadLimiter, ACCEPTED_TYPE)
+    registerRawUploads(uploadScope, importUploadLimiter, ACCEPTED_TYPE)
 
     uploadScope.post<{ Body: Upload | undefined }>(
       '/import',

@@ -45,7 +45,7 @@ const MAX_PREVIEW_ROWS = 50
 interface ImportRoutesDeps {
   importService: ImportService
   shopService: Pick<ShopService, 'findKnownNames'>
-  uploadLimiter: UploadLimiter
+  importUploadLimiter: UploadLimiter
 }
 
 /** The submitted import form, and the result of parsing it. */
@@ -61,7 +61,7 @@ const EMPTY_INPUT: ImportInput = { text: '', name: '' }
 /** Registers the import page: the user pastes text or uploads a file, checks a preview, and then creates the lists. */
 export async function registerImportRoutes(
   scope: FastifyInstance,
-  { importService, shopService, uploadLimiter }: ImportRoutesDeps
+  { importService, shopService, importUploadLimiter }: ImportRoutesDeps
 ): Promise<void> {
   const renderPage = (
     reply: FastifyReply,
@@ -105,7 +105,7 @@ export async function registerImportRoutes(
   })
 
   await scope.register(async uploadScope => {
-    registerMultipartUploads(uploadScope, uploadLimiter, { maxTextBytes: MAX_TEXT_BYTES })
+    registerMultipartUploads(uploadScope, importUploadLimiter, { maxTextBytes: MAX_TEXT_BYTES })
     const options = {
       config: { form: importForm, page: `${IMPORT_PATH}?${UPLOAD_LOST_PARAM}=1`, hasFileUpload: true },
       errorHandler: handleUploadError

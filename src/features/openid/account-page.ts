@@ -17,8 +17,9 @@ import { OPENID_ACCOUNT_PATH, type OpenIdDeps, redirectToProvider, UNCONFIRMED_L
  */
 export function registerOpenIdAccountRoutes(
   scope: FastifyInstance,
-  { accountService, ...deps }: OpenIdDeps & { accountService: AccountService }
+  { accountService, openId: deps }: { accountService: AccountService; openId: OpenIdDeps | undefined }
 ): void {
+  if (!deps) return
   const { cookie, name, hasMail } = deps
 
   /** Whether the user has just re-authenticated at the provider, in this session. */

@@ -2,6 +2,8 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
 import type { OpenIdUser } from '../../accounts/openid/provider.ts'
 import { buildIdentity, passwordConfirmationForm } from '../../accounts/schema.ts'
+import type { AccountService } from '../../accounts/service.ts'
+import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
 import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
 import { getPostLoginPath } from '../../http/auth/list-access.ts'
@@ -9,13 +11,16 @@ import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
 import { toSafeNextPath } from '../../http/auth/require-login.ts'
 import { signIn } from '../../http/auth/session.ts'
 import { isSharedComputerChecked } from '../../http/auth/shared-computer.ts'
+import { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
 import { formatDuration } from '../../i18n/index.ts'
+import type { SharingService } from '../../lists/sharing/service.ts'
 import { type RawForm, rawValue } from '../../shared/form-schema.ts'
 import { isLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import type { OpenIdDeps } from './flow.ts'
 import {
   buildLoginPath,
   handleProviderError,
@@ -27,22 +32,29 @@ import {
   UNCONFIRMED_LOGIN_PARAM
 } from './flow.ts'
 import type { LoginOptions } from './flow-cookie.ts'
-import {
-  finishOpenIdSignup,
-  OPENID_EMAIL_PATH,
-  type OpenIdSignupDeps,
-  registerOpenIdEmailRoutes,
-  rejectClosedOpenIdSignup
-} from './signup.ts'
+import { finishOpenIdSignup, OPENID_EMAIL_PATH, registerOpenIdEmailRoutes, rejectClosedOpenIdSignup } from './signup.ts'
 
 const LINK_ACCOUNT_PATH = '/login/openid/join'
 
+interface OpenIdLoginDeps {
+  config: Config
+  openId: OpenIdDeps | undefined
+  accountService: AccountService
+  sharingService: SharingService
+}
+
 /**
  * Registers the OpenID sign-in: the redirect to the provider, its callback, and the password form that links an
- * existing account.
+ * existing account. Does nothing if no provider is configured.
  */
-export async function registerOpenIdLoginRoutes(scope: FastifyInstance, deps: OpenIdSignupDeps): Promise<void> {
-  const { provider, cookie, name, accountService, canSignUp } = deps
+export async function registerOpenIdLoginRoutes(
+  scope: FastifyInstance,
+  { config, openId, accountService, sharingService }: OpenIdLoginDeps
+): Promise<void> {
+  if (!openId) return
+  const { provider, cookie, name } = openId
+  const canSignUp = createSignupPolicy(config, sharingService)
+  const deps = { ...openId, accountService, canSignUp }
 
   /** Handles a provider user's first sign-in: starts linking their account, creates one, or reports why it cannot. */
   const handleFirstLogin = async (

@@ -78,7 +78,7 @@ interface PictureApiDeps {
   itemService: ItemService
   pictureService: PictureService
   historyService: HistoryService
-  uploadLimiter: UploadLimiter
+  pictureUploadLimiter: UploadLimiter
 }
 
 /** Builds a problem that names the whole body as the invalid field. */
@@ -102,7 +102,7 @@ function rejectedPictureProblem(reason: PictureRejection): Problem {
 /** Registers the API routes that list, download, upload and remove the pictures of an item. */
 export function registerPictureApiRoutes(
   api: FastifyInstance,
-  { itemService, pictureService, historyService, uploadLimiter }: PictureApiDeps
+  { itemService, pictureService, historyService, pictureUploadLimiter }: PictureApiDeps
 ): void {
   for (const schema of pictureSchemas) api.addSchema(schema)
   const baseSchema = { tags: ['pictures'], querystring: emptyQuerySchema }
@@ -227,7 +227,7 @@ export function registerPictureApiRoutes(
   )
 
   api.register(async uploadScope => {
-    registerRawUploads(uploadScope, uploadLimiter, ACCEPTED_TYPE)
+    registerRawUploads(uploadScope, pictureUploadLimiter, ACCEPTED_TYPE)
 
     uploadScope.post<{ Body: Upload | undefined }>(
       PICTURES_PATH,

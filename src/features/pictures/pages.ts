@@ -34,13 +34,13 @@ const FILE_FIELD = 'fotografia'
 interface PictureRoutesDeps {
   itemService: ItemService
   pictureService: PictureService
-  uploadLimiter: UploadLimiter
+  pictureUploadLimiter: UploadLimiter
 }
 
 /** Registers the page that shows, adds and removes an item's pictures, and the routes that serve the picture files. */
 export async function registerPictureRoutes(
   scope: FastifyInstance,
-  { itemService, pictureService, uploadLimiter }: PictureRoutesDeps
+  { itemService, pictureService, pictureUploadLimiter }: PictureRoutesDeps
 ): Promise<void> {
   const { files } = pictureService
   const parseItemIdParam = ({ params }: FastifyRequest) => parseId((params as { item: string }).item)
@@ -140,7 +140,7 @@ export async function registerPictureRoutes(
     formIdempotencyKey(getFormBody(request), 'picture', parseItemIdParam(request) ?? 0)
 
   await scope.register(async uploadScope => {
-    registerMultipartUploads(uploadScope, uploadLimiter)
+    registerMultipartUploads(uploadScope, pictureUploadLimiter)
     const options = {
       config: {
         page: `${scope.prefix}/artigo/:item/fotografias?${UPLOAD_LOST_PARAM}=1`,

@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Config } from '../../../config/config.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { queueHistoryRead } from '../../../http/request/history-concurrency.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
@@ -40,11 +41,7 @@ interface FieldConflict {
  */
 export function registerEditItemRoutes(
   scope: FastifyInstance,
-  {
-    itemService,
-    historyService,
-    hasPictures
-  }: { itemService: ItemService; historyService: HistoryService; hasPictures: boolean }
+  { itemService, historyService, config }: { itemService: ItemService; historyService: HistoryService; config: Config }
 ): void {
   /** Returns an item's values as form inputs, keyed by field name. */
   const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> => ({
@@ -88,7 +85,7 @@ export function registerEditItemRoutes(
       writers,
       mayWrite: hasRole(request.list.role, 'writer'),
       photos: parsePictureHashes(item.pictures),
-      hasPictures,
+      hasPictures: config.files !== undefined,
       operation: generateUniqueKey(),
       step: getQuantityStep(item.unit),
       amount: formatAmount(item.thousandths, item.unit, getRequestLanguage(request)),

@@ -1,0 +1,130 @@
+import type { FastifyInstance } from 'fastify'
+import { registerAccountDataRoutes } from './features/account-data/pages.ts'
+import { registerAccountRoutes } from './features/accounts/account-page.ts'
+import { registerLoginRoutes } from './features/accounts/login-page.ts'
+import { registerLogoutRoutes } from './features/accounts/logout-page.ts'
+import { registerSignupRoutes } from './features/accounts/signup-page.ts'
+import { registerApiDocsRoute } from './features/api-docs/pages.ts'
+import { registerHealthRoutes } from './features/cluster/health.ts'
+import { registerClusterRoute } from './features/cluster/pages.ts'
+import { registerServerInfoRoute, registerWhoamiRoute } from './features/cluster/server-page.ts'
+import { registerHistoryApiRoutes } from './features/history/api.ts'
+import { registerHistoryRoutes } from './features/history/pages.ts'
+import { registerHomeRoutes } from './features/home/pages.ts'
+import { registerImportExportApiRoutes } from './features/import-export/api.ts'
+import { registerAllListsExportRoute, registerListExportRoute } from './features/import-export/export-pages.ts'
+import { registerImportRoutes, registerImportUndoRoute } from './features/import-export/import-page.ts'
+import { registerItemApiRoutes } from './features/items/api.ts'
+import { registerBulkItemApiRoutes } from './features/items/api-bulk.ts'
+import { registerListActionRoutes } from './features/items/pages/actions.ts'
+import { registerEditItemRoutes } from './features/items/pages/edit.ts'
+import { registerGuestRoutes } from './features/items/pages/guest.ts'
+import { registerLegacyNavigationRoutes } from './features/items/pages/legacy-navigation.ts'
+import { registerLegacyRemoveRoute } from './features/items/pages/legacy-remove.ts'
+import { registerListPageRoutes } from './features/items/pages/list.ts'
+import { registerPendingTicksRoute } from './features/items/pages/pending-ticks.ts'
+import { registerListApiRoutes } from './features/lists/api.ts'
+import { registerListOverviewRoutes } from './features/lists/lists-page.ts'
+import { registerMoveItemsRoutes } from './features/lists/move-page.ts'
+import { registerListOptionsRoutes, registerListRestoreRoute } from './features/lists/options-page.ts'
+import { registerPrintRoutes } from './features/lists/print-page.ts'
+import { registerLiveUpdateRoute } from './features/live/stream.ts'
+import { registerOpenIdAccountRoutes } from './features/openid/account-page.ts'
+import { registerOpenIdLoginRoutes } from './features/openid/login-pages.ts'
+import { registerPasswordResetRoutes } from './features/password-reset/pages.ts'
+import { registerPictureApiRoutes } from './features/pictures/api.ts'
+import { registerPictureExportRoute, registerPictureRoutes } from './features/pictures/pages.ts'
+import { registerSearchRoute } from './features/search/pages.ts'
+import { registerSharingApiRoutes } from './features/sharing/api.ts'
+import { registerInvitationRoutes } from './features/sharing/invitation-page.ts'
+import { registerSharingRoutes } from './features/sharing/pages.ts'
+import { registerShopApiRoutes } from './features/shops/api.ts'
+import { registerShopRoutes } from './features/shops/pages.ts'
+import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
+import { registerSuggestionRoutes } from './features/suggestions/pages.ts'
+import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
+import { registerAccountApiRoute } from './features/tokens/api.ts'
+import { registerTokenRoutes } from './features/tokens/pages.ts'
+import { registerListPageScopes, requireListAccess } from './http/auth/list-access.ts'
+import { registerLanguageRoute } from './http/request/language-choice.ts'
+import type { Services } from './services.ts'
+
+/** Registers the routes for balancers and monitoring, which need no session. */
+export function registerStatusRoutes(scope: FastifyInstance, services: Services): void {
+  registerHealthRoutes(scope, services)
+  registerWhoamiRoute(scope, services)
+}
+
+/** Registers the routes below `/api/v1`. The scope requires a bearer token. */
+export function registerApiRoutes(scope: FastifyInstance, services: Services): void {
+  registerAccountApiRoute(scope)
+  registerItemApiRoutes(scope, services)
+  registerBulkItemApiRoutes(scope, services)
+  registerPictureApiRoutes(scope, services)
+  registerListApiRoutes(scope, services)
+  registerImportExportApiRoutes(scope, services)
+  registerSharingApiRoutes(scope, services)
+  registerShopApiRoutes(scope, services)
+  registerHistoryApiRoutes(scope, services)
+  registerSuggestionApiRoute(scope, services)
+}
+
+/** Registers the pages that need no login. The scope has sessions and checks CSRF tokens. */
+export async function registerPublicRoutes(
+  scope: FastifyInstance,
+  services: Services & { getOpenApiDocument: () => object }
+): Promise<void> {
+  registerHomeRoutes(scope)
+  registerLoginRoutes(scope, services)
+  registerSignupRoutes(scope, services)
+  registerLogoutRoutes(scope)
+  await registerOpenIdLoginRoutes(scope, services)
+  await registerPasswordResetRoutes(scope, services)
+  await registerInvitationRoutes(scope, services)
+  await registerGuestRoutes(scope, services)
+  registerLanguageRoute(scope)
+  registerLiveUpdateRoute(scope, services)
+  registerApiDocsRoute(scope, services)
+  registerServerInfoRoute(scope, services)
+  if (services.config.clusterPage) registerClusterRoute(scope, services)
+}
+
+/** Registers the pages of a signed-in user. The scope requires a login. */
+export async function registerAuthenticatedRoutes(scope: FastifyInstance, services: Services): Promise<void> {
+  await registerListPageScopes(scope, listScope => registerListRoutes(listScope, services))
+  // These routes also act on one list, but have paths of their own.
+  await scope.register(async listScope => {
+    requireListAccess(listScope)
+    registerLegacyRemoveRoute(listScope, services)
+    registerListRestoreRoute(listScope, services)
+    registerImportUndoRoute(listScope, services)
+  })
+  registerListOverviewRoutes(scope, services)
+  await registerImportRoutes(scope, services)
+  registerAllListsExportRoute(scope, services)
+  registerPictureExportRoute(scope, services)
+  registerSuggestionRoutes(scope, services)
+  registerShopRoutes(scope, services)
+  registerAccountRoutes(scope, services)
+  registerOpenIdAccountRoutes(scope, services)
+  registerTokenRoutes(scope, services)
+  registerSearchRoute(scope, services)
+  registerAccountDataRoutes(scope, services)
+}
+
+/** Registers the pages of one list. Called for `/carrinho` and for `/listas/:list`, in a scope that checks access. */
+async function registerListRoutes(scope: FastifyInstance, services: Services): Promise<void> {
+  registerListPageRoutes(scope, services)
+  registerListActionRoutes(scope, services)
+  registerLegacyNavigationRoutes(scope, services)
+  registerPendingTicksRoute(scope, services)
+  registerEditItemRoutes(scope, services)
+  await registerPictureRoutes(scope, services)
+  registerListOptionsRoutes(scope, services)
+  registerSharingRoutes(scope, services)
+  registerMoveItemsRoutes(scope, services)
+  registerPrintRoutes(scope, services)
+  registerListExportRoute(scope, services)
+  registerHistoryRoutes(scope, services)
+  registerUsualItemsRoutes(scope, services)
+}

@@ -1,0 +1,91 @@
+import type { FastifyInstance } from 'fastify'
+import { createAccountDataService } from './accounts/data/export.ts'
+import { createLoginThrottle } from './accounts/login/throttle.ts'
+import { createPasswordHasher } from './accounts/passwords/hashing.ts'
+import { createAccountService } from './accounts/service.ts'
+import { createTokenService } from './accounts/tokens/service.ts'
+import type { ServerState } from './cluster/server-state.ts'
+import type { Config } from './config/config.ts'
+import { createLegacyListJson } from './features/items/presenters/list-json.ts'
+import { createOpenIdDeps } from './features/openid/flow.ts'
+import type { FileStore } from './files/files.ts'
+import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
+import { createUploadLimiter } from './http/request/uploads.ts'
+import { createWriteCounter } from './http/request/write-limit.ts'
+import { createHistoryService } from './lists/history/service.ts'
+import { createImportService } from './lists/import-export/service.ts'
+import { MAX_IMPORT_SIZE } from './lists/import-export/types.ts'
+import { createItemService } from './lists/items/service.ts'
+import { MAX_UPLOAD_MB } from './lists/pictures/hashes.ts'
+import { createPictureService } from './lists/pictures/service.ts'
+import { createSearchService } from './lists/search/service.ts'
+import { createListService } from './lists/service.ts'
+import { createSharingService } from './lists/sharing/service.ts'
+import { createShopService } from './lists/shops/service.ts'
+import { createSuggestionService } from './lists/suggestions/service.ts'
+import { createListWatcher } from './lists/watcher.ts'
+import type { Store } from './open-store.ts'
+
+const MEGABYTE = 1024 * 1024
+
+export interface ServiceDeps {
+  config: Config
+  serverState: ServerState
+  store: Store
+  files: FileStore
+}
+
+/** Everything that routes depend on. Each route module receives all of it, and declares the members that it uses. */
+export type Services = Awaited<ReturnType<typeof createServices>>
+
+/** Creates the services. `app` provides their log, and waits for their background work when it closes. */
+export async function createServices(app: FastifyInstance, { config, serverState, store, files }: ServiceDeps) {
+  const { log, logThrottled } = app
+  const suggestionService = createSuggestionService(store, error =>
+    logThrottled('not remembered', () => log.warn({ err: error }, 'failed to update suggestions'))
+  )
+  const shopService = createShopService(store, error =>
+    logThrottled('not learned', () => log.warn({ err: error }, 'failed to update shop order'))
+  )
+  for (const service of [suggestionService, shopService]) {
+    store.changes.listen(service.listen, error =>
+      logThrottled('listener failed', () => log.error({ err: error }, 'change listener failed'))
+    )
+    app.addHook('onClose', () => service.whenIdle())
+  }
+  const itemService = createItemService(store)
+  const listService = createListService(store)
+
+  return {
+    config,
+    serverState,
+    store,
+    logThrottled,
+    accountService: createAccountService(store, createPasswordHasher(), createLoginThrottle(store), config),
+    accountDataService: createAccountDataService(store),
+    tokenService: createTokenService(store, createBackgroundFailureLogger(app, 'failed to record token use')),
+    openId: createOpenIdDeps(config),
+    itemService,
+    listService,
+    shopService,
+    suggestionService,
+    historyService: createHistoryService(store),
+    importService: createImportService(store, listService),
+    pictureService: createPictureService(store, files),
+    searchService: createSearchService(store),
+    sharingService: createSharingService(store, config.sessionSecrets),
+    watcher: createListWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions')),
+    legacyListJson: createLegacyListJson({ itemService, serverName: serverState.serverName }),
+    countWrite: await createWriteCounter(app, config.writeLimit),
+    importUploadLimiter: createUploadLimiter({
+      maxFileBytes: MAX_IMPORT_SIZE,
+      maxTotalBytes: 6 * MAX_IMPORT_SIZE,
+      maxPerAccount: 2
+    }),
+    pictureUploadLimiter: createUploadLimiter({
+      maxFileBytes: MAX_UPLOAD_MB * MEGABYTE,
+      maxTotalBytes: 3 * MAX_UPLOAD_MB * MEGABYTE,
+      maxPerAccount: 2
+    })
+  }
+}
