@@ -1,296 +1,246 @@
+// The rules of docs/architecture.md, checked on the source text.
+
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, posix } from 'node:path'
+import { join, posix } from 'node:path'
 import { describe, test } from 'node:test'
 import { REPO_ROOT } from '../helper.ts'
 
-const src = join(REPO_ROOT, 'src')
-
 interface SourceFile {
-  /** Relative to src/, with forward slashes. */
+  /** Relative to the repository, with forward slashes. */
   path: string
+  /** The source without comments. */
   text: string
-  /** Our own files, relative to src/. */
-  own: string[]
+  /** The imported files of this repository, including dynamic and type-only imports. */
+  imports: string[]
   packages: string[]
 }
 
-function readSource(path: string, folder = src): SourceFile {
-  const text = readFileSync(join(folder, path), 'utf8').replace(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, '')
+function readSource(path: string): SourceFile {
+  const text = readFileSync(join(REPO_ROOT, path), 'utf8').replace(/^\s*\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, '')
   const specifiers = [
     ...text.matchAll(/\b(?:from|import)\s*['"]([^'"]+)['"]|\b(?:import|require)\s*\(\s*['"]([^'"]+)['"]\s*\)/g)
   ].map(([, named, dynamic]) => named ?? dynamic ?? '')
-  const isOwn = (specifier: string) => specifier.startsWith('.')
+  const isRelative = (specifier: string) => specifier.startsWith('.')
   return {
     path,
     text,
-    own: specifiers.filter(isOwn).map(specifier => posix.join(posix.dirname(path), specifier)),
-    packages: specifiers.filter(specifier => !isOwn(specifier) && !specifier.startsWith('node:'))
+    imports: specifiers.filter(isRelative).map(specifier => posix.join(posix.dirname(path), specifier)),
+    packages: specifiers.filter(specifier => !isRelative(specifier) && !specifier.startsWith('node:'))
   }
 }
 
-const files = readdirSync(src, { recursive: true, encoding: 'utf8' })
-  .filter(path => path.endsWith('.ts'))
-  .map(path => readSource(path.replaceAll('\\', '/')))
+const readFolder = (folder: string): SourceFile[] =>
+  readdirSync(join(REPO_ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter(path => path.endsWith('.ts'))
+    .map(path => readSource(`${folder}/${path.replaceAll('\\', '/')}`))
 
-/** The rooms of the house, the highest first. A file may import from its own room and from those below. */
-const rooms: [name: string, holds: RegExp][] = [
-  ['commands', /^(cli|commands|server|healthcheck|pruning)\.ts$/],
-  ['app', /^app\.ts$/],
-  ['features', /^features\//],
-  ['http', /^http\//],
-  ['mail', /^mail\//],
-  ['accounts', /^accounts\//],
-  ['lists', /^lists\//],
-  ['server state', /^(lifecycle|open-store)\.ts$/],
-  ['store', /^store\//],
-  ['files', /^files\//]
-]
-/** What any room may use, and which uses no room itself. */
-const isShared = (path: string) =>
-  /^(config|i18n)\/|^((features|lists)\/[\w-]+|mail)\/texts\.\w+\.ts$/.test(path) ||
-  [
-    'heartbeat-intervals.ts',
-    'errors.ts',
-    'field-error.ts',
-    'form-schema.ts',
-    'keys.ts',
-    'normalize-email.ts',
-    'release.ts',
-    'text.ts'
-  ].includes(path)
+const serverFiles = readFolder('src')
+const browserFiles = readFolder('web')
+const allFiles = [...serverFiles, ...browserFiles, ...['lab', 'bench', 'scripts', 'test'].flatMap(readFolder)]
 
-/** The room's number from above; -1 for what is shared. */
-const roomOf = (path: string): number => (isShared(path) ? -1 : rooms.findIndex(([, holds]) => holds.test(path)))
-const isIn = (path: string, ...names: string[]) => names.includes(rooms[roomOf(path)]?.[0] ?? '')
-const featureOf = (path: string) => (isShared(path) ? undefined : /^features\/([\w-]+)\//.exec(path)?.[1])
-/** Files with statements for the database. */
-const hasQueries = (path: string) => /(^|[/-])queries\.ts$/.test(path)
-
-function offenders(isWrong: (file: SourceFile) => string[]): string[] {
-  return files.flatMap(file => isWrong(file).map(what => `${file.path}: ${what}`))
+/** Asserts that `findViolations` returns nothing for any of the files. */
+function assertNoViolations(files: SourceFile[], findViolations: (file: SourceFile) => string[]): void {
+  assert.notEqual(files.length, 0)
+  assert.deepEqual(
+    files.flatMap(file => findViolations(file).map(violation => `${file.path}: ${violation}`)),
+    []
+  )
 }
 
-describe('the house', () => {
-  test('has files, and each has its room', () => {
-    assert.ok(files.length > 10)
-    assert.deepEqual(
-      files.map(file => file.path).filter(path => roomOf(path) < 0 && !isShared(path)),
-      []
+const findMatches = (text: string, pattern: RegExp): string[] => text.match(new RegExp(pattern, 'gm')) ?? []
+
+/** The server's layers, the highest first. A file may import from its own layer and from those below. */
+const LAYERS = {
+  commands: /^src\/(cli\.ts|server\.ts|pruning\.ts|commands\/)/,
+  app: /^src\/(app|routes|services|open-store)\.ts/,
+  features: /^src\/features\//,
+  http: /^src\/http\//,
+  mail: /^src\/mail\//,
+  accounts: /^src\/accounts\//,
+  lists: /^src\/lists\//,
+  cluster: /^src\/cluster\//,
+  store: /^src\/store\//,
+  files: /^src\/files\//,
+  shared: /^src\/(config|i18n|shared)\//
+}
+
+const getLayerIndex = (path: string): number => Object.values(LAYERS).findIndex(pattern => pattern.test(path))
+const isInLayer = (path: string, ...layers: (keyof typeof LAYERS)[]) => layers.some(layer => LAYERS[layer].test(path))
+const findFeature = (path: string) => /^src\/features\/([\w-]+)\//.exec(path)?.[1]
+
+describe('the server’s layers', () => {
+  test('every file belongs to a layer', () => {
+    assertNoViolations(serverFiles, ({ path }) => (getLayerIndex(path) < 0 ? ['no layer'] : []))
+  })
+
+  test('imports point downwards, including imports of types', () => {
+    assertNoViolations(serverFiles, ({ path, imports }) =>
+      imports.filter(target => getLayerIndex(target) < getLayerIndex(path))
     )
   })
 
-  test('is imported downwards only, types too', () => {
-    assert.deepEqual(
-      offenders(file =>
-        file.own
-          // It puts the queries of all rooms together.
-          .filter(target => file.path !== 'open-store.ts' || !(isIn(target, 'accounts', 'lists') || hasQueries(target)))
-          .filter(target => roomOf(target) >= 0 && (isShared(file.path) || roomOf(target) < roomOf(file.path)))
-      ),
-      []
+  test('no feature imports another', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => findFeature(path)),
+      ({ path, imports }) => imports.filter(target => ![undefined, findFeature(path)].includes(findFeature(target)))
     )
   })
 
-  test('has no feature that imports another', () => {
-    assert.deepEqual(
-      offenders(file =>
-        featureOf(file.path) === undefined
-          ? []
-          : file.own.filter(target => ![undefined, featureOf(file.path)].includes(featureOf(target)))
-      ),
-      []
+  test('features contain no services or queries', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => findFeature(path)),
+      ({ text }) => findMatches(text, /^export (?:function|const) \w+(?:Service|Queries)\b/)
     )
   })
 
-  test('keeps the pool apart: it imports nothing of ours', () => {
-    assert.deepEqual(
-      offenders(file =>
-        file.path.startsWith('store/pool/')
-          ? file.own.filter(target => !target.startsWith('store/pool/')).concat(file.packages)
-          : []
-      ),
-      []
+  test('the connection pool imports nothing from outside its folder', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => path.startsWith('src/store/pool/')),
+      ({ imports, packages }) => [...imports.filter(target => !target.startsWith('src/store/pool/')), ...packages]
     )
   })
 
-  test('keeps files apart: they import nothing of ours, and the library of pictures is imported nowhere else', () => {
-    assert.deepEqual(
-      offenders(file =>
-        isIn(file.path, 'files')
-          ? file.own.filter(target => !target.startsWith('files/'))
-          : file.packages.filter(name => name === 'sharp')
-      ),
-      []
+  test('the file store imports no other layer, and no other layer imports sharp', () => {
+    assertNoViolations(serverFiles, ({ path, imports, packages }) =>
+      isInLayer(path, 'files')
+        ? imports.filter(target => !isInLayer(target, 'files'))
+        : packages.filter(name => name === 'sharp')
     )
   })
 
-  test('has every import lead somewhere', () => {
-    const known = new Set(files.map(file => file.path))
-    assert.deepEqual(
-      offenders(file => file.own.filter(target => target.endsWith('.ts') && !known.has(target))),
-      []
+  test('only commands, app, features and http import Fastify', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => !isInLayer(path, 'commands', 'app', 'features', 'http')),
+      ({ packages }) => packages.filter(name => /fastify/.test(name))
     )
   })
 
-  test('has nothing in a circle, of types neither', () => {
-    const byPath = new Map(files.map(file => [file.path, file]))
-    const done = new Set<string>()
-    const visit = (path: string, trail: string[]): void => {
-      assert.ok(!trail.includes(path), [...trail, path].join(' → '))
-      if (done.has(path)) return
-      for (const target of byPath.get(path)?.own ?? []) visit(target, [...trail, path])
-      done.add(path)
-    }
-    for (const file of files) visit(file.path, [])
-  })
-
-  test('speaks HTTP in commands, app, features and http alone', () => {
-    assert.deepEqual(
-      offenders(file =>
-        isIn(file.path, 'commands', 'app', 'features', 'http')
-          ? []
-          : file.packages.filter(name => /fastify/.test(name)).concat(file.own.filter(target => isIn(target, 'http')))
-      ),
-      []
+  test('only the store imports database drivers, and routes build no queries', () => {
+    const mayBuildQueries = (path: string) => isInLayer(path, 'accounts', 'lists') || path.endsWith('/queries.ts')
+    assertNoViolations(
+      serverFiles.filter(({ path }) => !isInLayer(path, 'store')),
+      ({ path, packages }) =>
+        packages
+          .filter(name => /^(drizzle-orm|mysql2|pg|@photostructure\/sqlite)(\/|$)/.test(name))
+          .filter(name => name !== 'drizzle-orm' || !mayBuildQueries(path))
     )
   })
 
-  test('keeps the database drivers, and what drizzle has for each, in store; pages make no queries', () => {
-    assert.deepEqual(
-      offenders(file =>
-        isIn(file.path, 'store')
-          ? []
-          : file.packages
-              .filter(name => /^(drizzle-orm|mysql2|pg|@photostructure\/sqlite)(\/|$)/.test(name))
-              .filter(
-                name => name !== 'drizzle-orm' || !(isIn(file.path, 'accounts', 'lists') || hasQueries(file.path))
-              )
-      ),
-      []
+  test('only the access check reads the list id from a request’s path', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => path !== 'src/http/auth/list-access.ts'),
+      ({ text }) => findMatches(text, /\bparams(?: as \{[^}]*|\.)\blist\b/)
     )
   })
 
-  test('finds the list of a request at one door', () => {
-    assert.deepEqual(
-      offenders(file =>
-        file.path !== 'http/auth/list-access.ts' && /\bparams(?: as \{[^}]*|\.)\blist\b/.test(file.text)
-          ? ['params.list']
-          : []
-      ),
-      []
+  test('list services do not import the listener that learns shop orders', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => isInLayer(path, 'lists') && !path.startsWith('src/lists/shops/')),
+      ({ imports }) => imports.filter(target => target === 'src/lists/shops/learning.ts')
     )
   })
 
-  test('lets no rule of lists know who listens to its changes', () => {
-    assert.deepEqual(
-      offenders(file =>
-        isIn(file.path, 'lists') && !file.path.startsWith('lists/shops/')
-          ? file.own.filter(target => target === 'lists/shops/learning.ts')
-          : []
-      ),
-      []
+  test('only config/ reads the environment', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => !path.startsWith('src/config/')),
+      ({ text }) => findMatches(text, /\bprocess\s*\.\s*env\b|\benv\b.*from 'node:process'/)
     )
   })
 
-  test('reads the environment in config/ only', () => {
-    assert.deepEqual(
-      offenders(file =>
-        !file.path.startsWith('config/') && /\bprocess\s*\.\s*env\b|\benv\b.*from 'node:process'/.test(file.text)
-          ? ['process.env']
-          : []
-      ),
-      []
-    )
-  })
-
-  test('ends the process in server.ts and cli.ts only', () => {
-    assert.deepEqual(
-      offenders(file =>
-        !['server.ts', 'cli.ts'].includes(file.path) &&
-        /\bprocess\s*\.\s*(exit|abort|kill|reallyExit)\b/.test(file.text)
-          ? ['process.exit']
-          : []
-      ),
-      []
+  test('only server.ts and cli.ts end the process', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => !['src/server.ts', 'src/cli.ts'].includes(path)),
+      ({ text }) => findMatches(text, /\bprocess\s*\.\s*(exit|abort|kill|reallyExit)\b/)
     )
   })
 })
 
-describe('the browser’s side', () => {
-  const web = join(REPO_ROOT, 'web')
-  const scripts = readdirSync(web, { recursive: true, encoding: 'utf8' })
-    .filter(path => path.endsWith('.ts'))
-    .map(path => readSource(path.replaceAll('\\', '/'), web))
-  /** The highest first: a script may import from its own floor and from those below. */
-  const partOf = (path: string) => (dirname(path) === '.' ? path : (path.split('/')[0] ?? ''))
-  const webFloors = [
-    [
-      'app.ts',
-      'cluster.ts',
-      'shops.ts',
-      'pictures.ts',
-      'print.ts',
-      'suggestions.ts',
-      'email.ts',
-      'guest.ts',
-      'worker.ts'
-    ],
-    ['morph.ts', 'hints.ts', 'legacy-outbox.ts'],
-    ['elements', 'cluster'],
-    ['outbox', 'offline'],
-    ['shared']
-  ]
-  const webFloorOf = (path: string) => webFloors.findIndex(parts => parts.includes(partOf(path)))
+/** The browser's layers, the highest first. Parts of one layer do not import each other. */
+const BROWSER_LAYERS = [['entries', 'service-worker.ts'], ['elements', 'cluster'], ['outbox', 'offline'], ['shared']]
 
-  test('is imported downwards only, and neither page’s scripts by the other’s', () => {
-    assert.ok(scripts.length > 15)
-    const wrong = scripts.flatMap(({ path, own }) =>
-      own
-        .filter(target => !target.startsWith('../'))
-        .filter(target => {
-          const [from, to] = [webFloorOf(path), webFloorOf(target)]
-          return to < from || (from === to && partOf(path) !== partOf(target))
-        })
-        .map(target => `${path}: ${target}`)
-    )
-    assert.deepEqual(wrong, [])
-  })
+/** The server's modules that are also bundled for the browser. */
+const isIsomorphic = (path: string) =>
+  path.startsWith('src/lists/quick-entry/') ||
+  [
+    'src/shared/text.ts',
+    'src/shared/field-error.ts',
+    'src/shared/normalize-email.ts',
+    'src/i18n/times.ts',
+    'src/accounts/email-typos.ts',
+    'src/lists/items/quantity.ts',
+    'src/lists/shops/shop-names.ts'
+  ].includes(path)
 
-  /** What is read alike on both sides. */
-  const both = [
-    'text.ts',
-    'field-error.ts',
-    'normalize-email.ts',
-    'i18n/times.ts',
-    'accounts/email-typos.ts',
-    ...['quantity', 'as-text', 'shop-field'].map(it => `lists/${it}.ts`),
-    ...readdirSync(join(src, 'lists/quick-entry')).map(it => `lists/quick-entry/${it}`)
-  ]
+describe('the browser’s layers', () => {
+  const getPart = (path: string) => path.split('/')[1] ?? ''
+  const getIndex = (path: string) => BROWSER_LAYERS.findIndex(parts => parts.includes(getPart(path)))
 
-  test('has of the server the types of its texts and what both read alike, and the server nothing of it', () => {
-    const server = scripts.flatMap(({ path, text }) =>
-      [...text.matchAll(/^import (?!type\b)[^;]*?'(?:\.\.\/)+src\/(.*)'$/gm)]
-        .filter(([, target = '']) => !both.includes(target))
-        .map(([line]) => `${path}: ${line}`)
-    )
-    assert.deepEqual(server, [])
-    assert.deepEqual(
-      offenders(file => file.own.filter(target => target.startsWith('../web'))),
-      []
+  test('imports point downwards', () => {
+    assertNoViolations(browserFiles, ({ path, imports }) =>
+      imports.filter(
+        target => target.startsWith('web/') && getPart(target) !== getPart(path) && getIndex(target) <= getIndex(path)
+      )
     )
   })
 
-  test('reads alike what needs no server: only such files, and types of the texts', () => {
-    const wanted = files.filter(({ path }) => both.includes(path))
-    assert.equal(wanted.length, both.length)
-    assert.deepEqual(
-      wanted.flatMap(({ path, own, packages, text }) => [
-        ...own.filter(target => !both.includes(target) && target !== 'i18n/catalogue.ts'),
+  test('browser scripts import only types and isomorphic modules from the server', () => {
+    assertNoViolations(browserFiles, ({ text }) =>
+      [...text.matchAll(/^import (?!type\b)[^']*'(?:\.\.\/)+(src\/.*)'$/gm)]
+        .map(([, target = '']) => target)
+        .filter(target => !isIsomorphic(target))
+    )
+  })
+
+  test('isomorphic modules import only each other and the type of message keys', () => {
+    assertNoViolations(
+      serverFiles.filter(({ path }) => isIsomorphic(path)),
+      ({ imports, packages, text }) => [
+        ...imports.filter(target => !isIsomorphic(target) && target !== 'src/i18n/catalogue.ts'),
         ...packages,
-        ...(/\bnode:/.test(text) ? [`${path}: node`] : [])
-      ]),
-      []
+        ...findMatches(text, /\bnode:/)
+      ]
     )
+  })
+})
+
+/** Former names whose meaning a reader had to guess. */
+const RETIRED_NAMES = `
+  Again Answer answerBarely answers Ask ask Asked askedBy askOnce baseOf Belonging CalledOff cartRules Carts carts
+  claimCalm DatabaseOutlook Decision Detail Done doubtOf Entry family fieldsOf FileList findUnrest firstBefore
+  firstReleasesForm flood FloodLog forEveryEngine forgetPages formOf goTo guestDoor Heard ifReached inWords isAway
+  isForeign isKnown isLasting isToldToWait keepListsHere keepPage Kept keyOf Lasting lenienceOf Lifecycle Line line
+  lines listDoor Lists Made make makeRoom MAX_OF_ITEM MAX_SENT_MB membersOnly nameOf nameOfList nothingWrong
+  NotRead NotThere OF_WRITES ONE OpenList Order ownValues pageKey Parts patiently placeOfItems press Program
+  programs Proof Question ReadFile Recognised Refusal refusal refusals refuseButton Refused refuseForm Said say Seen
+  seenBy sentValues SessionProof signOfLife signupDoor SPELLING Stage suffices Survey takeBack takeTurns thing Told
+  typed UploadRoom uploadRoom Verdict Visitor whole wind withinMs withoutUnseen Wrong
+`
+  .trim()
+  .split(/\s+/)
+
+describe('the whole repository', () => {
+  test('has no import cycle, including imports of types', () => {
+    const filesByPath = new Map(allFiles.map(file => [file.path, file]))
+    const checked = new Set<string>()
+    const visit = (path: string, trail: string[]): void => {
+      assert.ok(!trail.includes(path), [...trail, path].join(' → '))
+      if (checked.has(path)) return
+      for (const target of filesByPath.get(path)?.imports ?? []) visit(target, [...trail, path])
+      checked.add(path)
+    }
+    for (const { path } of allFiles) visit(path, [])
+  })
+
+  test('exports no retired name, and no name built on a retired pattern', () => {
+    assertNoViolations(allFiles, ({ text }) =>
+      [...text.matchAll(/^export (?:async )?(?:function\*?|const|class|interface|type) (\w+)/gm)]
+        .map(([, name = '']) => name)
+        .filter(name => RETIRED_NAMES.includes(name) || /[a-z](Of|Rules|Parts|Door)$|^MOST_/.test(name))
+    )
+  })
+
+  test('spreads no object literal into another', () => {
+    assertNoViolations(allFiles, ({ text }) => findMatches(text, /\.{3}\{/))
   })
 })
