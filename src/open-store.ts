@@ -10,7 +10,10 @@ import type { StoreEvents } from './store/events.ts'
 /** The database with the queries of every layer. A lower layer declares the part that it needs, such as `ListStore`. */
 export type Store = ReturnType<typeof createStore>
 
-/** Creates the store for the configured database. @throws ConfigError if the embedded database cannot be opened */
+/**
+ * Creates the store for the configured database.
+ * @throws ConfigError if the embedded database cannot be opened
+ */
 export const openStore = async (config: Config, events: StoreEvents): Promise<Store> =>
   createStore(await openDialect(config, events), config, events)
 

@@ -8,8 +8,8 @@ import {
   createChangeRequest,
   isStale,
   type Precondition,
-  preconditionDigestParts,
-  toChangeResult
+  toChangeResult,
+  toPreconditionDigestInput
 } from './changes/change-log.ts'
 import { invertItemChanges, type ListContent } from './changes/diff.ts'
 import { type LockedList, listWriter, placeholderFirstList, toListContent } from './changes/list-writer.ts'
@@ -69,7 +69,7 @@ export function createListService({ lists, changes, history, members }: ListStor
       kind,
       list.id,
       JSON.stringify(getSettings(0)),
-      ...preconditionDigestParts(precondition)
+      ...toPreconditionDigestInput(precondition)
     )
     const outcome = await changes.applyToList<FirstListRejection | StaleList>(
       db,
@@ -211,7 +211,7 @@ export function createListService({ lists, changes, history, members }: ListStor
         key,
         'drop',
         list.id,
-        ...preconditionDigestParts(precondition)
+        ...toPreconditionDigestInput(precondition)
       )
       const outcome = await changes.applyToList<FirstListRejection | StaleList>(
         db,

@@ -11,7 +11,10 @@ import { memberQueries } from './sharing/queries.ts'
 import { shopOrderQueries } from './shops/queries.ts'
 import { suggestionQueries } from './suggestions/queries.ts'
 
-/** Collects the queries on lists and their contents. @param historyLimitBytes how much history an account may write in a day */
+/**
+ * Collects the queries on lists and their contents.
+ * @param historyLimitBytes how much history an account may write in a day
+ */
 export const createListQueries = (historyLimitBytes: number) => ({
   items: itemQueries(),
   search: searchQueries,

@@ -36,7 +36,10 @@ export function createDatabase(dialect: Dialect, limits: Config['limits'], event
     dialect,
     readSchemaVersion: createSchemaStatusReader(dialect),
 
-    /** Creates a database session that times out after `timeoutMs`, by default a request's deadline. @see DbSession */
+    /**
+     * Creates a database session that times out after `timeoutMs`, by default a request's deadline.
+     * @see DbSession
+     */
     createSession: (timeoutMs: number = limits.requestMs, requestId?: string, writableWithinMs?: number): DbSession =>
       new DbSession(dialect, events, timeoutMs, requestId, undefined, writableWithinMs),
 

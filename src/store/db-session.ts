@@ -132,7 +132,10 @@ export class DbSession extends Db implements QueryContext {
     }
   }
 
-  /** Runs an operation in a database transaction, without retrying it. @see Dialect.transaction */
+  /**
+   * Runs an operation in a database transaction, without retrying it.
+   * @see Dialect.transaction
+   */
   transaction<R>(operation: (tx: Db) => Promise<R>): Promise<R> {
     return this.#abortable(() =>
       this.#dialect.transaction(this, run => operation(new Transaction(this.#dialect.flavor, run)))
@@ -153,7 +156,10 @@ export class DbSession extends Db implements QueryContext {
     }
   }
 
-  /** Checks that the database responds now, and returns the responding node and its role. @see Dialect.ping */
+  /**
+   * Checks that the database responds now, and returns the responding node and its role.
+   * @see Dialect.ping
+   */
   ping(timeoutMs: number): Promise<{ node: string; role: string }> {
     return this.#abortable(() => this.#dialect.ping(this, timeoutMs))
   }

@@ -111,7 +111,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
         'alter table clientes add unique index by_email (email)',
         'create table other (email varchar(255), foreign key (email) references clientes (email))'
       ],
-      message: /by_email.*refers/
+      message: /by_email.*drop whatever depends on it/
     }
   ],
   postgres: [
@@ -205,7 +205,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
         'alter table clientes add constraint by_email unique (email)',
         'create table other (email varchar(255) references clientes (email))'
       ],
-      message: /by_email.*refers/
+      message: /by_email.*drop whatever depends on it/
     }
   ]
 }
@@ -228,7 +228,7 @@ forEachEngine(
       })
     }
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine(
@@ -252,5 +252,5 @@ forEachEngine(
       assert.equal(status.code, 0, status.stderr)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

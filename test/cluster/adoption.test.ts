@@ -210,5 +210,5 @@ forEachEngine(
       await new Client(t, server).login({ email: 'lia@example.org', password })
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )

@@ -279,7 +279,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.match(reply.text, /Cerejas/)
       })
     },
-    ['mariadb', 'postgres']
+    { only: ['mariadb', 'postgres'] }
   )
 
   forEachEngine(
@@ -302,7 +302,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         await waitForRoundRobin(balancer)
       })
     },
-    ['sqlite']
+    { only: ['sqlite'] }
   )
 
   forEachEngine(
@@ -351,6 +351,6 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.ok((await page).interim.length > 0, database.engine)
       })
     },
-    ['mariadb', 'postgres']
+    { only: ['mariadb', 'postgres'] }
   )
 })

@@ -60,7 +60,7 @@ forEachEngine(
       await assertTextRoundTrips(t, database, env)
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )
 
 forEachEngine(
@@ -87,7 +87,7 @@ forEachEngine(
       assert.equal(await countCached(), before + 1)
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )
 
 forEachEngine(
@@ -125,5 +125,5 @@ forEachEngine(
       assert.equal((await client.items()).length, 7)
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )

@@ -131,7 +131,7 @@ forEachEngine(
       assert.notEqual(server.process.signalCode, 'SIGKILL', 'the server exited without being killed')
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
@@ -192,6 +192,6 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         }
       })
     },
-    ['mariadb']
+    { only: ['mariadb'] }
   )
 })

@@ -71,7 +71,7 @@ forEachEngine(
       assert.equal(String(rows), expected)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine(
@@ -92,5 +92,5 @@ forEachEngine(
       })
     })
   },
-  ['postgres']
+  { only: ['postgres'] }
 )

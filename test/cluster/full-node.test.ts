@@ -108,7 +108,7 @@ forEachEngine(
       assert.equal((await request(`${server.url}/health/ready`)).status, 200)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 /**
@@ -158,7 +158,7 @@ forEachEngine(
       })
     }
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 describe('classification of storage errors', () => {

@@ -82,82 +82,90 @@ async function startSite(t: Scope) {
   }
 }
 
-forEachEngine('while its database is slow, a web server', () => {
-  test('sends 102 repeatedly to a trusted balancer that requests it', async t => {
-    const { server, cookie, duringOutage } = await startSite(t)
-    const send = () => startRequest(`${server.url}/carrinho/`, { ...interimHeader, cookie }).response
-    const { status, interim } = await duringOutage(4, send)
-    assert.equal(status, 200)
-    assert.ok(interim.length >= 3 && interim.every(code => code === 102), `interim responses: ${interim}`)
-  })
+forEachEngine(
+  'while its database is slow, a web server',
+  () => {
+    test('sends 102 repeatedly to a trusted balancer that requests it', async t => {
+      const { server, cookie, duringOutage } = await startSite(t)
+      const send = () => startRequest(`${server.url}/carrinho/`, { ...interimHeader, cookie }).response
+      const { status, interim } = await duringOutage(4, send)
+      assert.equal(status, 200)
+      assert.ok(interim.length >= 3 && interim.every(code => code === 102), `interim responses: ${interim}`)
+    })
 
-  test('sends no 102 unless it is requested, because some balancers mistake it for the final response', async t => {
-    const { server, cookie, duringOutage } = await startSite(t)
-    const headerSets: Record<string, string>[] = [
-      { accept: 'text/html', 'sec-fetch-mode': 'navigate' },
-      { 'x-carrinho-interim': '' }
-    ]
-    for (const headers of headerSets) {
-      const send = () => startRequest(`${server.url}/carrinho/`, { ...headers, cookie }).response
-      assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] }, JSON.stringify(headers))
-    }
-  })
+    test('sends no 102 unless it is requested, because some balancers mistake it for the final response', async t => {
+      const { server, cookie, duringOutage } = await startSite(t)
+      const headerSets: Record<string, string>[] = [
+        { accept: 'text/html', 'sec-fetch-mode': 'navigate' },
+        { 'x-carrinho-interim': '' }
+      ]
+      for (const headers of headerSets) {
+        const send = () => startRequest(`${server.url}/carrinho/`, { ...headers, cookie }).response
+        assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] }, JSON.stringify(headers))
+      }
+    })
 
-  test('sends no 102 to a client that is not a trusted balancer', async t => {
-    const { env, cookie, duringOutage } = await startSite(t)
-    const distrusting = await startServer(t, { ...env, TRUST_PROXY: '192.0.2.1' })
-    const send = () => startRequest(`${distrusting.url}/carrinho/`, { ...interimHeader, cookie }).response
-    assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] })
-  })
-}, ['mariadb'])
+    test('sends no 102 to a client that is not a trusted balancer', async t => {
+      const { env, cookie, duringOutage } = await startSite(t)
+      const distrusting = await startServer(t, { ...env, TRUST_PROXY: '192.0.2.1' })
+      const send = () => startRequest(`${distrusting.url}/carrinho/`, { ...interimHeader, cookie }).response
+      assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] })
+    })
+  },
+  { only: ['mariadb'] }
+)
 
 describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaproxy() ?? false }, () => {
-  forEachEngine('a web server', () => {
-    const balancer = (servers: TestServer[]) =>
-      webBalancerConfig(servers, {
-        isChecked: false,
-        defaults: [
-          `timeout server ${SERVER_TIMEOUT_MS}ms`,
-          'retry-on conn-failure empty-response response-timeout',
-          'option http-buffer-request'
-        ],
-        frontend: ['http-request set-header X-Carrinho-Interim 102']
+  forEachEngine(
+    'a web server',
+    () => {
+      const balancer = (servers: TestServer[]) =>
+        webBalancerConfig(servers, {
+          isChecked: false,
+          defaults: [
+            `timeout server ${SERVER_TIMEOUT_MS}ms`,
+            'retry-on conn-failure empty-response response-timeout',
+            'option http-buffer-request'
+          ],
+          frontend: ['http-request set-header X-Carrinho-Interim 102']
+        })
+
+      test("does not hit the balancer's timeout while it waits for its database", async t => {
+        const { server, client, duringOutage } = await startSite(t)
+        client.moveTo(await startHaproxy(t, balancer([server])))
+        const longerThanTimeout = SERVER_TIMEOUT_MS / INTERIM_INTERVAL_MS + 2
+        assert.equal((await duringOutage(longerThanTimeout, () => client.get('/carrinho/'))).status, 200)
       })
 
-    test("does not hit the balancer's timeout while it waits for its database", async t => {
-      const { server, client, duringOutage } = await startSite(t)
-      client.moveTo(await startHaproxy(t, balancer([server])))
-      const longerThanTimeout = SERVER_TIMEOUT_MS / INTERIM_INTERVAL_MS + 2
-      assert.equal((await duringOutage(longerThanTimeout, () => client.get('/carrinho/'))).status, 200)
-    })
+      test('sends no interim response to an HTTP/1.0 client while it waits for its database', async t => {
+        const { server, cookie, duringOutage } = await startSite(t)
+        const front = await startHaproxy(t, balancer([server]))
+        assert.match(await duringOutage(2, () => getWithHttp10(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
+      })
 
-    test('sends no interim response to an HTTP/1.0 client while it waits for its database', async t => {
-      const { server, cookie, duringOutage } = await startSite(t)
-      const front = await startHaproxy(t, balancer([server]))
-      assert.match(await duringOutage(2, () => getWithHttp10(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
-    })
-
-    test('times out when frozen, and the write is applied once by the other server', async t => {
-      const { env } = await createTestDatabase(t, 'mariadb')
-      const servers = await Promise.all([startServer(t, env), startServer(t, env)])
-      const front = await startHaproxy(t, balancer(servers))
-      await waitForRoundRobin(front)
-      const client = await signedIn(t, front)
-      const [frozen, other] = servers as [TestServer, TestServer]
-      frozen.process.kill('SIGSTOP')
-      t.after(() => frozen.process.kill('SIGCONT'))
-      const durationsMs: number[] = []
-      for (let n = 0; n < 4; n++) {
-        const startedAt = performance.now()
-        const reply = await client.addItem({ tipo: `item ${n}` })
-        durationsMs.push(performance.now() - startedAt)
-        assert.equal(reply.status, 303)
-        assert.equal(reply.headers['x-served-by'], other.name)
-      }
-      frozen.process.kill('SIGCONT')
-      await eventually(async () => assert.equal((await request(`${frozen.url}/health/live`)).status, 200))
-      assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['item 0', 'item 1', 'item 2', 'item 3'])
-      assert.ok(Math.max(...durationsMs) > SERVER_TIMEOUT_MS / 2, 'the frozen server was tried first at least once')
-    })
-  }, ['mariadb'])
+      test('times out when frozen, and the write is applied once by the other server', async t => {
+        const { env } = await createTestDatabase(t, 'mariadb')
+        const servers = await Promise.all([startServer(t, env), startServer(t, env)])
+        const front = await startHaproxy(t, balancer(servers))
+        await waitForRoundRobin(front)
+        const client = await signedIn(t, front)
+        const [frozen, other] = servers as [TestServer, TestServer]
+        frozen.process.kill('SIGSTOP')
+        t.after(() => frozen.process.kill('SIGCONT'))
+        const durationsMs: number[] = []
+        for (let n = 0; n < 4; n++) {
+          const startedAt = performance.now()
+          const reply = await client.addItem({ tipo: `item ${n}` })
+          durationsMs.push(performance.now() - startedAt)
+          assert.equal(reply.status, 303)
+          assert.equal(reply.headers['x-served-by'], other.name)
+        }
+        frozen.process.kill('SIGCONT')
+        await eventually(async () => assert.equal((await request(`${frozen.url}/health/live`)).status, 200))
+        assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['item 0', 'item 1', 'item 2', 'item 3'])
+        assert.ok(Math.max(...durationsMs) > SERVER_TIMEOUT_MS / 2, 'the frozen server was tried first at least once')
+      })
+    },
+    { only: ['mariadb'] }
+  )
 })

@@ -95,5 +95,5 @@ forEachEngine(
       }
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

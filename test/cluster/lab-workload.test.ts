@@ -95,5 +95,5 @@ forEachEngine(
       assert.ok(Number.isFinite(median(ms)))
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

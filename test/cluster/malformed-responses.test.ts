@@ -80,5 +80,5 @@ forEachEngine(
       assert.ok(!server.logs.some(line => line.includes('"level":60')), 'nothing fatal in the log')
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -60,7 +60,7 @@ forEachEngine(
       assert.ok(!`${unreachable.stdout}${unreachable.stderr}`.includes(password))
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine(
@@ -76,7 +76,7 @@ forEachEngine(
       assert.match(stderr, /^waiting for another migration/)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 /**

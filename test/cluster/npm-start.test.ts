@@ -113,7 +113,7 @@ forEachEngine(
       })
     }
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 const hasBash = spawnSync('bash', ['--version']).status === 0

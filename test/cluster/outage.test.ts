@@ -212,7 +212,7 @@ forEachEngine(
       }
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine(
@@ -244,5 +244,5 @@ forEachEngine(
       )
     })
   },
-  ['postgres']
+  { only: ['postgres'] }
 )

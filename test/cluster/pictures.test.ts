@@ -282,7 +282,7 @@ forEachEngine(
       assert.match((await runCli(['status'], database.env)).stdout, /pictures: no server has FILES_DIR set/)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 describe('FILES_DIR', () => {

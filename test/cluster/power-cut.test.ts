@@ -28,64 +28,70 @@ const READER_SCRIPT = `
 const runNode = (script: string, args: string[], env: Record<string, string> = {}) =>
   promisify(execFile)(process.execPath, ['-e', script, ...args], { env: { ...process.env, ...env } })
 
-forEachEngine('a power cut during writes', () => {
-  test('the simulated disk loses writes that were not flushed', async t => {
-    const { createDisk, watch } = createPowerCutSimulator(t)
-    const rowCounts: Record<string, string> = {}
-    for (const mode of ['off', 'full']) {
-      const disk = createDisk()
-      const { flushedDir, env } = watch(disk)
-      await assert.rejects(runNode(WRITER_SCRIPT, [join(disk, 'rows.db'), mode], env), { signal: 'SIGKILL' })
-      assert.ok(existsSync(join(flushedDir, 'rows.db')))
-      rowCounts[mode] = (await runNode(READER_SCRIPT, [join(flushedDir, 'rows.db')])).stdout.trim()
-      assert.equal(
-        (await runNode(READER_SCRIPT, [join(disk, 'rows.db')])).stdout.trim(),
-        '10',
-        'a kill without a power cut loses no row'
-      )
-    }
-    assert.deepEqual(rowCounts, { off: '0', full: '10' })
-  })
+forEachEngine(
+  'a power cut during writes',
+  () => {
+    test('the simulated disk loses writes that were not flushed', async t => {
+      const { createDisk, watch } = createPowerCutSimulator(t)
+      const rowCounts: Record<string, string> = {}
+      for (const mode of ['off', 'full']) {
+        const disk = createDisk()
+        const { flushedDir, env } = watch(disk)
+        await assert.rejects(runNode(WRITER_SCRIPT, [join(disk, 'rows.db'), mode], env), { signal: 'SIGKILL' })
+        assert.ok(existsSync(join(flushedDir, 'rows.db')))
+        rowCounts[mode] = (await runNode(READER_SCRIPT, [join(flushedDir, 'rows.db')])).stdout.trim()
+        assert.equal(
+          (await runNode(READER_SCRIPT, [join(disk, 'rows.db')])).stdout.trim(),
+          '10',
+          'a kill without a power cut loses no row'
+        )
+      }
+      assert.deepEqual(rowCounts, { off: '0', full: '10' })
+    })
 
-  test('loses no acknowledged write, in 5 rounds', async t => {
-    const { createDisk, watch } = createPowerCutSimulator(t)
-    const secret = { SESSION_SECRET: randomBytes(24).toString('base64url') }
-    let disk = createDisk()
-    let { flushedDir, env } = watch(disk)
-    let server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
-    const client = await signedIn(t, server)
-    const acknowledged: string[] = []
-    for (let round = 1; round <= 5; round++) {
-      let isOff = false
-      const writers = [1, 2, 3].map(async writer => {
-        for (let n = 1; !isOff; n++) {
-          const tipo = `round ${round} writer ${writer} item ${n}`
-          const item = legacyAddForm(client, { tipo, quantidade: 1 })
-          const form = { ...item, operation: randomBytes(16).toString('base64url') }
-          const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' }).catch(() => undefined)
-          if (reply === undefined) return
-          assert.equal(reply.status, 201, reply.text)
-          acknowledged.push(tipo)
-          if (acknowledged.length === round * 20) {
-            isOff = true
-            await server.kill()
+    test('loses no acknowledged write, in 5 rounds', async t => {
+      const { createDisk, watch } = createPowerCutSimulator(t)
+      const secret = { SESSION_SECRET: randomBytes(24).toString('base64url') }
+      let disk = createDisk()
+      let { flushedDir, env } = watch(disk)
+      let server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
+      const client = await signedIn(t, server)
+      const acknowledged: string[] = []
+      for (let round = 1; round <= 5; round++) {
+        let isOff = false
+        const writers = [1, 2, 3].map(async writer => {
+          for (let n = 1; !isOff; n++) {
+            const tipo = `round ${round} writer ${writer} item ${n}`
+            const item = legacyAddForm(client, { tipo, quantidade: 1 })
+            const form = { ...item, operation: randomBytes(16).toString('base64url') }
+            const reply = await client
+              .postRaw('/carrinho/', form, { accept: 'application/json' })
+              .catch(() => undefined)
+            if (reply === undefined) return
+            assert.equal(reply.status, 201, reply.text)
+            acknowledged.push(tipo)
+            if (acknowledged.length === round * 20) {
+              isOff = true
+              await server.kill()
+            }
           }
-        }
-      })
-      await Promise.all(writers)
-      disk = flushedDir
-      ;({ flushedDir, env } = watch(disk))
-      server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
-      client.moveTo(server)
-      const items = await client.items()
-      const names = items.map(({ tipo }) => tipo)
-      assert.deepEqual(
-        acknowledged.filter(name => !names.includes(name)),
-        [],
-        'acknowledged items were lost'
-      )
-      assertAddedOnce(items, 1)
-    }
-    assert.ok(acknowledged.length >= 100)
-  })
-}, ['sqlite'])
+        })
+        await Promise.all(writers)
+        disk = flushedDir
+        ;({ flushedDir, env } = watch(disk))
+        server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
+        client.moveTo(server)
+        const items = await client.items()
+        const names = items.map(({ tipo }) => tipo)
+        assert.deepEqual(
+          acknowledged.filter(name => !names.includes(name)),
+          [],
+          'acknowledged items were lost'
+        )
+        assertAddedOnce(items, 1)
+      }
+      assert.ok(acknowledged.length >= 100)
+    })
+  },
+  { only: ['sqlite'] }
+)

@@ -224,7 +224,7 @@ forEachEngine(
       })
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 /** Starts a streaming standby of `primary` and returns its URL. */
@@ -279,7 +279,7 @@ forEachEngine(
       await assertWritesRecover(server, first.client, form)
     })
   },
-  ['postgres']
+  { only: ['postgres'] }
 )
 
 describe('the embedded database', () => {

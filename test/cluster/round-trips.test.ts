@@ -103,7 +103,7 @@ forEachEngine(
       assert.equal(await minRoundTrips(() => client.get('/carrinho/')), 0)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine('GET requests', engine => {

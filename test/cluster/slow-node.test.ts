@@ -129,5 +129,5 @@ forEachEngine(
       assert.match(stdout, /^accounts: 0$/m)
     })
   },
-  ['postgres']
+  { only: ['postgres'] }
 )

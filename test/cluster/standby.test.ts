@@ -85,5 +85,5 @@ forEachEngine(
       assert.match((await request(`${server.url}/servidor`)).text, /standby/)
     })
   },
-  ['postgres']
+  { only: ['postgres'] }
 )

@@ -22,5 +22,5 @@ forEachEngine(
       assert.deepEqual(names.sort(), ['Alho', 'Figos', 'Leite', 'Sal'])
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

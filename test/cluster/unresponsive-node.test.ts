@@ -152,7 +152,7 @@ listen database
         assert.ok(isUndisturbed, (await readRetryMetrics()).join('\n'))
       })
     },
-    ['mariadb']
+    { only: ['mariadb'] }
   )
 })
 
@@ -172,5 +172,5 @@ forEachEngine(
       t.diagnostic(`the longest pause was ${Math.round(longestMs)} ms`)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

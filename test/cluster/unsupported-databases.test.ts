@@ -33,7 +33,7 @@ forEachEngine(
       })
     }
   },
-  ['postgres']
+  { only: ['postgres'] }
 )
 
 /** Asserts that serve, migrate and status report `message`, without the driver's own error text. */
@@ -86,7 +86,7 @@ forEachEngine(
       })
     }
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )
 
 forEachEngine(
@@ -107,7 +107,7 @@ forEachEngine(
       })
     }
   },
-  ['postgres']
+  { only: ['postgres'] }
 )
 
 forEachEngine(
@@ -139,5 +139,5 @@ forEachEngine(
       })
     }
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -45,20 +45,22 @@ export const skipWithoutProxy = (name: string) => skipWithoutVariable(`CARRINHO_
 /** `npm test` uses only SQLite: code that relies on the store's contract behaves the same on every engine. */
 const skippedInQuickRun = isQuickRun ? ENGINE_NAMES.slice(1) : []
 
+interface EngineSuiteOptions {
+  /** The engines that the suite applies to; all by default. */
+  only?: Engine[]
+  /** Runs the suite on every engine in `npm test` too, which otherwise uses only SQLite. */
+  alsoInQuickRun?: boolean
+}
+
 /** Defines one suite per database engine. An unavailable engine's suite is skipped with the reason. */
 export function forEachEngine(
   title: string,
   suite: (engine: Engine) => void,
-  only: Engine[] = ENGINE_NAMES,
-  skipped: Engine[] = skippedInQuickRun
+  { only = ENGINE_NAMES, alsoInQuickRun = false }: EngineSuiteOptions = {}
 ): void {
   for (const { engine, skip } of engines) {
     if (!only.includes(engine)) continue
-    const reason = skipped.includes(engine) ? 'only with npm run test:all' : skip
+    const reason = skippedInQuickRun.includes(engine) && !alsoInQuickRun ? 'only with npm run test:all' : skip
     describe(`${title} (${engine})`, { skip: reason ?? false }, () => suite(engine))
   }
 }
-
-/** Like `forEachEngine`, but uses every engine in `npm test` too. For tests of the store's contract. */
-export const forEveryEngine = (title: string, suite: (engine: Engine) => void): void =>
-  forEachEngine(title, suite, ENGINE_NAMES, [])

@@ -405,7 +405,7 @@ forEachEngine(
       assert.deepEqual(after, zeroCounts(after))
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 /** Begins a transaction on a separate connection, runs `firstStatement` and leaves the transaction open. */

@@ -351,5 +351,5 @@ forEachEngine(
       assert.ok([403, 404].includes(response.status), `status ${response.status}`)
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

@@ -167,7 +167,7 @@ forEachEngine(
       assert.deepEqual(replay.json(), first.json())
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 /**

@@ -188,7 +188,7 @@ forEachEngine(
       assertProblem(await apiClient.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine(
@@ -231,7 +231,7 @@ forEachEngine(
       }
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 /** Locks all list rows in a separate transaction, so that writes wait while reads continue. */

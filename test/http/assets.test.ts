@@ -151,5 +151,5 @@ forEachEngine(
       assert.equal(knownAsset.headers['cache-control'], 'no-store')
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

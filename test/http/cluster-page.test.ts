@@ -137,5 +137,5 @@ forEachEngine(
       assert.equal((await client.getJson('/cluster')).status, 503)
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )

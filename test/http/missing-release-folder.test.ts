@@ -91,5 +91,5 @@ forEachEngine(
       }
     }
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

@@ -299,5 +299,5 @@ forEachEngine(
       assert.equal(response.headers['x-served-by'], site.server.name)
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

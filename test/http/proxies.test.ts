@@ -283,5 +283,5 @@ backend web
         body: new URLSearchParams({ ...item, csrf_token: client.csrf() ?? '' }).toString()
       })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

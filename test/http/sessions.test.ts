@@ -211,5 +211,5 @@ forEachEngine(
       assert.equal(await client.isSignedIn(), false)
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

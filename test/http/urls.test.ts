@@ -56,5 +56,5 @@ forEachEngine(
       )
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

@@ -199,7 +199,7 @@ forEachEngine(
       assert.deepEqual(Object.keys(getOperation?.responses['200']?.content ?? {}), ['image/jpeg'])
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 forEachEngine(
@@ -221,5 +221,5 @@ forEachEngine(
       assert.equal(await status, 201)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -171,5 +171,5 @@ forEachEngine(
       }
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

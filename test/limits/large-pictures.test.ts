@@ -63,5 +63,5 @@ forEachEngine(
       )
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

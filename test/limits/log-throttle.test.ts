@@ -141,5 +141,5 @@ forEachEngine(
       assert.equal(countEvents(findLogLines(server, '404')), 20)
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )

@@ -68,7 +68,7 @@ forEachEngine(
       })
     }
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 forEachEngine(
@@ -206,7 +206,7 @@ forEachEngine(
       assert.match(reply.text, /até 500 fotografias/)
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 /** Builds a tiny PNG whose header declares a million by a million pixels. */

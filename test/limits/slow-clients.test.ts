@@ -126,7 +126,7 @@ forEachEngine(
       })
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 forEachEngine(
@@ -152,5 +152,5 @@ forEachEngine(
       }
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

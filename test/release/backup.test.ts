@@ -209,5 +209,5 @@ forEachEngine(
       assert.deepEqual(readdirSync(folder), [])
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -139,7 +139,7 @@ forEachEngine(
       assert.deepEqual(server.logs, [])
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 forEachEngine(
@@ -158,7 +158,7 @@ forEachEngine(
       assert.ok(!`${unreachable.stdout}${unreachable.stderr}`.includes(url.password))
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )
 
 forEachEngine(
@@ -179,7 +179,7 @@ forEachEngine(
       assert.equal((await runCli(['healthcheck'], local)).code, 1)
     })
   },
-  ['sqlite']
+  { only: ['sqlite'] }
 )
 
 test('user add rejects an invalid e-mail address or password without a stack trace', async t => {

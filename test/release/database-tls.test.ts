@@ -155,5 +155,5 @@ forEachEngine(
       }
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -168,5 +168,5 @@ forEachEngine(
       return { apiClient, path: `/lists/first/items/${id}` }
     }
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )

@@ -89,5 +89,5 @@ forEachEngine(
       assert.equal(child.exitCode, null, logs.join(''))
     })
   },
-  ['sqlite', 'mariadb']
+  { only: ['sqlite', 'mariadb'] }
 )

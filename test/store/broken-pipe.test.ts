@@ -25,5 +25,5 @@ forEachEngine(
       assert.deepEqual(rows, [[1]])
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

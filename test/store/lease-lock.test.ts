@@ -89,7 +89,7 @@ forEachEngine(
       await waiting
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )
 
 test('waiting for the migration lease lock times out after ten minutes', async () => {

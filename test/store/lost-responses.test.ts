@@ -95,5 +95,5 @@ forEachEngine(
       assert.ok(retried.length >= count)
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -41,5 +41,5 @@ forEachEngine(
       assert.deepEqual(retried, ['26000'])
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

@@ -45,5 +45,5 @@ forEachEngine(
       }
     })
   },
-  ['mariadb', 'postgres']
+  { only: ['mariadb', 'postgres'] }
 )

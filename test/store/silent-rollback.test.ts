@@ -40,5 +40,5 @@ forEachEngine(
       assert.deepEqual(prepared, [])
     })
   },
-  ['mariadb']
+  { only: ['mariadb'] }
 )

@@ -10,7 +10,10 @@ export interface Account {
 /** Evidence, stored in a cookie, that a browser has logged in to an account before. */
 export interface DeviceToken {
   accountId: number
-  /** Identifies the password that the browser logged in with. @see getPasswordFingerprint */
+  /**
+   * Identifies the password that the browser logged in with.
+   * @see getPasswordFingerprint
+   */
   passwordFingerprint: string
   /** A random id under which this browser's failed logins are counted. */
   nonce: string

@@ -4,7 +4,10 @@ import { getAccount } from '../auth/require-login.ts'
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The handler reads a list's history, so its concurrency is limited per account. @see queueHistoryRead */
+    /**
+     * The handler reads a list's history, so its concurrency is limited per account.
+     * @see queueHistoryRead
+     */
     readsHistory?: true
   }
 }

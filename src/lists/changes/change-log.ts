@@ -91,7 +91,7 @@ export const isStale = ({ ifVersions }: Precondition, version: number): boolean 
   ifVersions !== undefined && !ifVersions.includes(version)
 
 /** Returns the precondition's versions as digest input for `createChangeRequest`; empty if any version is accepted. */
-export const preconditionDigestParts = ({ ifVersions }: Precondition): string[] =>
+export const toPreconditionDigestInput = ({ ifVersions }: Precondition): string[] =>
   ifVersions === undefined ? [] : [ifVersions.join()]
 
 /**

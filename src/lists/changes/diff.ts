@@ -25,8 +25,8 @@ export interface ChangeDetail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
   /**
-   * A change of a member's role; null means not a member. The name is filled in on reading. @see
-   * historyQueries.fillMemberNames
+   * A change of a member's role; null means not a member. The name is filled in on reading.
+   * @see historyQueries.fillMemberNames
    */
   member?: { id: number; name: string; before: ListRole | null; after: ListRole | null }
   /**

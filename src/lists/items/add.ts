@@ -23,8 +23,8 @@ export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'
     /** Adds the item already ticked. */
     done?: boolean
     /**
-     * The line as the user entered it. The whole line may turn out to be a known item name. @see
-     * createKnownNameResolver
+     * The line as the user entered it. The whole line may turn out to be a known item name.
+     * @see createKnownNameResolver
      */
     written?: string
   }

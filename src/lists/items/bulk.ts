@@ -8,8 +8,8 @@ import {
   type DigestVerb,
   isStale,
   type Precondition,
-  preconditionDigestParts,
-  toChangeResult
+  toChangeResult,
+  toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { type ChangeDetail, filterFoundRefs, filterMissingRefs, type ItemChange } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
@@ -66,7 +66,7 @@ export function bulkItemOperations({ changes }: ListStore) {
         verb,
         list.id,
         refs.join(),
-        preconditionDigestParts(precondition).join()
+        toPreconditionDigestInput(precondition).join()
       )
       const outcome = await changes.applyToList<ItemsNotFound | StaleItem>(
         db,

@@ -11,8 +11,8 @@ import {
   type DigestVerb,
   isStale,
   type Precondition,
-  preconditionDigestParts,
-  toChangeResult
+  toChangeResult,
+  toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { diffItemContent, type EditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
@@ -116,7 +116,7 @@ export function singleItemOperations({ items, changes }: ListStore) {
         'edit',
         list.id,
         ref,
-        preconditionDigestParts(precondition).join(),
+        toPreconditionDigestInput(precondition).join(),
         JSON.stringify(fields)
       )
       const outcome = await changeItem<OutOfBounds | ConflictRejection>(

@@ -12,9 +12,9 @@ import {
   createChangeRequest,
   isStale,
   type Precondition,
-  preconditionDigestParts,
   type RecordedChange,
-  toChangeResult
+  toChangeResult,
+  toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { getChangedItemId } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
@@ -99,7 +99,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
           list.id,
           ref,
           uploadHash,
-          ...preconditionDigestParts(precondition)
+          ...toPreconditionDigestInput(precondition)
         )
       const earlier =
         key === undefined
@@ -161,7 +161,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
         list.id,
         ref,
         hash,
-        ...preconditionDigestParts(precondition)
+        ...toPreconditionDigestInput(precondition)
       )
       const outcome = await changePictures(db, changeRequest, list, ref, precondition, async (_tx, _list, current) => {
         if (current.includes(hash)) return current.filter(other => other !== hash)

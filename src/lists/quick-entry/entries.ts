@@ -49,8 +49,8 @@ export type QuickEntryResult =
       /** Text that belongs to no item, such as chat senders, list titles and column headers. */
       ignored: string[]
       /**
-       * Each entry's text without shop and list markers, which as a whole may be a known name. @see
-       * findNumberedNameReadings
+       * Each entry's text without shop and list markers, which as a whole may be a known name.
+       * @see findNumberedNameReadings
        */
       texts: string[]
       /** The other interpretation of a single line: as several items, or as one. */

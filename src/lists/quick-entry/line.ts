@@ -11,7 +11,7 @@ import { QUANTITY_SCALE } from '../items/quantity.ts'
 import { joinShops, splitShops } from '../shops/shop-names.ts'
 import { parseNameAndAmount } from './amount.ts'
 import { ONLY_CHECK_MARKS, ONLY_LIST_MARKERS, stripEmphasis, stripListMarkers, stripNumbering } from './marks.ts'
-import { type LineParts, splitIntoItems } from './multi-item.ts'
+import { type LineSegments, splitIntoItems } from './multi-item.ts'
 import { extractLeadingShops, type KnownShops, normalizeShopMentions, splitItemAndShops } from './shops.ts'
 import { PREPOSITIONS, SHOPPING_VERBS } from './words.ts'
 
@@ -136,7 +136,7 @@ export function parseItemLine(
   return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
 }
 
-type MultiItemLine = Omit<LineParts, 'parts'> & { items: ParsedItem[] }
+type MultiItemLine = Omit<LineSegments, 'parts'> & { items: ParsedItem[] }
 
 export const NOT_MULTI_ITEM: MultiItemLine = { items: [], isCertain: false, mayBeOne: true }
 

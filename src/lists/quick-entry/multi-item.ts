@@ -82,7 +82,7 @@ const isShort = (part: string): boolean => {
   return !/^\d/.test(name) && words.length <= 2
 }
 
-export interface LineParts {
+export interface LineSegments {
   parts: string[]
   /** Set if the parts are certainly separate items. Otherwise the line is parsed as one item. */
   isCertain: boolean
@@ -97,7 +97,7 @@ export interface LineParts {
  * Splits a text into items at commas and a final "and", each with its own shops. A part that is not an item describes
  * the previous one. Returns no parts if the text does not start with an item.
  */
-export function splitIntoItems(text: string, knownShops: KnownShops): LineParts {
+export function splitIntoItems(text: string, knownShops: KnownShops): LineSegments {
   const segments = text
     .replace(/(\p{L}{3})\.$/u, '$1')
     .split(ITEM_SEPARATOR)

@@ -1,6 +1,6 @@
 import { foldText } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { createChangeRequest, isStale, type Precondition, preconditionDigestParts } from '../changes/change-log.ts'
+import { createChangeRequest, isStale, type Precondition, toPreconditionDigestInput } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
 import { buildShopOrdering, groupByShop, SHOP_LIST_KEY, type ShopOrdering, serializeShopOrder } from './groups.ts'
 import { canAddShopOrder, createShopOrderLearner } from './learning.ts'
@@ -207,7 +207,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         key,
         'shop order',
         shopKey,
-        preconditionDigestParts(precondition).join(),
+        toPreconditionDigestInput(precondition).join(),
         ...names
       )
       // An idempotency key that was used to change a list cannot set an order.

@@ -33,7 +33,10 @@ export function buildIdleTimeoutSql(ms: number, scope: 'session' | 'transaction'
 
 const SELECT_PATTERN = /^\s*select\b/i
 
-/** Opens a PostgreSQL connection. With `onPrimary`, pgpool sends its reads to the primary. @throws NoConnection */
+/**
+ * Opens a PostgreSQL connection. With `onPrimary`, pgpool sends its reads to the primary.
+ * @throws NoConnection
+ */
 export const connectPostgres = (
   database: ServerDatabaseConfig,
   limits: DatabaseLimits,
