@@ -1,7 +1,8 @@
-# The web server (target web) and the workload's client (target client), both on Node 24, which Debian 13 does not have:
-# it comes through the npm registry. The secret npm_ca is an extra certificate authority for networks that need one.
+# Images for the web server (target web) and the workload's client (target client). Both use Node 24, which Debian 13
+# lacks, so it is installed from the npm registry. The secret npm_ca is an extra CA certificate for networks that need
+# one.
 FROM debian:trixie-slim AS node
-# Debian's own npm would bring 360 packages; Corepack brings npm alone.
+# Debian's npm would install 360 packages; Corepack installs only npm.
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates nodejs node-corepack && rm -rf /var/lib/apt/lists/*
 RUN --mount=type=secret,id=npm_ca \
     if [ -s /run/secrets/npm_ca ]; then export npm_config_cafile=/run/secrets/npm_ca NODE_EXTRA_CA_CERTS=/run/secrets/npm_ca; fi; \
@@ -38,10 +39,13 @@ FROM runtime AS client
 RUN apt-get update && apt-get install -y --no-install-recommends tcpdump iproute2 iputils-ping && rm -rf /var/lib/apt/lists/*
 
 FROM runtime AS web
-# Without these settings and the flags below the server works, and grows: glibc keeps the 19 MB of a password hash once for each
-# thread that ever made one, and V8 lets its heap become several times what is in use. Large pages, as in small ones a hash takes longer.
-# V8 also comes to put what a page is made of where only a long collection takes it away again: a page would cost two thirds more.
-# And it shares the work of collections among threads, which for a heap this small costs more than the work.
+# The server works without these variables and the flags in CMD, but uses more memory and CPU:
+#  - MALLOC_*: glibc would retain the 19 MB of a password hash for every thread that has computed one.
+#  - hugetlb: hashing is slower with small memory pages.
+#  - --max-semi-space-size, --heap-growing-percent: V8 would let the heap grow to several times the memory in use.
+#  - --no-allocation-site-pretenuring: V8 would come to allocate a page's objects in the old generation, which only a
+#    major collection frees. A page would cost two thirds more.
+#  - --single-threaded-gc: for a heap this small, parallel collection costs more than it saves.
 ENV NODE_ENV=production MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=8388608 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 WORKDIR /app
 COPY --from=build /app/package.json ./
@@ -54,7 +58,7 @@ USER nobody
 EXPOSE 5000
 CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--no-allocation-site-pretenuring", "--single-threaded-gc", "dist/cli.js", "serve"]
 
-# The same as a later release, with migrations of its own: the lab rolls it out beside this one.
+# The same code as a later version with extra migrations, which the lab rolls out beside this one.
 FROM web AS web-next
 ARG NEXT_RELEASE=99.0.0
 COPY lab/next/migrations migrations
@@ -63,7 +67,7 @@ USER root
 RUN sed -i "s/^  \"version\": .*/  \"version\": \"$NEXT_RELEASE\",/" package.json && grep "\"version\": \"$NEXT_RELEASE\"" package.json
 USER nobody
 
-# Its web content on storage that all web servers share, instead of in the image: scenario 09.
+# Scenario 09: runs the release from the web servers' shared storage instead of from the image.
 FROM web AS web-shared
 USER root
 RUN apt-get update && apt-get install -y --no-install-recommends glusterfs-client libnfs-utils nfs-common procps && rm -rf /var/lib/apt/lists/*

@@ -1,14 +1,15 @@
-# The lab: the report's machines as containers. `docker compose up` starts the final architecture (scenario 04);
-# `docker compose --env-file lab/scenarios/NN.env up` another one. A scenario's file names the hosts that take part in
-# COMPOSE_PROFILES, each host being a profile, and the few numbers in which it differs. lab/README.md tells the rest.
+# The lab: the report's machines as containers. `docker compose up` starts the final architecture (scenario 04), and
+# `docker compose --env-file lab/scenarios/NN.env up` another scenario. Each host is a profile. A scenario's file lists
+# its hosts in COMPOSE_PROFILES, and the settings in which it differs. See lab/README.md.
 #
-# Hosts of one kind share one image, and one of them builds it: that one takes part wherever the others do. Compose labels an
-# image with the service that it was built for, so that each `build` would make one more, and leave the last without a name.
+# Hosts of one kind share an image. Only one service builds it, and that service is in every scenario that uses the
+# image. Compose labels an image with its service, so each further `build` would create another image and leave the
+# previous one untagged.
 name: ${LAB_NAME:-carrinho}
 
 x-host: &host
   restart: unless-stopped
-  # Reaps what the hosts' small supervisors leave behind.
+  # Reaps orphaned processes of the entrypoint scripts.
   init: true
   stop_grace_period: 20s
 
@@ -22,9 +23,9 @@ x-balancer: &balancer
   <<: *host
   image: carrinho-balancer
   pull_policy: never
-  # SYS_NICE: Keepalived goes before other programs, so that its adverts are on time.
+  # SYS_NICE lets Keepalived raise its priority, so that its adverts are on time.
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
-  # So that HAProxy can bind the virtual address before it is the one who holds it.
+  # Lets HAProxy bind the virtual IP before this host holds it.
   sysctls: [net.ipv4.ip_nonlocal_bind=1]
   volumes: [./lab/config:/etc/lab:ro]
   healthcheck:
@@ -38,9 +39,10 @@ x-web-balancer: &web-balancer
   WATCH: ${WATCH:-process}
   ROUTER_ID: 11
   VIRTUAL_IP: ${LAB_NET:-172.30.1}.200
-  # Its certificate is for this one, too.
+  # The balancer's certificate also covers this IP address.
   LAB_ADDRESS: ${LAB_ADDRESS:-127.0.0.1}
-  # Where the report's configuration listens: its own address in experiment 1, the virtual one from experiment 2 on.
+  # The address that the report's configuration binds: the host's own in experiment 1, the virtual IP from experiment 2
+  # on.
   BIND: ${LAB_NET:-172.30.1}.${SITE_OCTET:-200}
   BALANCE: ${BALANCE:-roundrobin}
   WEIGHT1: ${WEIGHT1:-1}
@@ -52,16 +54,16 @@ x-db-balancer: &db-balancer
   HAPROXY_CONFIG: ${DB_HAPROXY_CONFIG:-db.cfg}
   KEEPALIVED_CONFIG: ${DB_KEEPALIVED_CONFIG-lab.conf}
   WATCH: ${WATCH:-process}
-  # The report gives both pairs 11: DB_ROUTER_ID=11 shows what each then logs of the other's adverts.
+  # The report gives both pairs the id 11. Set DB_ROUTER_ID=11 to see what each then logs about the other's adverts.
   ROUTER_ID: ${DB_ROUTER_ID:-12}
   VIRTUAL_IP: ${LAB_NET:-172.30.1}.250
 
 x-web: &web
   <<: *host
-  # Another one while a release is rolled out: lab/faults/next-release.ts.
+  # lab/faults/next-release.ts changes the image during a rollout.
   image: ${WEB_IMAGE:-carrinho-web}
   pull_policy: never
-  # Where the web content is on shared storage (scenario 09) the server mounts it; elsewhere these give it nothing.
+  # Needed to mount the shared storage in scenario 09. The defaults grant nothing extra.
   cap_add: ["${WEB_CAPABILITY:-CHOWN}"]
   devices: ["${WEB_DEVICE:-/dev/null}"]
   security_opt: ["${WEB_SECURITY:-no-new-privileges:false}"]
@@ -69,30 +71,30 @@ x-web: &web
   healthcheck:
     <<: *health
     test: [CMD, node, /app/dist/cli.js, healthcheck, --ready]
-    # Each check starts a Node process; the balancers look far more often, at no such cost.
+    # Infrequent, because each check starts a Node process. The balancers' checks are cheap and far more frequent.
     interval: 10s
 
 x-app: &app
   DB_HOST: ${DB_SCHEME:-mysql}://carrinho:toor@${LAB_NET:-172.30.1}.${DB_OCTET:-250}:${DB_PORT:-3306}/carrinho
-  # A lab, not a product: everybody can read this file.
+  # The credentials in this file are public. Use them only in the lab.
   DB_POOL: ${DB_POOL:-10}
   DB_CONNECT_MS: ${DB_CONNECT_MS:-1000}
   SESSION_SECRET: ${SESSION_SECRET:-only-good-enough-for-the-lab}
   TRUST_PROXY: ${LAB_NET:-172.30.1}.0/24
-  # Browsers apply it to all ports of a name: after https://localhost:8443 they would refuse http://localhost:8080.
+  # Browsers apply HSTS to all ports of a host: after https://localhost:8443 they would refuse http://localhost:8080.
   HSTS: "off"
   LOG_LEVEL: ${LOG_LEVEL:-info}
-  # Whoever watches the balancers reloads a page, and reads at its end who answered.
+  # Shows the responding server at the bottom of each page, so that a reload demonstrates the balancing.
   SERVER_LINE: "on"
-  # All customers of a run, and of the runs after it, come from one address.
+  # The customers of all runs share one IP address.
   SIGNUP_LIMIT: 10000
   LOGIN_LIMIT: 10000
   # The workloads write much faster than a person, and a 429 would count as a failed request.
   WRITE_LIMIT: 1000000
   HISTORY_LIMIT_MB: 0
-  # off only to measure what stale reads would cost: scenario stale-reads.
+  # Only the stale-reads scenarios turn this off, to measure its benefit and cost.
   CAUSAL_READS: ${CAUSAL_READS:-on}
-  # Scenario 09: where a web server's shared storage comes from, and the folder of it for pictures.
+  # Scenario 09: the shared storage servers, and the folder for pictures.
   GLUSTER_NODES: &gluster-nodes ${LAB_NET:-172.30.1}.201 ${LAB_NET:-172.30.1}.202 ${LAB_NET:-172.30.1}.203
   NFS_SERVER: ${LAB_NET:-172.30.1}.204
   FILES_DIR: ${FILES_DIR:-}
@@ -101,7 +103,7 @@ x-mariadb: &mariadb
   <<: *host
   image: carrinho-mariadb
   pull_policy: never
-  # For the fault `mute`, which leads what the host sends astray.
+  # For the fault `mute`, which misroutes the host's packets to its peers.
   cap_add: [NET_ADMIN]
   healthcheck:
     <<: *health
@@ -123,7 +125,7 @@ x-postgres: &postgres
   <<: *host
   image: carrinho-postgres
   pull_policy: never
-  # For the faults `slow-database`, which leads new connections to a relay, and `mute`.
+  # For the faults `slow-database`, which redirects new connections to a relay, and `mute`.
   cap_add: [NET_ADMIN]
   healthcheck: { <<: *health, test: pg-ready }
 
@@ -131,7 +133,7 @@ x-pgpool: &pgpool
   <<: *host
   image: carrinho-pgpool
   pull_policy: never
-  # For whoever moves the address; SYS_NICE as for the balancers.
+  # For moving the virtual IP; SYS_NICE as for the balancers.
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
   volumes: [./lab/config:/etc/lab:ro]
   healthcheck: { <<: *health, test: pgpool-ready }
@@ -145,7 +147,7 @@ x-pg-nodes: &pg-nodes
 
 x-pgpool-nodes: &pgpool-nodes
   <<: *pg-nodes
-  # Empty: pgpool's own watchdog moves the address, as in the document.
+  # If empty, pgpool's watchdog moves the virtual IP, as in the document.
   KEEPALIVED_CONFIG: ${POOL_KEEPALIVED_CONFIG-lab.conf}
   ROUTER_ID: 13
   VIRTUAL_IP: ${LAB_NET:-172.30.1}.250
@@ -154,9 +156,9 @@ x-gluster: &gluster
   <<: *host
   image: carrinho-gluster
   pull_policy: never
-  # A brick keeps its own notes with each file, in attributes that only SYS_ADMIN may write.
+  # A brick stores metadata in extended attributes that only SYS_ADMIN may write.
   cap_add: [SYS_ADMIN]
-  # Bricks listen on ports from 49152 on, which an outgoing connection of this host could otherwise have taken.
+  # Bricks listen on ports from 49152 up, so keep outgoing connections out of that range.
   sysctls: [net.ipv4.ip_local_port_range=32768 49151]
   healthcheck: { <<: *health, test: gluster-ready }
 
@@ -197,7 +199,7 @@ services:
     environment: { <<: *app, SERVER_ROUTE: r2 }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.188" } }
 
-  # Brings the schema up to date, once per start; the web servers are not ready before.
+  # Migrates the schema, once per start. The web servers are not ready until it has finished.
   migrate:
     <<: *web
     image: carrinho-web
@@ -213,7 +215,7 @@ services:
       - for try in $$(seq 90); do node dist/cli.js migrate && exit 0; sleep 2; done; exit 1
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.12" } }
 
-  # The next release, to be rolled out beside this one: commands of its own, run by `compose run`.
+  # The next release, for rollouts beside this one. Its commands are run with `compose run`.
   next:
     <<: *web
     image: carrinho-web-next
@@ -226,7 +228,7 @@ services:
     command: [node, dist/cli.js, migrate]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.13" } }
 
-  # Writes the release to the storage that the web servers share, once per start: scenario 09.
+  # Scenario 09: writes the release to the web servers' shared storage, once per start.
   deploy:
     <<: *web
     image: carrinho-web-shared
@@ -287,7 +289,7 @@ services:
     volumes: [./lab/config:/etc/lab:ro, mariadb02:/var/lib/mysql]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.186" } }
 
-  # The third vote of a cluster of two: with it, a crash of either data node leaves a majority.
+  # The third vote in a cluster of two data nodes, so that a crash of either leaves a majority.
   arbitrator:
     <<: *mariadb
     profiles: [arbitrator]
@@ -385,7 +387,7 @@ services:
     volumes: [gluster03:/data]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.203" } }
 
-  # One server, and so a single point of failure: what the other document shares its web content with.
+  # The shared storage of the three Apache servers lab. One server, and so a single point of failure.
   nfs01:
     <<: *host
     profiles: [nfs01]
@@ -393,13 +395,13 @@ services:
     image: carrinho-nfs
     build: { context: lab/images, dockerfile: nfs/Dockerfile }
     pull_policy: never
-    # It serves files by their handles, as a kernel does.
+    # Needed to open files by handle, as a kernel NFS server does.
     cap_add: [SYS_ADMIN, DAC_READ_SEARCH]
     volumes: [./lab/config:/etc/lab:ro, nfs01:/export]
     healthcheck: { <<: *health, test: nfs-ready }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.204" } }
 
-  # A shopper's machine: puts the sample data in through the site's forms, runs the workload, captures packets.
+  # A shopper's machine: enters the sample data through the site's forms, runs the workload, and captures packets.
   client:
     <<: *host
     profiles: [client]
@@ -415,7 +417,7 @@ services:
     volumes: [./lab:/lab:ro]
     command: [sh, -c, node /lab/workload/sample.ts; exec sleep infinity]
     stop_grace_period: 1s
-    # Healthy while the site answers it.
+    # Healthy while the site responds.
     healthcheck: { <<: *health, test: node /lab/workload/get.ts $$SITE/health/live, interval: 10s }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.10" } }
 
@@ -432,7 +434,7 @@ services:
       WELCOME: "the site: http://${LAB_ADDRESS:-localhost}:${LAB_PORT:-8080} · HAProxy's statistics: http://localhost:${LAB_STATS_PORT:-9999}/stats (user haproxy, password haproxy)"
     volumes: [./lab/config:/etc/lab:ro]
     ports:
-      # LAB_ADDRESS: this computer's own in a network, so that phones there reach the site.
+      # Set LAB_ADDRESS to this computer's IP address on the local network, so that phones there can reach the site.
       - "${LAB_ADDRESS:-127.0.0.1}:${LAB_PORT:-8080}:8080"
       - "${LAB_ADDRESS:-127.0.0.1}:${LAB_HTTPS_PORT:-8443}:8443"
       - "127.0.0.1:${LAB_STATS_PORT:-9999}:9999"
@@ -444,9 +446,9 @@ networks:
     driver: bridge
     ipam: { config: [{ subnet: "${LAB_NET:-172.30.1}.0/24" }] }
 
-# Each scenario keeps its own data: a node that was a single server must not join a cluster with it.
+# Each scenario has its own data, because a standalone server's data must not join a cluster.
 volumes:
-  # That of HTTPS is the same for all, as phones trust it.
+  # All scenarios share the CA, because phones have to trust it.
   authority: { name: "${LAB_NAME:-carrinho}-authority" }
   mariadb01: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-mariadb01" }
   mariadb02: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-mariadb02" }
@@ -459,5 +461,5 @@ volumes:
   nfs01: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-nfs01" }
 
 secrets:
-  # Behind a proxy with a certificate of its own, name its file here; an empty file otherwise.
+  # Behind a proxy with its own CA, set LAB_CA_FILE to its certificate. The default is an empty file.
   npm_ca: { file: "${LAB_CA_FILE:-./lab/images/no-ca.pem}" }

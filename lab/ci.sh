@@ -4,7 +4,7 @@
 # fails a scenario only with --enforce-latency. Exits with 1 if a scenario fails; the others still run. Ends within LAB_CI_MINUTES.
 set -u
 
-# As one function: a shell reads its script as it runs, and this one may be edited meanwhile.
+# The body is one function because a shell reads its script as it runs, and this file may be edited meanwhile.
 main() {
 cd "$(dirname "$0")/.."
 scenarios=
@@ -14,10 +14,10 @@ limit=$(( ${LAB_CI_MINUTES:-60} * 60 ))
 began=$(date +%s)
 left() { echo $(( limit - $(date +%s) + began )); }
 
-# What it waits for is stretched on a busy machine; what it measures is not.
+# Extends the timeouts for a busy machine. Measurements are not affected.
 LAB_TIME_FACTOR=${LAB_TIME_FACTOR:-2}; export LAB_TIME_FACTOR
 
-# A network with a certificate authority of its own: the one this machine's npm already trusts.
+# If the network has its own CA, use the certificate that this machine's npm already trusts.
 if [ -z "${LAB_CA_FILE:-}" ]; then
   authority=${NODE_EXTRA_CA_CERTS:-$(npm config get cafile 2>/dev/null)}
   if [ -n "$authority" ] && [ "$authority" != null ] && [ -s "$authority" ]; then LAB_CA_FILE=$authority; export LAB_CA_FILE; fi
@@ -42,14 +42,14 @@ fi
 
 note_time() { spent="$spent, $1 $(( $(date +%s) - since ))"; since=$(date +%s); }
 note_time images
-# Data of an earlier lab on this machine, which may have been cut off.
+# Delete the data of an earlier run, which may have been interrupted.
 lab down --data
 
-# The runner heals and cleans up on TERM; KILL only when it does not.
+# The runner heals its faults and cleans up on TERM. KILL follows only if it does not exit.
 run_scenario() { timeout --foreground --kill-after=90 "$(left)" node --import ./scripts/typescript.mjs lab/cli.ts run "$@"; }
-# Told again at the very end, which is what is left of a long log.
+# Collects failed checks to repeat them at the end, which survives when a long log is truncated.
 note_failures() {
-  # With another LAB_NET or LAB_NAME the reports have a folder of their own.
+  # With another LAB_NET or LAB_NAME, the reports are in a subfolder.
   result=$(ls -t "lab/reports/$1/result.json" lab/reports/*/"$1/result.json" 2>/dev/null | head -n 1)
   failures="$failures$(node -p '
     const { claims, enforceLatency } = JSON.parse(require("node:fs").readFileSync(process.argv[2]))
@@ -69,7 +69,7 @@ for number in ${scenarios:-01 02 03 04 05 06 07 08 09 nothing-lost}; do
 done
 lab report
 finish
-# The file is for the summary of .ci/stages.sh.
+# .ci/stages.sh reads this file for its summary.
 printf '%s\n' "$failures" | grep . | tee -a "${CARRINHO_CI_FAILURES:-/dev/null}"
 echo "lab: seconds: $spent"
 echo "lab: $passed scenarios passed, failed:${failed:- none}, in $(( $(date +%s) - began )) s"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# apt-get.sh ARGUMENT…: apt-get, which waits up to ten minutes for another one to end, and tells what it said only when it fails.
-# apt-get's own DPkg::Lock::Timeout does not wait for who fetches lists or packages.
+# apt-get.sh ARGUMENT…: runs apt-get, waiting up to ten minutes for another apt-get to finish, and prints its output
+# only on failure. apt-get's own DPkg::Lock::Timeout does not cover the locks for downloading lists or packages.
 set -eu
 export LC_ALL=C DEBIAN_FRONTEND=noninteractive
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# base-image.sh: makes sure that debian:trixie-slim is there. Where a container registry answers, that is a pull;
-# where none does, debootstrap builds a stand-in of the same name, so the same Dockerfiles build in both places.
+# base-image.sh: ensures that the image debian:trixie-slim exists. Pulls it if a container registry is reachable.
+# Otherwise builds a substitute of the same name with debootstrap, so that the same Dockerfiles work in both cases.
 set -eu
 
 image=debian:trixie-slim
@@ -25,7 +25,7 @@ mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: De
 dir=$(mktemp -d /var/tmp/carrinho-lab-base.XXXXXX)
 trap 'rm -rf "$dir"' EXIT INT TERM
 debootstrap --variant=minbase trixie "$dir/root" "$mirror" >"$dir/log" 2>&1 || { tail -n 20 "$dir/log"; exit 1; }
-# As the public slim image: no package lists, no cached packages, no documentation.
+# Like the public slim image, omit package lists, cached packages and documentation.
 rm -rf "$dir"/root/var/lib/apt/lists/* "$dir"/root/var/cache/apt/*.bin "$dir"/root/var/cache/apt/archives/*.deb \
   "$dir"/root/usr/share/doc/* "$dir"/root/usr/share/man/* "$dir"/root/usr/share/locale/*
 tar -C "$dir/root" -c . | docker import - "$image" >/dev/null

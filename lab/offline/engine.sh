@@ -1,6 +1,6 @@
 #!/bin/sh
-# engine.sh up | down | status: a Docker engine with Compose v2, from Debian's packages, for a machine without one.
-# Idempotent. `down` stops only an engine that `up` started.
+# engine.sh up | down | status: installs and runs a Docker engine with Compose v2 from Debian's packages, on a machine
+# that has none. Idempotent. `down` stops only an engine that `up` started.
 set -eu
 
 state=/var/tmp/carrinho-lab-engine
@@ -11,7 +11,7 @@ apt_get=$(dirname "$0")/../../scripts/apt-get.sh
 say() { echo "engine: $*"; }
 runs() { docker info >/dev/null 2>&1; }
 
-# The mirror this machine's apt already uses, so that nothing else is asked.
+# Prints the mirror that this machine's apt already uses, so that no other server is contacted.
 mirror() { apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' | head -n 1; }
 
 update_once() {
@@ -28,7 +28,7 @@ install_engine() {
   [ -z "$missing" ] && return
   update_once
   say "installing$missing"
-  # The package starts dockerd through init where there is one; here we start it ourselves.
+  # The package starts dockerd through the init system, if there is one. Otherwise `up` starts it.
   "$apt_get" install -y --no-install-recommends $missing
 }
 
@@ -50,8 +50,8 @@ install_compose() {
   docker compose version
 }
 
-# To the scheduler of cgroup v1 all containers are one group, that weighs as much as a single process of the engine. The lab's
-# are a dozen hosts, and are to keep time while the engine starts another: eight times that.
+# With cgroup v1, all containers together have the CPU weight of a single engine process. Give them eight times that, so
+# that the lab's dozen hosts stay responsive while the engine starts another container.
 weigh_hosts() {
   shares=/sys/fs/cgroup/cpu/docker/cpu.shares
   [ -e /sys/fs/cgroup/cpu/cpu.shares ] || return 0
@@ -84,7 +84,7 @@ up() {
 down() {
   if [ ! -e "$state/pid" ]; then say 'not started by us: left alone'; return; fi
   pid=$(cat "$state/pid")
-  # A recycled process id must not be killed: it has to be a dockerd.
+  # The process id may have been reused, so check that it is still a dockerd.
   if [ -r "/proc/$pid/comm" ] && [ "$(cat "/proc/$pid/comm")" = dockerd ]; then
     say "stopping dockerd ($pid)"
     kill "$pid"

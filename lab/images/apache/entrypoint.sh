@@ -4,7 +4,7 @@ render "/etc/lab/apache/$APACHE_CONFIG" >/etc/apache2/sites-enabled/balancer.con
 echo "ServerName $HOSTNAME" >/etc/apache2/conf-enabled/name.conf
 render "/etc/lab/keepalived/$KEEPALIVED_CONFIG" >/etc/keepalived/keepalived.conf
 chmod 644 /etc/keepalived/keepalived.conf
-# What a killed Apache left behind.
+# Remove the pid file of a killed Apache.
 rm -f /run/apache2/apache2.pid
 service apache2 start
 keepalived --dont-fork --log-console &

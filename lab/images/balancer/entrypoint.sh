@@ -1,11 +1,12 @@
 #!/bin/sh
-# Renders the configuration, starts HAProxy as a service (so that `service haproxy stop` works as in the report)
-# and Keepalived beside it, where this host has one. A HAProxy that crashed is started again, as systemd does it with
-# Restart=always on the documents' machines; one that was stopped stays so until somebody starts it.
+# Renders the configuration and starts HAProxy as a service, so that `service haproxy stop` works as in the report. Also
+# starts Keepalived if this host has a configuration for it. A crashed HAProxy is restarted, as systemd does with
+# Restart=always on the documents' machines; a stopped one stays stopped.
 #
-# WATCH=report   Keepalived finds out by itself, through its check script, that HAProxy is gone.
-# WATCH=process  this script notices within 50 ms and stops Keepalived cleanly: its last advert has priority 0 and the
-#                other balancer takes the address after the skew alone. After a crash, too: starting again takes longer.
+# WATCH=report   Keepalived detects HAProxy's exit through its check script.
+# WATCH=process  this script detects it within 50 ms and stops Keepalived cleanly. The last advert has priority 0, so
+#                the peer takes the virtual IP after only its skew time. This also applies to a crash, because a
+#                restart takes longer.
 set -eu
 etc=/etc/lab
 
@@ -17,19 +18,20 @@ haproxy -c -q -f /etc/haproxy/haproxy.cfg
 mkdir -p /run/haproxy
 service haproxy start
 
-# Only the door has it. What `docker compose up` shows of it is where a newcomer looks.
+# Only the service `door` sets WELCOME. It shows a new user the URLs in the output of `docker compose up`.
 [ -z "${WELCOME:-}" ] || echo "$WELCOME"
 
 haproxy_runs() { service haproxy status >/dev/null 2>&1; }
 
-# In the background with wait, because a trap runs only between commands.
+# Run in the background and wait, because a trap runs only between commands.
 rest() { sleep "$1" & wait $!; }
 until_haproxy_ends() { tail -s 0.05 --pid="$(head -n 1 /run/haproxy.pid)" -f /dev/null & wait $!; }
 
-# The service's own script ends it and then removes the file with its number; after a crash the file is there, and no such script.
+# The init script stops HAProxy and then removes the pid file. After a crash the file exists and no init script is
+# running.
 was_stopped() { pgrep -f '/init\.d/haproxy (stop|restart)' >/dev/null || [ ! -e /run/haproxy.pid ]; }
 
-# Starts HAProxy each time that it crashed: after 0.1 s, as systemd does; later and later when it does not stay up.
+# Restarts HAProxy after each crash: after 0.1 s, as systemd does, with exponential backoff if it does not stay up.
 RESTART_AFTER=0.1
 STAYS_UP=10
 keep_haproxy() {
@@ -37,7 +39,7 @@ keep_haproxy() {
   while :; do
     began=$(date +%s)
     until_haproxy_ends
-    # A reload put another process in its place.
+    # A reload replaced the process.
     ! haproxy_runs || continue
     if was_stopped; then
       echo 'HAProxy was stopped'
@@ -59,7 +61,7 @@ keep_haproxy() {
 }
 
 if [ -z "${KEEPALIVED_CONFIG:-}" ]; then
-  # Nothing hands the address over here: without HAProxy this host is of no use.
+  # Without Keepalived there is no virtual IP to release.
   give_up_address() { :; }
   trap 'service haproxy stop; exit 0' TERM INT
   keep_haproxy
@@ -67,10 +69,10 @@ fi
 
 render "$etc/keepalived/$KEEPALIVED_CONFIG" >/etc/keepalived/keepalived.conf
 chmod 644 /etc/keepalived/keepalived.conf
-# What a killed container left behind.
+# Remove stale files of a killed container.
 rm -f /run/keepalived.pid /run/vrrp.pid /run/haproxy-gone /run/no-keepalived
 
-# Keepalived runs unless HAProxy is gone, or somebody who shows what happens then has stopped it (no-keepalived).
+# Keeps Keepalived running, unless HAProxy is down or a fault has stopped Keepalived on purpose (no-keepalived).
 keep_keepalived() {
   while :; do
     if [ -e /run/haproxy-gone ] || [ -e /run/no-keepalived ]; then sleep 0.1; continue; fi
@@ -85,7 +87,7 @@ resign() {
 give_up_address() { [ "${WATCH:-process}" = report ] || resign; }
 
 leave() {
-  # The address first, so that new connections already go to the other balancer; then HAProxy finishes what it has.
+  # Release the virtual IP first, so that new connections go to the peer. Then let HAProxy finish its requests.
   resign
   sleep 0.3
   [ -e /run/haproxy.pid ] && kill -USR1 $(cat /run/haproxy.pid) 2>/dev/null && sleep 1

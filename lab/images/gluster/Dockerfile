@@ -1,4 +1,4 @@
-# GlusterFS: a server of the volumes' bricks. The build context is lab/images.
+# A GlusterFS server, with one brick of each volume. The build context is lab/images.
 FROM debian:trixie-slim
 RUN apt-get update \
  && apt-get install -y --no-install-recommends glusterfs-server iproute2 procps \

@@ -1,6 +1,6 @@
 #!/bin/sh
-# A storage server: glusterd, which runs the bricks. What it knows of its peers and volumes is kept beside its bricks, so that a
-# container that is made anew is the same server. One of the servers (FORMS=yes) puts the pool and the volumes together, once.
+# Starts glusterd, which runs the bricks. Its peer and volume state is stored beside the bricks, so that a recreated
+# container keeps its identity. One server (FORMS=yes) creates the pool and the volumes, once.
 set -eu
 
 if [ ! -d /data/glusterd ]; then
@@ -10,11 +10,11 @@ fi
 rm -rf /var/lib/glusterd
 ln -s /data/glusterd /var/lib/glusterd
 mkdir -p /data/bricks
-# What a killed container left behind.
+# Remove stale files of a killed container.
 rm -rf /run/gluster && mkdir -p /run/gluster
 
-# On its own, as glusterd reaps no child that it did not start.
+# Detach in a subshell, because glusterd does not reap children that it did not start.
 [ "${FORMS:-}" != yes ] || (form-volumes &)
 (keep-bricks &)
-# Its bricks write their own logs; glusterd's is this host's.
+# The bricks write their own log files; glusterd's log is the container's log.
 exec glusterd --no-daemon --log-file=/dev/stderr --log-level=WARNING

@@ -1,6 +1,6 @@
 #!/bin/sh
-# The arbitrator votes and stores nothing. It takes part only while a data node serves: one that stayed behind
-# alone would hold a Primary component that serves nobody and stands in the way of forming the cluster again.
+# Runs the arbitrator, which votes and stores nothing, only while a data node is serving. Left alone, it would hold a
+# Primary component that serves no queries and blocks a new bootstrap.
 set -eu
 mkdir -p /run/lab
 phase() { echo "phase=$1" >/run/lab/phase.new && mv /run/lab/phase.new /run/lab/phase; }
@@ -17,7 +17,8 @@ stop_garbd() {
 trap 'stop_garbd; exit 0' TERM INT
 
 . galera-answers
-# Not one that is Primary and has nothing: with this one alone it would be that for ever, and a node that has more would stay out.
+# Succeeds if a data node is serving. A Primary node without data does not count: with only the arbitrator it would stay
+# that way for ever, and keep out a node that has more.
 serving_seen() {
   for node in $GALERA_NODES; do
     answer=$(ask "$node" 2>/dev/null) && serves "$answer" && return 0
@@ -39,7 +40,7 @@ while :; do
     fi
   else
     misses=$((misses + 1))
-    # Six seconds: longer than a change of membership takes (evs.inactive_timeout plus install_timeout).
+    # Six seconds is longer than a membership change takes (evs.inactive_timeout plus install_timeout).
     if [ -n "$garbd" ] && [ $misses -ge 6 ]; then say 'no data node serves: leaving'; stop_garbd; fi
   fi
   sleep 1 & wait $!

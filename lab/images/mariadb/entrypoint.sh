@@ -1,8 +1,8 @@
 #!/bin/sh
-# A database node: prepares an empty folder, finds out with the other nodes who must form the cluster, runs the server.
+# Starts a database node: initialises an empty data folder, agrees with the peers on which node bootstraps the cluster,
+# and runs the server.
 #
-# Nobody types galera_new_cluster: `decide` finds out, by the others' answers, who forms the cluster. A server that runs and does not
-# serve is looked after by `restore-quorum`.
+# `decide` replaces a manual galera_new_cluster. `restore-quorum` handles a server that is running but not serving.
 set -eu
 data=/var/lib/mysql
 run=/run/lab
@@ -13,7 +13,8 @@ phase() { printf '%s\n' "$@" >"$run/phase.new" && mv "$run/phase.new" "$run/phas
 server=
 leave() {
   trap '' TERM INT
-  # First tell the balancers, which look several times a second, then stop: new queries already go elsewhere.
+  # Fail the balancers' checks first, which run several times a second, so that new queries go elsewhere before the
+  # server stops.
   phase phase=leaving
   sleep "${LEAVE_SECONDS:-1}"
   [ -n "$server" ] && kill -TERM "$server" 2>/dev/null && wait "$server" || true
@@ -28,7 +29,7 @@ chown mysql:mysql "$data" /run/mysqld
 phase phase=starting
 agent &
 
-# The application's database is made last, so a folder without it is empty, or was left half prepared.
+# The application's database is created last, so a folder without it is empty or only partly initialised.
 if [ ! -d "$data/$DB_NAME" ]; then
   say 'preparing an empty data folder'
   find "$data" -mindepth 1 -delete
@@ -49,13 +50,13 @@ arguments= start=
 if [ "${GALERA:-on}" = on ]; then
   position=$(position)
   uuid=$(value uuid "$position") seqno=$(value seqno "$position") safe=$(value safe "$position")
-  # Told to the server too: with it a node that crashed catches up by the write sets it missed, not by a full copy.
+  # With its start position, a crashed node catches up from the write sets it missed instead of a full copy.
   [ "$seqno" -ge 0 ] && start="--wsrep-start-position=$uuid:$seqno"
   phase phase=lobby "$position"
   say "my position is $uuid:$seqno, safe_to_bootstrap $safe"
   said=
   while :; do
-    # Whoever knows that no other node has more may say so by hand, while this one waits.
+    # An operator who knows that no other node is ahead may set this flag while the node waits.
     grep -q '^safe_to_bootstrap: 1' "$data/grastate.dat" 2>/dev/null && safe=1
     decision=$(decide "$uuid" "$seqno" "$safe")
     [ "$decision" != "$said" ] && say "$decision" && said=$decision
@@ -71,7 +72,7 @@ if [ "${GALERA:-on}" = on ]; then
   done
 fi
 
-# What the others are told of a server that does not answer yet: its position, and whether it forms the cluster.
+# Until the server responds, the agent reports its position and whether it is bootstrapping (forms=yes).
 phase phase=running ${position:+"$position"} ${arguments:+forms=yes}
 mariadbd --user=mysql $arguments $start &
 server=$!

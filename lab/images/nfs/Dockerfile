@@ -1,6 +1,6 @@
-# NFS in user space, as many kernels have no server: nfs-ganesha. The build context is lab/images.
+# nfs-ganesha, a user-space NFS server, because many kernels have none. The build context is lab/images.
 FROM debian:trixie-slim
-# netbase: without its list of services rpcbind does not start.
+# netbase: rpcbind does not start without /etc/services.
 RUN apt-get update \
  && apt-get install -y --no-install-recommends nfs-ganesha nfs-ganesha-vfs rpcbind netbase libnfs-utils iproute2 procps \
  && rm -rf /var/lib/apt/lists/*

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The NFS server, and the port mapper that NFS 3 asks first.
+# Starts the NFS server, and the port mapper that NFS 3 clients query first.
 set -eu
 mkdir -p /export /run/ganesha /run/rpcbind /var/lib/nfs/ganesha
 chown nobody:nogroup /export

@@ -3,8 +3,8 @@ FROM debian:trixie-slim
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends pgpool2 postgresql-client-17 keepalived iproute2 iputils-arping iputils-ping procps socat \
  && rm -rf /var/lib/apt/lists/*
-# Debian's psql is a Perl program that finds the version's own and starts it: a third of the time that a question takes, and all
-# shoppers wait for some of them.
+# Bypass Debian's Perl wrapper for psql. It takes a third of each query's time, and all shoppers wait for some of these
+# queries.
 ENV PATH=/usr/lib/postgresql/17/bin:$PATH
 COPY common/render common/drop-connections pgpool/failover pgpool/pgpool-ready pgpool/watch-hosts /usr/local/bin/
 COPY pgpool/ping /usr/local/lib/pgpool/

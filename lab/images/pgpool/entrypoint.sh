@@ -1,16 +1,16 @@
 #!/bin/sh
 set -eu
 mkdir -p /run/postgresql /run/pgpool
-# Who moves the address: Keepalived, or where it has no configuration pgpool itself.
+# Keepalived moves the virtual IP. Without a Keepalived configuration, pgpool does.
 DELEGATE_IP=
 [ -n "${KEEPALIVED_CONFIG:-}" ] || DELEGATE_IP=$VIRTUAL_IP
 export DELEGATE_IP
 render /etc/lab/pgpool/pgpool.conf >/etc/pgpool2/pgpool.conf
 echo "$PGPOOL_ID" >/etc/pgpool2/pgpool_node_id
-# What a killed pgpool left behind would make this one refuse to start, or trust a state of long ago.
+# Stale files of a killed pgpool would prevent this one from starting, or make it trust an outdated state.
 rm -f /run/pgpool/* /run/postgresql/.s.* /tmp/.s.* /run/keepalived.pid /run/vrrp.pid
 
-# The number of the host that is primary now, as in pgpool.conf; fails when none answers as one, or more than one does.
+# Prints the current primary's node id, as in pgpool.conf. Fails unless exactly one host responds as primary.
 primary_number() {
   number=0 found=
   for node in $PG_NODES; do
@@ -23,10 +23,10 @@ primary_number() {
   [ -n "$found" ] && echo "$found"
 }
 
-# A primary that pgpool took for gone, and that nobody took the place of, is never taken back: auto_failback wants one that
-# receives from a primary. So it is after all hosts were down at once, or when the primary stood still and answered again just
-# before another was promoted. It is attached from here, in the whole watchdog cluster, and not
-# before the third look that finds somebody down: in the seconds of a failover every process more is felt.
+# Reattaches a primary that pgpool marked down but did not replace. auto_failback never does, because it handles only
+# streaming standbys. This happens after all hosts were down at once, or when a frozen primary resumes just before a
+# promotion. The attach applies to the whole watchdog cluster. It waits for the third poll that finds a host down,
+# because every extra process slows a failover in progress.
 attach_primary() {
   looks=0
   while sleep 5; do
@@ -40,23 +40,23 @@ attach_primary() {
   done
 }
 
-# Until the primary answers, pgpool would only note that all hosts are down.
+# Wait for the primary, or pgpool would mark all hosts down.
 for try in $(seq 90); do primary_number >/dev/null && break; sleep 1; done
 
-# pgpool's administration: from this host alone, with a password that nobody needs to know.
+# pgpool's admin interface (PCP) is local only, with a random password.
 secret=$(head -c 24 /dev/urandom | base64)
 echo "lab:$(printf %s "$secret" | md5sum | cut -d ' ' -f 1)" >/etc/pgpool2/pcp.conf
 (umask 077; echo "*:*:lab:$secret" >/root/.pcppass)
 attach_primary &
 while :; do watch-hosts $PG_NODES || :; sleep 1; done &
-# pgpool 4.6.1 listens for its siblings' heartbeats on 127.0.0.1 alone, so that none ever came, and one that stood still or was cut off
-# was never missed. They are passed on to where it listens.
+# pgpool 4.6.1 listens for its peers' heartbeats only on 127.0.0.1, so it received none and never detected a frozen or
+# partitioned peer. Forward them to that address.
 while :; do socat -u "UDP-RECV:9694,bind=$(hostname -i)" UDP-SENDTO:127.0.0.1:9694 || :; sleep 1; done &
 [ -n "${KEEPALIVED_CONFIG:-}" ] || exec pgpool -n -D -f /etc/pgpool2/pgpool.conf
 
 pgpool -n -D -f /etc/pgpool2/pgpool.conf & pgpool=$!
 
-# Only a pgpool that serves may hold the address; when it has ended, so does this host, and Keepalived with it.
+# Only a pgpool that is serving may hold the virtual IP. When pgpool exits, so does the container, including Keepalived.
 render "/etc/lab/keepalived/$KEEPALIVED_CONFIG" >/etc/keepalived/keepalived.conf
 chmod 644 /etc/keepalived/keepalived.conf
 keep_keepalived() {
@@ -66,8 +66,8 @@ keep_keepalived() {
 keep_keepalived & keeper=$!
 
 leave() {
-  # The address first: new connections go elsewhere, and the old ones are told half a second later. Then pgpool, which left to
-  # itself would wait until the last client has gone.
+  # Release the virtual IP first: new connections go elsewhere, and old ones are reset half a second later. Then stop
+  # pgpool with INT, as it would otherwise wait for its last client to disconnect.
   kill "$keeper" 2>/dev/null || :
   [ -e /run/keepalived.pid ] && kill "$(cat /run/keepalived.pid)" 2>/dev/null || :
   sleep 1

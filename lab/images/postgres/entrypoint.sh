@@ -1,23 +1,24 @@
 #!/bin/sh
-# A database host. Whether it is primary or standby is decided here at every start:
-#  - a standby starts as one; its primary_conninfo names all hosts and finds the primary by itself. One that has more than the
-#    new primary had when it was promoted rewinds first.
-#  - a host that was primary starts as one only when another host answers, none is primary, and none has a later timeline.
-#    Where another was promoted meanwhile, it rewinds to that one's history and becomes its standby. One whose database nobody
-#    has copied yet need not ask: nobody else can have been promoted, and the empty hosts wait for it.
-#  - when all hosts wait by these rules, no server runs that they could ask. The former primary with the latest timeline starts.
-#  - an empty host copies the primary; the first of PG_NODES begins a new database when nobody else has one.
+# Starts a PostgreSQL host, and decides at every start whether it is the primary or a standby:
+#  - A standby starts as a standby. Its primary_conninfo lists all hosts, so it finds the primary by itself. If it is
+#    ahead of the point at which the new primary was promoted, it rewinds first.
+#  - A former primary starts as primary only if another host responds, none is primary, and none has a later timeline.
+#    If another was promoted meanwhile, it rewinds and becomes that host's standby. If no host has copied its database
+#    yet, it skips the check: no other can have been promoted, and the empty hosts are waiting for it.
+#  - If these rules make all hosts wait, no server is running to query. The former primary with the latest timeline
+#    starts.
+#  - An empty host copies the primary. The first of PG_NODES creates a new database if no other host has one.
 set -eu
 data=/var/lib/postgresql/data
 me=$PG_ADDRESS
-# Beside a database that nobody has copied yet.
+# This marker file exists until another host has copied the database.
 uncopied=/var/lib/postgresql/uncopied
 first=${PG_NODES%% *}
 say() { echo "host: $*"; }
-# A connection whose other end forgot it is found out, where nothing would be heard for ever.
+# TCP keepalives detect a half-open connection, which would otherwise hang for ever.
 alive='keepalives_idle=3 keepalives_interval=1 keepalives_count=3'
 as_postgres() { setpriv --reuid postgres --regid postgres --init-groups "$@"; }
-# The system's folder for sockets is made at boot, which a container does not have.
+# The socket folder is normally created at boot, which a container does not have.
 install -d -o postgres -g postgres /run/postgresql /var/lib/postgresql
 cd /var/lib/postgresql
 export PGCONNECT_TIMEOUT=1
@@ -27,8 +28,8 @@ trap 'trap "" TERM INT; [ -n "$server" ] && kill -INT "$server" 2>/dev/null && w
 
 ask() { psql -U postgres -h "$1" -d postgres -AXtqc "$2" 2>/dev/null; }
 
-# "primary" or "standby", and the timeline, of one host; nothing when it does not answer. The timeline is the latest of which it
-# has heard: the control file alone names that of the last checkpoint, which for minutes may be the one before a promotion.
+# Prints a host's role ("primary" or "standby") and timeline, or nothing if it does not respond. The timeline is the
+# latest that it knows of: the control file has only the last checkpoint's, which may lag a promotion by minutes.
 look() {
   ask "$1" "select case when pg_is_in_recovery() then 'standby' else 'primary' end || ' ' || greatest(timeline_id,
     (select max(('x' || left(name, 8))::bit(32)::int) from pg_ls_waldir() where name like '%.history')) from pg_control_checkpoint()"
@@ -46,7 +47,7 @@ look_around() {
   done
 }
 
-# The same of this host, whether its server runs or not.
+# Prints this host's latest timeline, whether or not its server is running.
 timeline() {
   checkpoint=$(as_postgres pg_controldata "$data" | sed -n "s/^Latest checkpoint's TimeLineID: *//p")
   heard=$(ls "$data/pg_wal" | sed -n 's/^\([0-9A-F]\{8\}\)\.history$/\1/p' | sort | tail -n 1)
@@ -56,22 +57,23 @@ timeline() {
 
 position() { echo $((0x${1%/*} << 32 | 0x${1#*/})); }
 
-# A standby that is further than the point at which the new primary's history left its own: it had received the old primary's last
-# record, which nobody else had. PostgreSQL would not start it ("requested timeline is not a child of this server's history").
+# Succeeds if this standby is past the point at which the new primary's timeline forked, because it alone received the
+# old primary's last record. PostgreSQL would not start it ("requested timeline is not a child of this server's
+# history").
 diverged() {
   history=$(ls "$data"/pg_wal/*.history 2>/dev/null | sort | tail -n 1)
   [ -n "$history" ] || return 1
   control=$(as_postgres pg_controldata "$data")
   field() { echo "$control" | sed -n "s/^$1: *//p"; }
   fork_of() { awk -v timeline="$1" '$1 == timeline { print $2 }' "$history"; }
-  # A checkpoint's location is where its record begins, so one at the fork itself is already past it.
+  # A checkpoint's location is the start of its record, so a checkpoint exactly at the fork is already past it.
   fork=$(fork_of "$(field "Latest checkpoint's TimeLineID")")
   [ -n "$fork" ] && [ "$(position "$(field 'Latest checkpoint location')")" -ge "$(position "$fork")" ] && return
   fork=$(fork_of "$(field "Min recovery ending loc's timeline")")
   [ -n "$fork" ] && [ "$(position "$(field 'Minimum recovery ending location')")" -gt "$(position "$fork")" ]
 }
 
-# A host that waits has no server running, so it tells the others on this port: the timeline on which it was primary, or 0.
+# A waiting host has no server running, so it announces on this port the timeline on which it was primary, or 0.
 waiting_port=5431
 announcer=
 announce_waiting() { socat -U "TCP-LISTEN:$waiting_port,fork,reuseaddr" "EXEC:echo $1" & announcer=$!; }
@@ -94,7 +96,7 @@ rewind() {
 render /etc/lab/postgres/postgresql.conf >/etc/postgresql/lab.conf
 render /etc/lab/postgres/pg_hba.conf >/etc/postgresql/lab_hba.conf
 
-# A database is made or copied beside its place and moved there when it is whole: one that was cut off is never started.
+# A database is created or copied in a temporary folder and renamed when complete, so a partial one is never started.
 begin_database() {
   say 'nobody has a database: beginning one'
   rm -rf "$data" "$data.new"
@@ -112,7 +114,7 @@ copy_primary() {
   rm -rf "$data.new"
   as_postgres pg_basebackup -d "host=$primary user=replication $alive" -D "$data.new" -c fast -X stream || return 1
   as_postgres touch "$data.new/standby.signal"
-  # From here on this host can be promoted.
+  # From now on this host can be promoted, so remove the primary's marker file.
   ask "$primary" "copy (select 1) to program 'rm -f $uncopied'" || return 1
   rm -rf "$data"
   mv "$data.new" "$data"
@@ -124,7 +126,7 @@ if [ ! -s "$data/PG_VERSION" ]; then
     look_around
     if [ -n "$primary" ]; then copy_primary && break; fi
     tries=$((tries + 1))
-    # Five looks without any answer: the others are empty too, and wait for the first.
+    # No response in five attempts: the other hosts are empty too, and are waiting for the first.
     if [ "$me" = "$first" ] && [ $answering = 0 ] && [ $tries -ge 5 ]; then begin_database; break; fi
     sleep 1 & wait $!
   done
@@ -149,12 +151,13 @@ elif [ -e "$data/standby.signal" ] && diverged; then
 fi
 [ -z "$announcer" ] || kill "$announcer"
 
-# Whom to ask first was for the failover of that time, and a copy has it from another host.
+# Remove the host order that `failover` set. It applied to an earlier failover, or was copied from another host.
 sed -i '/^primary_conninfo/d' "$data/postgresql.auto.conf"
-# Not through as_postgres: $! would be a shell between, which ignores INT, and the server would hear of no order to end.
+# Do not use as_postgres: $! would be a subshell that ignores INT, so the server would never get the signal.
 setpriv --reuid postgres --regid postgres --init-groups postgres -D "$data" -c config_file=/etc/postgresql/lab.conf &
 server=$!
-# A primary that finds another with a later timeline was cut off while that one was promoted: it ends, and starts as a standby.
+# A primary that finds another with a later timeline was partitioned during a promotion. It stops and restarts as a
+# standby.
 while kill -0 "$server" 2>/dev/null; do
   sleep 4 & wait $!
   case $(look 127.0.0.1) in primary*) ;; *) continue ;; esac
@@ -163,7 +166,8 @@ while kill -0 "$server" 2>/dev/null; do
     say "$primary is primary with timeline $latest: ending"
     kill -INT "$server"
     wait "$server" || true
-    # Not by the container's end: connections of the next one to the primary were reset as it began, and its copy hung.
+    # Re-execute instead of exiting: after a container restart, new connections to the primary were reset and the copy
+    # hung.
     exec "$0"
   fi
 done

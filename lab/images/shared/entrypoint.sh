@@ -1,10 +1,11 @@
 #!/bin/sh
-# A web server whose web content is on storage that all of them share: mounts it, and runs the release that the link `current`
-# leads to at this moment. A server goes on with the release that it began with until it is started again.
+# Starts a web server from shared storage: mounts it, and runs the release that the symlink `current` points to. The
+# server keeps that release until it is restarted.
 set -eu
 mount-storage
 until [ -e /srv/web/current/dist/cli.js ]; do sleep 0.5; done
 cd /srv/web/current
 echo "release $(basename "$(pwd -P)")"
-# Root mounts; the application has no rights of its own. Its packages are on the server, as Apache and PHP are in the documents.
+# Mounting needs root; the application runs unprivileged. Its packages are in the image, as Apache and PHP are on the
+# documents' servers.
 exec setpriv --reuid=nobody --regid=nogroup --clear-groups "$@"
