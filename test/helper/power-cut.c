@@ -1,7 +1,7 @@
 /*
- * Preloaded into a program, it keeps what a power cut would leave of the files below POWER_CUT_FROM: at each fsync the
- * file as it is then goes to POWER_CUT_TO, under its base name. What was written and not flushed is not there. Removals
- * count at once: a file system with a journal flushes them with whatever is flushed next.
+ * An LD_PRELOAD library that records what a power cut would leave of the files under POWER_CUT_FROM. Each fsync copies
+ * the file to POWER_CUT_TO, under its base name, so unflushed writes are missing there. Deletions apply immediately,
+ * because a journaling file system persists them with the next flush of any file.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -15,7 +15,7 @@
 
 static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
 
-/* The name under which a file is kept; 0 for one that is not below POWER_CUT_FROM. */
+/* Writes the path of the file's copy to `kept`. Returns 0 if the file is not under POWER_CUT_FROM. */
 static int kept_name(const char *path, char *kept, size_t size) {
   const char *from = getenv("POWER_CUT_FROM"), *to = getenv("POWER_CUT_TO");
   if (!from || !to) return 0;
@@ -36,12 +36,12 @@ static void keep(int fd) {
   snprintf(draft, sizeof draft, "%s.draft", kept);
   int out = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   if (out < 0) return;
-  /* By its own descriptor: to close another one of the file would drop the program's locks on it. */
+  /* Read through the program's own descriptor: closing a second one would release its locks on the file. */
   ssize_t n;
   for (off_t at = 0; (n = pread(fd, bytes, sizeof bytes, at)) > 0; at += n)
     if (write(out, bytes, n) != n) abort();
   close(out);
-  /* Whole or not at all: the program may be killed meanwhile. */
+  /* Rename for atomicity, because the program may be killed during the copy. */
   if (n == 0) rename(draft, kept);
 }
 
