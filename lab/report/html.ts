@@ -53,6 +53,32 @@ function describeVerdict({ passed, claims }: RunResult): string {
 const summariseValues = (values: number[]) =>
   values.length > 0 ? [median(values), Math.min(...values), Math.max(...values), values.length] : [null, null, null, 0]
 
+/**
+ * Sums a column over the control rows of the table that `compareCausalReads` adds: those with causal reads off. Returns
+ * 0 for a run without that table.
+ */
+function countInControlRun({ tables = [] }: RunResult, column: string): number {
+  const table = tables.find(({ head }) => head.includes('stale'))
+  if (!table) return 0
+  const index = table.head.indexOf(column)
+  return table.rows.filter(([, setting]) => setting === 'off').reduce((sum, row) => sum + Number(row[index]), 0)
+}
+
+/** Returns a suffix for the number of wrong reads, or an empty string if none came from a control run. */
+function describeControlReads(result: RunResult): string {
+  const count = countInControlRun(result, 'stale')
+  return count > 0 ? ` (${count} in the control run, where causal reads are off and stale reads are expected)` : ''
+}
+
+const describeWrongReads = (result: RunResult) =>
+  `${result.reads.wrong} of ${result.reads.checked}${describeControlReads(result)}`
+
+function describeRepeatedLogins(result: RunResult): string | number {
+  const { repeatedLogins } = result.sessions
+  const count = countInControlRun(result, 'logins repeated')
+  return count > 0 ? `${repeatedLogins} (${count} in the control run)` : repeatedLogins
+}
+
 /** Renders the report of one run as a self-contained HTML page. */
 export function renderRunReport(result: RunResult, timeline: string): string {
   const { requests, ledger, sessions } = result
@@ -76,10 +102,10 @@ ${renderTable(
     'healed, s',
     'longest gap, ms',
     'without a database, ms',
-    'a customer waited, ms',
+    'longest customer wait, ms',
     'failed probes',
     "customers' failed requests",
-    'requests meanwhile'
+    'requests during the fault'
   ],
   result.faults.map(fault => [
     fault.name,
@@ -97,9 +123,9 @@ ${renderTable(
 }
 ${
   result.figures.length > 0
-    ? `<h2>Figures</h2>
+    ? `<h2>Measurements</h2>
 ${renderTable(
-  ['figure', 'unit', 'median', 'min', 'max', 'times'],
+  ['measurement', 'unit', 'median', 'min', 'max', 'times'],
   result.figures.map(({ name, unit, values }) => [name, unit, ...summariseValues(values)])
 )}`
     : ''
@@ -131,12 +157,12 @@ ${renderTable(
     ['by balancer', formatCounts(result.byBalancer)],
     [
       'sessions',
-      `${sessions.logins} begun, ${sessions.movedBetweenServers} served by more than one web server, ${sessions.repeatedLogins} logins repeated`
+      `${sessions.logins} started, ${sessions.movedBetweenServers} served by more than one web server, ${sessions.repeatedLogins} logins repeated`
     ],
-    ['lists read after a write', describeReads(result.reads)]
+    ['lists read after a write', describeReads(result.reads) + describeControlReads(result)]
   ]
 )}
-<p class="fine">One run on one machine. It says what was tried and what was seen; a run that saw no loss does not show that none can happen.</p>`
+<p class="fine">One run on one machine. A run without loss does not prove that loss is impossible.</p>`
   )
 }
 
@@ -185,15 +211,15 @@ function describeFaults(result: RunResult): string {
 }
 
 export const buildOverviewRow = (result: RunResult): (string | number)[] => [
-  `${result.scenario} ${result.title}${result.asked ? ` (a part: \`${result.asked}\`)` : ''}`,
+  `${result.scenario} ${result.title}${result.asked ? ` (partial run: \`${result.asked}\`)` : ''}`,
   result.passed ? 'yes' : 'NO',
   describeFaults(result) || '–',
   result.ledger.acknowledged,
   result.ledger.lost,
   result.ledger.twice,
   result.ledger.back,
-  `${result.reads.wrong} of ${result.reads.checked}`,
-  result.sessions.repeatedLogins
+  describeWrongReads(result),
+  describeRepeatedLogins(result)
 ]
 
 const renderOverviewTable = (results: readonly RunResult[]) =>
@@ -205,7 +231,8 @@ const renderOverviewTable = (results: readonly RunResult[]) =>
  */
 export function renderMarkdownReport(results: readonly RunResult[]): string {
   const machines = [...new Set(results.map(result => result.machine).filter(Boolean))].join('; ')
-  const runs = results.map(({ scenario, title, asked, claims, ledger, reads, sessions }) => {
+  const runs = results.map(result => {
+    const { scenario, title, asked, claims, ledger } = result
     const failed = claims.filter(({ holds }) => !holds).length
     return [
       `[${scenario}](${scenario}.svg)`,
@@ -213,8 +240,8 @@ export function renderMarkdownReport(results: readonly RunResult[]): string {
       `${claims.length - failed} of ${claims.length}`,
       ledger.acknowledged,
       `${ledger.lost} / ${ledger.twice} / ${ledger.back}`,
-      `${reads.wrong} of ${reads.checked}`,
-      sessions.repeatedLogins
+      describeWrongReads(result),
+      describeRepeatedLogins(result)
     ]
   })
   const faults = results
@@ -232,17 +259,17 @@ export function renderMarkdownReport(results: readonly RunResult[]): string {
   return `# What the lab measured
 
 Written by \`npm run lab -- report --to docs/lab\` from one run of each experiment. One machine, ${machines}, ran all the hosts, the customers and the
-checker. What was tried and what was seen; no more than that. [What the experiments show](../../lab/README.md#the-experiments), and
-[how a run is judged](../../lab/README.md#how-a-run-is-judged). To try the site on a phone: [HTTPS that it can trust](../../lab/README.md#on-a-phone-by-https).
+checker. These are observations, not proofs. See [what the experiments show](../../lab/README.md#the-experiments), and
+[how a run is judged](../../lab/README.md#how-a-run-is-judged). To try the site on a phone, [set up HTTPS](../../lab/README.md#on-a-phone-by-https).
 
-${renderMarkdownTable(['plot', 'experiment', 'claims that held', 'items added', 'lost / twice / back', 'wrong reads', 'logins repeated'], runs)}
+${renderMarkdownTable(['plot', 'experiment', 'checks passed', 'items added', 'lost / twice / back', 'wrong reads', 'logins repeated'], runs)}
 
 ## How long a fault was noticed
 
-The longest time without a good answer to somebody who looks at a list every 20 ms, and without one that a database had part in, in milliseconds.
-Where the only host of its kind dies, that is as long as it was away.
+A probe requests a list every 20 ms. The table shows the longest time in milliseconds without a successful response, and without one from a database.
+When the only host of its kind dies, the gap lasts until that host returns.
 
-${renderMarkdownTable(['experiment', 'fault: without an answer / without a database'], faults)}
+${renderMarkdownTable(['experiment', 'fault: without a response / without a database'], faults)}
 
 ${sections.join('\n\n')}
 `

@@ -64,17 +64,17 @@ export const scenario: Scenario = {
 
     await context.startWorkload()
     await context.pause(3_000)
-    context.predict('haproxy01 is the only way in: no request succeeds until it is back')
+    context.predict('haproxy01 is the only entry point: no request succeeds until it is back')
     const withoutBalancer = await context.runFault(killHosts('haproxy01'), {
       explanation:
-        'No other host takes its address: the outage lasts until haproxy01 has been switched on and HAProxy runs again'
+        'No other host takes over its IP address, so the outage lasts until haproxy01 and its HAProxy have restarted'
     })
     checkTotalOutage(context, withoutBalancer)
     context.predict('mariadb01 is the only database: the web servers respond, but with an error page instead of a list')
     const withoutDatabase = await context.runFault(killHosts('mariadb01'), {
       holdMs: 8_000,
       explanation:
-        'The web servers are healthy and respond, but no other host has the data: the outage lasts until mariadb01 has started and recovered, and they are connected to it again'
+        'The web servers are healthy and respond, but no other host has the data: the outage lasts until mariadb01 has started and recovered, and the web servers have reconnected'
     })
     checkTotalOutage(context, withoutDatabase)
     await context.stopWorkload()

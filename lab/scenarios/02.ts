@@ -91,12 +91,12 @@ export const scenario: Scenario = {
     await context.pause(5_000)
 
     context.predict(
-      'HAProxy stops; within a second the check fails and the advert says 101 - 10 = 91; haproxy02 has 100 and takes over'
+      'HAProxy stops; within a second the check fails and the advertised priority drops to 101 - 10 = 91; haproxy02 has 100 and takes over'
     )
     const { outages: reportOutages, failbacks } = await measureFailovers(context, "the report's settings", {
       holdMs: 5_000,
       expectsFailback: true,
-      why: 'haproxy02 receives 91 and discards it, as lower than its own 100, and goes on waiting: for 3 adverts and its skew of (256 - 100) / 256 s, about 3.6 s, since the last 101. And 101 goes on until the check, once a second, has failed'
+      why: 'haproxy01 advertises 101 until its check, which runs once a second, fails. haproxy02 discards the adverts with 91, which is below its own 100, and takes over about 3.6 s after the last 101: 3 advert intervals plus its skew of (256 - 100) / 256 s'
     })
     await context.pause(2_000)
     const adverts = parseVrrpAdverts(await stopCapture())
@@ -108,7 +108,7 @@ export const scenario: Scenario = {
     )
 
     context.explain(
-      'The same with the lab’s settings: VRRP version 3, adverts each 0.12 s, Keepalived stopped cleanly when HAProxy ends, no preemption'
+      'Repeat with the lab’s settings: VRRP version 3, an advert every 0.12 s, a clean stop of Keepalived when HAProxy exits, and no preemption'
     )
     await context.reconfigure(
       { WEB_HAPROXY_CONFIG: 'web.cfg', WEB_KEEPALIVED_CONFIG: 'lab.conf', WATCH: 'process' },
@@ -117,12 +117,12 @@ export const scenario: Scenario = {
     await waitForHolder(context, () => true)
     await context.pause(2_000)
     context.predict(
-      'A clean stop is announced with priority 0, so that the other waits for its skew alone: about a tenth of a second'
+      'A clean stop sends an advert with priority 0, so the peer waits only for its skew time: about a tenth of a second'
     )
     const { outages: labOutages, faults } = await measureFailovers(context, "the lab's settings", {
       holdMs: 2_500,
       expectsFailback: false,
-      why: 'Within 50 ms of HAProxy’s end its Keepalived is stopped, and says so with priority 0: the other one waits for no missing advert, only for its skew, at most 0.07 s. Nobody preempts, so the return interrupts nobody'
+      why: 'Keepalived is stopped within 50 ms of HAProxy’s exit and advertises priority 0. The peer does not wait for missed adverts, only for its skew time of at most 0.07 s. Preemption is off, so the return causes no second interruption'
     })
     checkFaultSurvived(context, faults, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
     context.checkLatency(

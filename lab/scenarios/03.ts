@@ -25,7 +25,7 @@ export const scenario: Scenario = {
     context.check('wsrep_cluster_size is 2', status.trim().split(/\s+/)[1] === '2', status.trim().replace(/\s+/, ' '))
 
     context.explain(
-      'The web servers start last, as in the report: a pool that opened while one node was still joining would keep to the other'
+      'The web servers start last, as in the report: a pool that opened while one node was still joining would connect only to the other'
     )
     await context.waitFor('haproxy03 sees both nodes', STATE_TIMEOUT_MS, async () => {
       const lines = (await lab.exec('haproxy03', ['haproxy-admin', 'show stat'])).split('\n')
@@ -57,7 +57,7 @@ export const scenario: Scenario = {
     context.check(
       "one login's queries are served by both nodes in turn",
       shares.every(share => share >= MIN_NODE_SHARE) && switches > 5,
-      `${responses.length} responses to ${customer}: mariadb01 ${Math.round((shares[0] ?? 0) * 100)} %, mariadb02 ${Math.round((shares[1] ?? 0) * 100)} %, ${switches} changes from one to the other`
+      `${responses.length} responses to ${customer}: mariadb01 ${Math.round((shares[0] ?? 0) * 100)} %, mariadb02 ${Math.round((shares[1] ?? 0) * 100)} %, ${switches} switches between nodes`
     )
 
     context.predict('haproxy03 is the only way to the database: both nodes are healthy but unreachable')
@@ -71,7 +71,7 @@ export const scenario: Scenario = {
         }
       },
       explanation:
-        'The web servers know the database by the address of haproxy03 alone, and no other host takes it: the outage lasts until haproxy03 runs again and the pools have connected through it'
+        'The web servers reach the database only through the IP address of haproxy03, and no other host takes it over. The outage lasts until haproxy03 has restarted and the pools have reconnected'
     })
     checkTotalOutage(context, fault)
     context.check('meanwhile both database nodes were Primary and Synced', healthyNodes === 2, `${healthyNodes} of 2`)

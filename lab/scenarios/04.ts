@@ -46,8 +46,8 @@ export const scenario: Scenario = {
     const webBalancer = await context.waitForAddressHolder(lab.webVirtualAddress, ['haproxy01', 'haproxy02'])
     const firstKill = await killAndCheck(
       webBalancer,
-      `${webBalancer} holds the web address. Its adverts stop; after 3 × 0.12 s and the skew the other one takes over`,
-      'The address moved 0.44 s at most after the last advert. TCP retransmits after 0.2 s and 0.6 s; the second time the new holder resets it, and the browser sends the request again: about 0.65 s',
+      `${webBalancer} holds the site’s virtual IP. Its adverts stop, and the peer takes over after 3 × 0.12 s plus its skew time`,
+      'The virtual IP moves at most 0.44 s after the last advert. TCP retransmits after 0.2 s and 0.6 s. The new master resets the connection at the second retransmission, and the browser resends the request: about 0.65 s in total',
       'in flight'
     )
     const newHolder = await context.waitForAddressHolder(lab.webVirtualAddress, ['haproxy01', 'haproxy02'])
@@ -58,33 +58,33 @@ export const scenario: Scenario = {
     )
     const secondKill = await killAndCheck(
       newHolder,
-      'The other way round',
-      'As before: neither preempts, so the one that died first is the one that waits now, and counts the same missing adverts',
+      'The same fault on the peer',
+      'Neither balancer preempts, so the one that died first is now the backup, and takes over after the same three missed adverts',
       'in flight'
     )
 
     const databaseBalancer = await context.waitForAddressHolder(lab.databaseVirtualAddress, ['haproxy03', 'haproxy04'])
     await killAndCheck(
       databaseBalancer,
-      `${databaseBalancer} carries every database connection. All break at once; pools connect again where the address is`,
-      'The address moves as the web address does. Statements in flight hang until the new holder resets them, and are retried with their idempotency keys; a connection attempt that takes over 250 ms gets a second attempt'
+      `${databaseBalancer} carries every database connection. All break at once, and the pools reconnect to the new holder of the virtual IP`,
+      'The virtual IP moves as in the web tier. Statements in flight hang until the new master resets their connections, and are retried with their idempotency keys; a connection attempt that takes over 250 ms gets a second attempt'
     )
     const otherDatabaseBalancer: Host = databaseBalancer === 'haproxy03' ? 'haproxy04' : 'haproxy03'
     await killAndCheck(
       otherDatabaseBalancer,
-      'The other way round',
-      'As before: no connection outlives its balancer, and the pools find the other one at the same address'
+      'The same fault on the peer',
+      'As before, all connections break with their balancer, and the pools reach the peer at the same virtual IP'
     )
 
     await killAndCheck(
       'web01',
       'Requests in flight on web01 are retried on web02 by HAProxy: every write has an idempotency key',
-      'Requests in flight got no response and went to web02 at once. A new connection to the dead address costs timeout connect, 300 ms, until two checks in a row have failed and web01 is marked as down'
+      'Requests in flight get no response and are retried on web02 at once. Each new connection to the dead server waits for timeout connect (300 ms), until two checks in a row have failed and web01 is marked as down'
     )
     await killAndCheck(
       'web02',
-      'The other way round',
-      'As before: no address has to move, and sessions are in the database'
+      'The same fault on the peer',
+      'As before, no virtual IP has to move, and sessions are in the database'
     )
 
     context.predict(
@@ -94,7 +94,7 @@ export const scenario: Scenario = {
     const stopped = await context.runFault(stopHaproxy(holder), {
       holdUntilServed: true,
       explanation:
-        'A killed host is noticed by three adverts that are missing. Here the last advert has priority 0, so that the other one waits for its skew alone, at most 0.07 s'
+        'A killed host is detected after three missed adverts. Here the last advert has priority 0, so the peer waits only for its skew time, at most 0.07 s'
     })
     checkFaultSurvived(context, stopped, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
     const gapAfterStop = measureFailoverGap(context, stopped)
@@ -102,7 +102,7 @@ export const scenario: Scenario = {
     context.checkLatency(
       'stopping the HAProxy service is noticed faster than a killed host',
       gapAfterStop < median(gapsAfterKill),
-      `longest gap ${gapAfterStop} ms; ${gapsAfterKill.join(' and ')} ms when the host that held the address was killed`
+      `longest gap ${gapAfterStop} ms; ${gapsAfterKill.join(' and ')} ms when the host that held the virtual IP was killed`
     )
     await context.stopWorkload()
     await checkNothingLost(context)

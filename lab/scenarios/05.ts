@@ -44,12 +44,12 @@ export const scenario: Scenario = {
       variant: 'no arbitrator',
       holdUntilServed: true,
       explanation:
-        'mariadb02 left the cluster, so mariadb01 has one vote of one. Its agent had announced that a second before the server ended, so that HAProxy had moved its sessions; on its return the group re-forms, and causal reads wait for that'
+        'mariadb02 left the cluster, so mariadb01 has one vote of one. The agent on mariadb02 reported the shutdown a second in advance, so HAProxy had already moved its sessions. When it returns, causal reads wait for the membership change'
     })
     checkFaultSurvived(context, gracefulStop, { withinMs: SURVIVED_WITHIN_MS })
 
     context.predict(
-      'mariadb02 crashes: one of two is not more than half, and mariadb01 refuses every query, though nothing is wrong with it'
+      'mariadb02 crashes: one of two is not more than half, and mariadb01 refuses every query, although it is healthy'
     )
     let survivorState: Record<string, string> = {}
     let noticedMs = 0
@@ -75,7 +75,7 @@ export const scenario: Scenario = {
         )
       },
       explanation:
-        'mariadb01 is sure of the silence after about evs.suspect_timeout, 1 s, but not of what it means: mariadb02 may be alive beyond a cut. So it refuses until mariadb02 has started, has recovered and is back in the group'
+        'After about evs.suspect_timeout (1 s), mariadb01 knows that mariadb02 is unresponsive, but not why: it may be alive behind a network partition. So mariadb01 rejects queries until mariadb02 has restarted, recovered and rejoined'
     })
     context.check(
       'without an arbitrator the survivor of a crash leaves the Primary state',
@@ -85,7 +85,7 @@ export const scenario: Scenario = {
     context.check(
       'the report’s TCP check would consider that node healthy; the agent check does not',
       accepts && status.startsWith('DOWN'),
-      `mariadb01 ${accepts ? 'accepts' : 'does not accept'} connections from haproxy03, whose statistics call it ${status}`
+      `mariadb01 ${accepts ? 'accepts' : 'does not accept'} connections from haproxy03, whose statistics show it as ${status}`
     )
     // Requests may still succeed until the survivor has detected the crash, so check the outage only from then on.
     checkTotalOutage(context, { ...crash, struckMs: noticedMs })
@@ -99,7 +99,7 @@ export const scenario: Scenario = {
     context.check(
       'the cluster is whole again by itself when the node returns',
       states.every(state => state.wsrep_cluster_status === 'Primary' && state.wsrep_cluster_size === '2'),
-      `${states.map(state => `${state.wsrep_cluster_status} of ${state.wsrep_cluster_size}`).join(' and ')}, ${crash.healedMs - crash.healingMs} ms after the node was switched on; no manual steps`
+      `${states.map(state => `${state.wsrep_cluster_status} of ${state.wsrep_cluster_size}`).join(' and ')}, ${crash.healedMs - crash.healingMs} ms after the node was started; no manual steps`
     )
 
     context.explain('Now with the arbitrator: it stores nothing and only votes')
@@ -110,7 +110,7 @@ export const scenario: Scenario = {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
-        'As before: a node that stops gracefully is subtracted, and no vote is needed. The pause comes at its return, when the group re-forms'
+        'As before, a node that stops gracefully no longer counts towards the quorum, so no vote is needed. The pause comes at its return, during the membership change'
     })
     checkFaultSurvived(context, stopWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
     await waitForClusterSize(context, 3)
@@ -121,7 +121,7 @@ export const scenario: Scenario = {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
-        'Commits and causal reads waited on mariadb01 until the silence had lasted evs.suspect_timeout, 1 s, and the two votes that remain had agreed. The probe only asks for a node’s name and waits for neither, so look at the customers'
+        'Commits and causal reads on mariadb01 waited until evs.suspect_timeout (1 s) had passed and the two remaining members had agreed. The probe only queries a node’s name and does not wait, so the pause shows in the customers’ requests'
     })
     checkFaultSurvived(context, crashWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
     await waitForClusterSize(context, 3)
@@ -130,7 +130,7 @@ export const scenario: Scenario = {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
-        'As before: no node is the first. The arbitrator stores nothing, but two of three are a majority with it'
+        'The two nodes are equal, so the result is the same. The arbitrator stores nothing, but its vote makes a majority of two in three'
     })
     checkFaultSurvived(context, otherCrashWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
 

@@ -69,7 +69,7 @@ export const scenario: Scenario = {
   async run(context) {
     const { lab } = context
     context.explain(
-      'The page names the server that made it, as the document’s PHP page does: name, address, date and time'
+      'The page names the server that rendered it, as the document’s PHP page does: name, address, date and time'
     )
     const pages = await Promise.all(
       SERVERS.map(server => lab.get('/servidor', { accept: 'text/html', host: `${lab.address(server)}:5000` }))
@@ -93,14 +93,14 @@ export const scenario: Scenario = {
     )
 
     context.predict(
-      'roundrobin follows the weights. leastconn asks first who has the fewest connections: one request after the other, all are idle and take turns'
+      'roundrobin follows the weights. leastconn picks the server with the fewest connections: with sequential requests all are idle, so they take turns'
     )
     await checkAlgorithmShares(context, 'roundrobin', [1, 1, 1])
     await checkAlgorithmShares(context, 'roundrobin', [3, 2, 1])
     await checkAlgorithmShares(context, 'leastconn', [1, 1, 1])
     await checkAlgorithmShares(context, 'leastconn', [3, 2, 1], [1, 1, 1])
     context.explain(
-      'leastconn weighs the connections that a server has at the moment, so its weights only matter when requests overlap'
+      'leastconn compares the servers’ current connections, so its weights only matter when requests overlap'
     )
 
     context.predict('source: an IP address always reaches the same server; many addresses reach them all')
@@ -122,14 +122,14 @@ export const scenario: Scenario = {
     context.check(
       'source keeps a client on one server',
       stickyAddresses.length === addresses.length && serversReached.size === 3,
-      `${stickyAddresses.length} of ${addresses.length} addresses met one server in 4 requests; together they met ${[...serversReached].sort().join(', ')}`
+      `${stickyAddresses.length} of ${addresses.length} IP addresses reached a single server in 4 requests; together they reached ${[...serversReached].sort().join(', ')}`
     )
     context.explain(
-      'The address is hashed: the same one always gives the same server, as long as the same servers are there. How many customers are behind it does not count'
+      'The client’s IP address is hashed, so it always maps to the same server while the set of servers is unchanged. The number of customers behind an address is ignored'
     )
 
     context.explain(
-      'Back to roundrobin, with customers at work. Each server is drained through the administration socket and returned'
+      'Back to roundrobin, with the workload running. Each server is drained through the admin socket, and then re-enabled'
     )
     await context.reconfigure({ BALANCE: 'roundrobin' }, ['haproxy01'])
     const setState = async (server: Host, state: 'drain' | 'ready') =>
@@ -141,7 +141,7 @@ export const scenario: Scenario = {
     await context.pause(2_000)
     for (const server of SERVERS) {
       context.predict(
-        `${server} finishes what it has and gets nothing new; its customers stay signed in, because sessions are in the database`
+        `${server} finishes its requests and receives no new ones; its customers stay signed in, because sessions are in the database`
       )
       await setState(server, 'drain')
       // Let the requests that the server has already received complete.

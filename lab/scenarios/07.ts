@@ -35,7 +35,7 @@ export const scenario: Scenario = {
       `apache01 (priority 51) and apache02 (50) share ${lab.webVirtualAddress}; mod_proxy_balancer reads the route at the end of the session's cookie`
     )
     await checkForgedHeadersDropped(context)
-    context.predict('Sticky: each customer stays with the web server that made the session')
+    context.predict('Sticky: each customer stays with the web server that created the session')
     await context.startWorkload()
     const stickyFrom = Date.now()
     await context.pause(5_000)
@@ -54,13 +54,13 @@ export const scenario: Scenario = {
       getCustomers('web01').length >= getCustomers('web02').length ? ['web01', 'web02'] : ['web02', 'web01']
     const victimCustomers = getCustomers(victim)
     context.predict(
-      `${victim} dies with the ${victimCustomers.length} sessions that stick to it. They are in the database: ${other} goes on with them`
+      `${victim} dies with the ${victimCustomers.length} sessions that stick to it. They are stored in the database, so ${other} continues them`
     )
     const before = context.history.length
     const webServerKill = await context.runFault(killHosts(victim), {
       holdMs: 8_000,
       holdUntilServed: true,
-      explanation: `Each customer of ${victim} waited until Apache gave up connecting to it, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then leaves ${victim} alone for 5 s (retry) before it tries it again`
+      explanation: `Each customer of ${victim} waited until Apache’s connection attempt timed out, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then skips ${victim} for 5 s (retry)`
     })
     // Apache retries a request only if it could not connect, so requests in flight on the dead server get a 502.
     checkFaultSurvived(context, webServerKill, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
@@ -75,7 +75,9 @@ export const scenario: Scenario = {
       `${moved.length} of ${victimCustomers.length} moved from ${victim} to ${other}, ${loginPrompts} were asked to log in`
     )
 
-    context.predict('apache01 dies: after three silent seconds and the skew apache02 takes the address')
+    context.predict(
+      'apache01 dies: apache02 takes the virtual IP after three seconds without adverts, plus its skew time'
+    )
     const first = await findHolder(context)
     let newHolder: Host | undefined
     let takeoverMs: number | undefined
@@ -93,7 +95,7 @@ export const scenario: Scenario = {
         )
       },
       explanation:
-        'The adverts are all that is listened to. apache02 takes the address when three are missing, at one a second, and its skew of (256 - 50) / 256 s is over: about 3.8 s after the last one'
+        'Keepalived monitors only the adverts, sent once a second. apache02 takes the virtual IP after three missed adverts plus its skew of (256 - 50) / 256 s: about 3.8 s after the last one'
     })
     checkFaultSurvived(context, fault, { withinMs: SURVIVED_WITHIN_MS, mayFail: 'in flight' })
     context.check(

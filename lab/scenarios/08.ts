@@ -69,7 +69,7 @@ export const scenario: Scenario = {
     context.observe(`responses by database node: ${JSON.stringify(nodes)}`)
 
     context.predict(
-      `${primary} dies, and with it every session through pgpool. The pgpools agree, their leader promotes the standby that received most`
+      `${primary} dies, and with it every session through pgpool. The pgpools vote, and their leader promotes the standby that has received the most WAL`
     )
     let promoted: Host | undefined
     let tookMs: number | undefined
@@ -85,7 +85,7 @@ export const scenario: Scenario = {
         tookMs = await orUndefined(context.waitFor('a standby is primary', STATE_TIMEOUT_MS, isPromoted))
       },
       explanation:
-        'A watcher next to each pgpool detects the death and wakes its health check, which sleeps 3 s otherwise; two of three votes, and a standby is promoted. The other one has to follow it before a commit is acknowledged, and the web servers’ sessions are reopened'
+        'watch-hosts on each pgpool detects the crash and wakes the health check, which otherwise runs every 3 s. With two of three votes, a standby is promoted. Commits resume once the other standby follows it, and the web servers reconnect'
     })
     checkFaultSurvived(context, fault, { withinMs: PRIMARY_FAILOVER_TARGET_MS })
     checkWritesResumed(context, fault, primary)
@@ -103,7 +103,7 @@ export const scenario: Scenario = {
     )
     context.check('the old primary comes back as a standby', role === 't', `pg_is_in_recovery() on ${primary}: ${role}`)
     const attachedMs = await waitForAllPgpoolBackends(context)
-    context.observe(`pgpool took it back by itself after ${attachedMs} ms more`)
+    context.observe(`pgpool reattached it automatically ${attachedMs} ms later`)
     const finalPrimary = (await orUndefined(waitForPostgresRoles(context)))?.primary
     context.check(
       'there is one primary at the end',
@@ -112,7 +112,7 @@ export const scenario: Scenario = {
     )
 
     context.predict(
-      'The pgpool that holds the address dies: Keepalived on the others moves it, and nobody waits for the vote'
+      'The pgpool that holds the virtual IP dies: Keepalived moves the IP to a peer, without waiting for a leader election'
     )
     const holder = await context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS)
     const holderKill = await context.runFault(killHosts(holder), {
@@ -120,10 +120,10 @@ export const scenario: Scenario = {
       holdMs: PGPOOL_FAILOVER_TARGET_MS + 1_000,
       holdUntilServed: true,
       explanation:
-        'Every pgpool passes statements on, so any may hold the address, and it moves 0.44 s at most after the last advert. In the document the watchdog’s leader holds it: after its death the others elect another, which takes it, in 2 to 8 s (POOL_KEEPALIVED_CONFIG= shows it)'
+        'Every pgpool forwards statements, so any may hold the virtual IP, which moves at most 0.44 s after the last advert. In the document the watchdog’s leader holds it, and electing a new leader that takes it over needs 2 to 8 s (try it with POOL_KEEPALIVED_CONFIG=)'
     })
     checkFaultSurvived(context, holderKill, { withinMs: PGPOOL_FAILOVER_TARGET_MS })
-    context.predict('A pgpool dies that does not hold it: nobody notices')
+    context.predict('A pgpool that does not hold the virtual IP dies: no shopper notices')
     const newHolder = await context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS)
     const spareKill = await context.runFault(killHosts(PGPOOL_HOSTS.find(host => host !== newHolder) as Host), {
       variant: 'which does not hold the address',

@@ -59,7 +59,7 @@ export const scenario: Scenario = {
     const times = settings.times ?? (short ? 1 : DEFAULT_ROUNDS)
     const rows: FaultRow[] = []
     context.explain(
-      'gluster01–03 keep three copies of one volume. web01 and web02 mount it: their release is on it, and what customers send. nfs01 has one copy'
+      'gluster01–03 store three copies of one volume. web01 and web02 mount it for their release and the customers’ uploads. nfs01 stores a single copy'
     )
     await orUndefined(
       context.waitFor('all mounts see all bricks', STATE_TIMEOUT_MS, async () => {
@@ -101,10 +101,9 @@ export const scenario: Scenario = {
     }
 
     if (!short) {
-      context.predict('A brick is killed: its connections are closed, and the two others go on at once')
+      context.predict('A brick is killed: its connections are closed, and the other two continue at once')
       await breakOneBrick(killHosts('gluster02'), {
-        explanation:
-          'The kernel of a host closes the connections of a process that dies. Nobody has to wait for a silence'
+        explanation: 'The kernel closes the connections of a killed process, so no client has to wait for a timeout'
       })
     }
     context.predict(
@@ -115,26 +114,28 @@ export const scenario: Scenario = {
         'network.ping-timeout is 1 s here. With the default of 42 s, every writer and reader would have been blocked that long'
     })
     if (!short) {
-      context.predict('A brick is cut off: the same silence')
+      context.predict('A brick is cut off from the network: file operations wait for the same timeout')
       await breakOneBrick(cutNetwork('gluster03'), {
         explanation:
           'A mount cannot distinguish a network cut from a hang, and need not: it drops any brick that misses its ping'
       })
-      context.predict('The server dies from which both mounts came: it told them where the bricks are, and no more')
+      context.predict('The server named in both mounts dies: it only supplied the list of bricks, so they keep working')
       await breakOneBrick(killHosts('gluster01'), {
         explanation:
           'A mount asks one server for the list of bricks, and then talks to all of them. No file goes through that one server'
       })
-      context.predict('It is dead when a web server starts: the mount asks the next one (backup-volfile-servers)')
+      context.predict(
+        'A web server starts while that server is down: the mount uses the next one (backup-volfile-servers)'
+      )
       await checkStartWithoutBrick(context, replica, 'gluster01')
     }
 
     context.predict(
-      'Two of three die: one copy could be the old one, so nobody reads or writes. The list goes on: it is in the database'
+      'Two of three bricks die: the last copy could be stale, so reads and writes fail. Lists still work, because they are in the database'
     )
     const outage = await breakStorage(replica, 'replica', killHosts('gluster02', 'gluster03'), {
       explanation:
-        'With cluster.quorum-type auto, two of three must agree. ENOTCONN at once, not a wait: pages come, with their styles, and pictures do not'
+        'With cluster.quorum-type auto, two of three must agree. File operations fail at once with ENOTCONN instead of blocking. Pages and style sheets are served; pictures are not'
     })
     checkFaultSurvived(context, outage, { withinMs: LIST_LATENCY_TARGET_MS })
     checkFileOperationsStopped(context, outage, replica.operations)
@@ -144,7 +145,7 @@ export const scenario: Scenario = {
     checkNoFileLost(context, 'three copies', await replica.check())
 
     context.predict(
-      'A release is deployed while customers shop and send pictures: written once, a link moved, each server started again in turn'
+      'A release is deployed while customers shop and upload pictures: it is written once, the symlink is switched, and the servers restart one at a time'
     )
     const deployment = await context.runFault(switchRelease(NEXT_RELEASE, ...WEB_HOSTS), {
       holdMs: 1_000,
@@ -157,13 +158,14 @@ export const scenario: Scenario = {
           runningReleases.join(', ')
         )
       },
-      explanation: 'A server runs what it began with; its folder stays. The way back is the same link'
+      explanation:
+        'A server keeps running the release that it started with, whose folder is retained. A rollback switches the same symlink'
     })
     recordRound(context, rows, deployment, undefined, siteOperations, undefined)
     checkFaultSurvived(context, deployment, { withinMs: LIST_LATENCY_TARGET_MS })
 
     if (!short) {
-      context.explain('The same with an arbiter: two copies, and a third server that keeps names alone')
+      context.explain('Repeat with an arbiter: two copies, and a third server that stores only file names')
       const arbiter = startGlusterWorkload(context, 'arbiter')
       await context.pause(2_000)
       context.predict('One of the two servers with a copy dies: the other and the arbiter are two of three')
@@ -185,17 +187,17 @@ export const scenario: Scenario = {
 
     const isMounted = await isNfsMounted(context)
     context.explain(
-      `NFS: nfs01, alone. ${isMounted ? 'The web servers have mounted it' : 'This machine’s kernel has no NFS: files are written and read through libnfs, not through a mount'}`
+      `NFS, with nfs01 as the only server. ${isMounted ? 'The web servers have mounted it' : 'This machine’s kernel has no NFS: files are written and read through libnfs, not through a mount'}`
     )
     const nfs = startNfsWorkload(context, isMounted)
     await context.pause(2_000)
-    context.predict('nfs01 dies: there is no other')
+    context.predict('nfs01 dies: there is no second server, so file operations fail')
     const nfsKill = await context.runFault(killHosts('nfs01'), {
       holdMs,
       holdUntilServed: true,
       afterHeal: () => waitForFiles(context, nfs.operations),
       explanation:
-        'One server is a single point of failure. After its start it first waits for clients that claim what they had open (Grace_Period)'
+        'One server is a single point of failure. After a restart it first waits for clients to reclaim their open files (Grace_Period)'
     })
     recordRound(context, rows, nfsKill, nfs, siteOperations, undefined)
     checkFaultSurvived(context, nfsKill, { withinMs: LIST_LATENCY_TARGET_MS })
@@ -280,7 +282,7 @@ function recordRound(
   }
   if (healedMs !== undefined) {
     row.healed = `${Math.round(Math.max(healedMs, Number.parseInt(row.healed, 10) || 0))}`
-    context.observe(`nothing left to heal ${healedMs} ms after the brick was back`)
+    context.observe(`nothing left to heal ${healedMs} ms after the brick returned`)
   }
 }
 
@@ -455,9 +457,9 @@ function toTable(rows: readonly FaultRow[]) {
   return {
     title: 'The longest time without a file',
     note:
-      'Milliseconds; median / worst where a fault was repeated. On each of two web servers a writer and a reader, 50 ms apart; the slower of the two ' +
-      'counts. Between the fault and two seconds after its heal, which is 5 s long in itself. The last column is the time from then on until ' +
-      'nothing was left to heal and both web servers saw all three, while the writers rested.',
+      'In milliseconds; median / worst if a fault was repeated. Each of two web servers runs a writer and a reader, at 50 ms intervals; the slower ' +
+      'server counts. Measured from the fault, which lasts 5 s, until two seconds after it is healed. The last column is the time from then until ' +
+      'nothing was left to heal and both web servers saw all three bricks, with the writers paused.',
     head: [
       'fault',
       'times',

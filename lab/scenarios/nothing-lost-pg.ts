@@ -197,7 +197,7 @@ const trials: FaultTrial[] = [
 export const scenario: Scenario = {
   number: 'nothing-lost-pg',
   title: 'Nothing lost on PostgreSQL behind pgpool-II',
-  source: 'What none of the documents measured',
+  source: 'Not measured in any of the documents',
   run: context =>
     runFaultTrials(context, trials, async () => {
       await waitForAllPgpoolBackends(context)

@@ -155,7 +155,7 @@ const trials: FaultTrial[] = [
 export const scenario: Scenario = {
   number: 'nothing-lost',
   title: 'Nothing lost: every fault, repeated, on MariaDB Galera with an arbitrator',
-  source: 'What none of the documents measured',
+  source: 'Not measured in any of the documents',
   run: async context => {
     if (!context.settings.only) await runConcurrentWritersTrial(context)
     // Start each fault with a complete cluster: a node serves requests long before the arbitrator has rejoined.

@@ -149,7 +149,7 @@ function createSeededRandom(seed: number): (max: number) => number {
 export const scenario: Scenario = {
   number: 'soak',
   title: 'An hour of shopping, a random fault each minute',
-  source: 'What none of the documents tried',
+  source: 'Not tested in any of the documents',
   async run(context) {
     const minutes = context.settings.minutes ?? DEFAULT_MINUTES
     const seed = context.startedAt % 100_000

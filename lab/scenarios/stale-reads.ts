@@ -35,7 +35,7 @@ const conditions: readonly ReplicationCondition[] = [
 export const scenario: Scenario = {
   number: 'stale-reads',
   title: 'Stale reads on Galera, with and without causal reads, and what causal reads cost',
-  source: 'What none of the documents asked: a write on one node, a read on the other',
+  source: 'Not covered by any of the documents: a write on one node, a read on the other',
   run: context =>
     compareCausalReads(context, 'wsrep_sync_wait on each connection', ['mariadb01', 'mariadb02'], conditions)
 }

@@ -55,7 +55,7 @@ export async function compareCausalReads(
   )
   const results: SettingResult[] = []
   for (const { name, begin, end } of conditions) {
-    context.predict(`${name}: on, no read is stale, and a read costs more; off, some may be stale`)
+    context.predict(`${name}: when on, reads are slower but never stale; when off, some may be stale`)
     const resultsBySetting = new Map<CausalReadsSetting, SettingResult>()
     await begin?.(context)
     try {
@@ -98,7 +98,7 @@ export async function compareCausalReads(
   }
   context.addTable({
     title: 'Stale reads, both ways',
-    note: `${CUSTOMERS} customers who read their list at once after each write, through two web servers; off, on, on, off for ${(WARM_UP_MS + MEASURE_MS) / 1000} s each. What was seen on one machine that runs all hosts, where a node catches up within a millisecond or two; a real network takes longer. A count of 0 does not show that none can happen.`,
+    note: `${CUSTOMERS} customers read their list immediately after each write, through two web servers. The setting is off (the control run) or on, in the order off, on, on, off, for ${(WARM_UP_MS + MEASURE_MS) / 1000} s each. All hosts run on one machine, where a node catches up within a millisecond or two; a real network takes longer. A count of 0 does not prove that stale reads are impossible.`,
     head: [
       '',
       mechanism,

@@ -130,7 +130,7 @@ async function runTrial(
   const deadline = since + WRITES_SPREAD_TIMEOUT_MS
   while (countSpread(context, getCustomerRequests(context, prefix)) < LISTS && Date.now() < deadline)
     await context.pause(250)
-  context.observe(`waited ${Date.now() - since} ms for each list to be written everywhere`)
+  context.observe(`waited ${Date.now() - since} ms for each list to be written through all servers`)
   const rounds: Round[] = []
   const count = Math.min(times, trial.times ?? (hasLatencyTarget(trial) ? times : ROUNDS_WITHOUT_TARGET))
   for (let round = 0; round < count; round += 1) {
@@ -142,7 +142,7 @@ async function runTrial(
       settleMs: 1_500
     })
     const stalls = stallMonitor.getLongestStalls(context.startedAt + record.atMs, Date.now())
-    context.observe(`the machine itself: a write waited ${stalls.disk} ms for the disk, a timer ${stalls.processor} ms`)
+    context.observe(`machine stalls: disk ${stalls.disk} ms, CPU ${stalls.processor} ms`)
     // Extend the record instead of copying it, because its customer measurements are updated when the workload ends.
     rounds.push(Object.assign(record, stalls, { standstillMs: 0 }))
     await betweenRounds?.(context)
@@ -245,8 +245,8 @@ function toTable(results: readonly TrialResult[]) {
     title: 'What a shopper noticed',
     note:
       `Median / worst. ${CUSTOMERS} customers, ${CUSTOMERS_PER_LIST} on each list, about 50 requests/s, and a probe every 20 ms, on one machine that runs all the hosts. ` +
-      'The last two columns are the longest waits of the machine itself meanwhile: a 4 KB write for the disk, a timer for a processor. ' +
-      'It says what was tried and what was seen. It does not say what can never happen: see the notes on Galera.',
+      'The last two columns are the longest stalls of the machine itself during the fault: of a 4 KB write (disk) and of a timer (CPU). ' +
+      'These are observations, not proof that a failure is impossible: see the notes on Galera.',
     head: [
       'fault',
       'times',

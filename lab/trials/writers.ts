@@ -22,7 +22,7 @@ const MIN_WRITES = 1_500
  */
 export async function runConcurrentWritersTrial(context: ScenarioContext): Promise<void> {
   context.predict(
-    `Nothing breaks, and ${CUSTOMERS_PER_LIST} customers write on each of ${LISTS} lists through both web servers and both nodes. Galera rolls back one of two concurrent writes; the web server retries it, and the shopper does not notice`
+    `No fault is injected. ${CUSTOMERS_PER_LIST} customers write on each of ${LISTS} lists through both web servers and both nodes. Galera rolls back one of two concurrent writes; the web server retries it, and the shopper does not notice`
   )
   const before = await readGaleraConflicts(context, NODES, WEB_SERVERS)
   const prefix = await context.startWorkload({
