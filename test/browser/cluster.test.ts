@@ -200,7 +200,7 @@ describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
     const text = translate('cluster.js.gapMark', { ms: '12 345' })
     await page.locator('#strip').evaluate((strip, text) => {
       strip.clear()
-      for (let index = 0; index < 40; index++) strip.label(strip.take(), text)
+      for (let index = 0; index < 40; index++) strip.setLabel(strip.takeCell(), text)
     }, text)
     assert.ok((await page.locator('#strip .label').count()) >= 40)
     assert.deepEqual(await findOverflowingElements(page), [])

@@ -155,7 +155,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
     assert.deepEqual(await waitForQueue(), [])
     assert.equal(countMails('rui'), 3)
     await eventually(() =>
-      assert.match(servers.flatMap(({ logs }) => logs).join('\n'), /"level":40.*"reason":"rate limit".*given up/)
+      assert.match(servers.flatMap(({ logs }) => logs).join('\n'), /"level":40.*"reason":"rate limit".*mail dropped/)
     )
   })
 })

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
+import { connect } from 'node:net'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import pg from 'pg'
@@ -54,6 +56,10 @@ async function startPgBouncer(t: Scope, databaseUrl: string, extraSettings: stri
   await writeFile(file, settings.join('\n'))
   const child = killOnExit(spawn('pgbouncer', ['--quiet', file], { stdio: 'ignore' }))
   defer(t, () => child.kill('SIGKILL'))
+  await eventually(async () => {
+    const socket = connect(listenPort, '127.0.0.1')
+    await once(socket, 'connect').finally(() => socket.destroy())
+  })
   return listenPort
 }
 

@@ -83,7 +83,7 @@ describe('schema compatibility', () => {
       undefined
     )
     const contractPending = evaluateSchemaStatus(known, applied([1, null], [2, '0.1.0']), '0.2.0')
-    assert.deepEqual(contractPending, { found: 2, known: 3, problem: undefined, uncontracted: ['0003-step'] })
+    assert.deepEqual(contractPending, { found: 2, known: 3, problem: undefined, pendingContracts: ['0003-step'] })
     assert.match(
       String(evaluateSchemaStatus(known, applied([1, null]), '0.2.0').problem),
       /needs 0002-step: run carrinho migrate/

@@ -54,7 +54,7 @@ export function explainSchemaTooNew(
   )
   if (!blocking) return undefined
   const serves = blocking.serves === null ? 'no older release' : `releases from ${blocking.serves} on`
-  return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} supports ${serves}: use a newer carrinho than ${ownRelease}`
+  return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} serves ${serves}: use a newer carrinho than ${ownRelease}`
 }
 
 /** Returns the applied migrations that this release does not include, because another release applied them. */
