@@ -1,7 +1,6 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
 import Type, { type Static, type TObject, type TProperties, type TSchema } from 'typebox'
 import type { MessageKey } from '../i18n/index.ts'
-import { computeDigest } from './crypto.ts'
 import { type FieldError, type FieldResult, failField } from './field-error.ts'
 import {
   CONTROL_CHARACTER_CLASS,
@@ -50,8 +49,6 @@ interface FieldMetadata {
   label: MessageKey
   /** The field's name in HTML forms, if it differs from the property's. */
   field?: string
-  /** The field's name in the legacy JSON, if it differs from the property's. */
-  json?: string
 }
 
 /** Adds metadata to a schema and keeps it in the schema's type, which TypeBox's own options would not. */
@@ -59,21 +56,21 @@ const withMetadata = <S extends TSchema, N extends FieldMetadata>(schema: S, met
   Object.assign(schema, metadata)
 
 /** Defines a required single-line text field. */
-export const textField = (metadata: FieldMetadata & { maxLength?: number }) =>
+export const textField = <M extends FieldMetadata & { maxLength?: number }>(metadata: M) =>
   withMetadata(Type.String({ minLength: 1, pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$` }), {
     maxLength: MAX_TEXT_LENGTH,
     ...metadata
   })
 
 /** Defines a single-line text field that may be left empty. */
-export const optionalTextField = (metadata: FieldMetadata & { maxLength?: number }) =>
+export const optionalTextField = <M extends FieldMetadata & { maxLength?: number }>(metadata: M) =>
   withMetadata(Type.String({ pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$`, default: '' }), {
     maxLength: MAX_TEXT_LENGTH,
     ...metadata
   })
 
 /** Defines a multi-line text field that may be left empty. */
-export const multilineField = (metadata: FieldMetadata & { maxLength: number }) =>
+export const multilineField = <M extends FieldMetadata & { maxLength: number }>(metadata: M) =>
   withMetadata(Type.String({ pattern: `^(?:[^${CONTROL_CHARACTER_CLASS}]|\\n)*$`, default: '' }), {
     multiline: true,
     ...metadata
@@ -82,8 +79,9 @@ export const multilineField = (metadata: FieldMetadata & { maxLength: number }) 
 /**
  * Defines an integer field. `errorKey` is the message for an invalid value, and gets the parameters `min` and `max`.
  */
-export const integerField = (metadata: FieldMetadata & { minimum: number; maximum: number; errorKey: MessageKey }) =>
-  withMetadata(Type.Integer(), metadata)
+export const integerField = <M extends FieldMetadata & { minimum: number; maximum: number; errorKey: MessageKey }>(
+  metadata: M
+) => withMetadata(Type.Integer(), metadata)
 
 /** Defines a text field whose validator is supplied by the form. */
 export const customTextField = (metadata: FieldMetadata & { maxLength?: number; multiline?: boolean }) =>
@@ -133,10 +131,8 @@ export interface FormDefinition<P extends TProperties> extends AnyForm {
   /** Returns the submitted values without validation, keyed by field name. */
   rawValues(raw: RawForm): Record<string, string>
   check(raw: RawForm): ValidationResult<Static<TObject<P>>>
-  /** Hashes all values, to distinguish a retry from a different request with the same idempotency key. */
-  digest(value: Static<TObject<P>>): string
-  /** Returns the values under their names in the legacy JSON. */
-  toJson(value: Static<TObject<P>>): Record<string, unknown>
+  /** Validates the value of one field, such as a member of an API request. */
+  checkField(key: keyof P & string, value: unknown): FieldResult<unknown>
 }
 
 /** The part of a property's schema that this file reads. */
@@ -177,8 +173,7 @@ export function defineForm<P extends Record<string, FieldSchema>>(
     const check = customValidators[key] ?? createValidator(property, ajv.compile<unknown>(property))
     return { key, name, property, check: withLengthGuard(property, check) }
   })
-  const required = properties.filter(({ property }) => property.default === undefined)
-  const optional = properties.filter(({ property }) => property.default !== undefined)
+  const checksByKey = new Map(properties.map(({ key, check }) => [key, check]))
   const fields = Object.fromEntries(properties.map(({ key, name, property }) => [key, toFormField(name, property)]))
 
   return {
@@ -198,20 +193,7 @@ export function defineForm<P extends Record<string, FieldSchema>>(
       return Object.keys(errors).length > 0 ? { ok: false, errors } : { ok: true, value: value as Value }
     },
 
-    // Empty optional fields are left out, so that a form's digest does not change when a release adds a field.
-    digest(value) {
-      const values = value as Record<string, string | number>
-      const filled = optional.filter(({ key, property }) => values[key] !== property.default)
-      return computeDigest(
-        ...required.map(({ key }) => values[key] ?? ''),
-        ...filled.flatMap(({ key }) => [key, values[key] ?? ''])
-      )
-    },
-
-    toJson: value =>
-      Object.fromEntries(
-        properties.map(({ key, property }) => [property.json ?? key, (value as Record<string, unknown>)[key]])
-      )
+    checkField: (key, value) => (checksByKey.get(key) as FieldValidator)(value, {})
   }
 }
 

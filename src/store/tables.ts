@@ -41,7 +41,7 @@ export const items = table('compras', {
   version: number('version').notNull(),
   /** The id that a client chose for the item; if null, the API uses `id`. */
   uid: text('uid'),
-  type: text('tipo').notNull(),
+  name: text('tipo').notNull(),
   unit: text('unit').notNull(),
   shop: text('local').notNull(),
   note: text('note').notNull(),
@@ -54,17 +54,6 @@ export const items = table('compras', {
   /** The quantity in thousandths; null in rows of the legacy application. See `resolveThousandths`. */
   thousandths: number('thousandths')
 })
-
-/** The columns of an item that lists show and changes record, besides its quantity. */
-export const ITEM_CONTENT_COLUMNS = {
-  uid: items.uid,
-  type: items.type,
-  unit: items.unit,
-  shop: items.shop,
-  note: items.note,
-  doneAt: items.doneAt,
-  pictures: items.pictures
-}
 
 export const lists = table('lists', {
   id: id('id'),

@@ -4,8 +4,9 @@ import { test } from 'node:test'
 import { createConnection } from 'mysql2/promise'
 import { readConfig } from '../../src/config/config.ts'
 import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
-import { type ItemContent, parseChangeDetail } from '../../src/lists/changes/diff.ts'
+import type { ItemContent } from '../../src/lists/changes/diff.ts'
 import { toItemContent } from '../../src/lists/changes/list-writer.ts'
+import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { openStore, type Store } from '../../src/open-store.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
@@ -60,7 +61,7 @@ async function writeRandomly(
         ? await itemService.addItems(
             db,
             list,
-            [buildItemContent({ type: pickRandom(ITEM_NAMES) }), buildItemContent({ type: pickRandom(ITEM_NAMES) })],
+            [buildItemContent({ name: pickRandom(ITEM_NAMES) }), buildItemContent({ name: pickRandom(ITEM_NAMES) })],
             {
               key,
               merge: true
@@ -93,7 +94,7 @@ async function replayChanges(database: TestDatabase, accountId: number, acknowle
     for (const { id, before, after } of parseChangeDetail(storedChange).items) {
       const current = items.get(id)
       const expectedBefore =
-        before && current && Object.fromEntries(Object.keys(before).map(name => [name, current[name as 'type']]))
+        before && current && Object.fromEntries(Object.keys(before).map(name => [name, current[name as 'name']]))
       assert.deepEqual(before, expectedBefore ?? null, `change ${version} starts from the previous state`)
       if (after) items.set(id, { ...current, ...after })
       else items.delete(id)

@@ -31,8 +31,8 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
   })
   const itemService = createItemService(store)
   const listAccess = (accountId: number) => createOwnerAccess(accountId)
-  const add = async (accountId: number, type: string) => {
-    const item = { type, thousandths: 9_999_000, unit: '', shop: 'y'.repeat(140), note: 'ã'.repeat(500) }
+  const add = async (accountId: number, name: string) => {
+    const item = { name, thousandths: 9_999_000, unit: '', shop: 'y'.repeat(140), note: 'ã'.repeat(500) }
     return (await itemService.addItems(db, listAccess(accountId), [item])).status
   }
   const listItems = async (accountId: number) =>
@@ -44,7 +44,7 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
     const { account } = created
     for (const type of ['🥖 baguete', 'Ελιές']) assert.equal(await add(account.id, type), 'done')
     const items = await listItems(account.id)
-    assert.deepEqual(items.map(item => item.type).sort(), ['Ελιές', '🥖 baguete'])
+    assert.deepEqual(items.map(item => item.name).sort(), ['Ελιές', '🥖 baguete'])
     assert.equal(items[0]?.quantity, 9999)
     const removed = await itemService.removeItems(db, listAccess(account.id), [items[0]?.id ?? 0])
     assert.deepEqual('missing' in removed && removed.missing, [])
@@ -225,7 +225,7 @@ forEachEngine('adopting an existing database', engine => {
       assert.deepEqual(after, before)
       const { repaired, applied, adopted, rekeyed } = await migrate(store.dialect)
       assert.deepEqual({ repaired, applied, adopted, rekeyed }, { repaired: [], applied: [], adopted: 0, rekeyed: 0 })
-      assert.deepEqual(await inspectSchema(store.dialect), { obstacles: [], rights: [], repairs: [] })
+      assert.deepEqual(await inspectSchema(store.dialect), { blockers: [], missingPrivileges: [], repairs: [] })
       await assertSchemaWorks(store, accountEmails)
     })
   }

@@ -6,8 +6,8 @@ import { createListService } from '../../src/lists/service.ts'
 import type { Engine } from './engines.ts'
 import { sharedTwoStores, type TwoStores } from './two-stores.ts'
 
-export const buildItem = (type: string, overrides: Partial<NewItem> = {}): NewItem => ({
-  type,
+export const buildItem = (name: string, overrides: Partial<NewItem> = {}): NewItem => ({
+  name,
   thousandths: 2000,
   unit: '',
   shop: 'Praça',
@@ -82,7 +82,7 @@ export function twoServerFixture(engine: Engine) {
     /** Returns the items in display order, each as its name and quantity, with `✓` in front if it is ticked. */
     async describeItems(access: ListAccess) {
       return (await view(access)).items.map(
-        ({ type, thousandths, doneAt }) => `${doneAt === null ? '' : '✓'}${type} ${thousandths / 1000}`
+        ({ name, thousandths, doneAt }) => `${doneAt === null ? '' : '✓'}${name} ${thousandths / 1000}`
       )
     }
   }

@@ -1,5 +1,5 @@
 import { buildIdentity, loginForm, signupForm } from '../../src/accounts/schema.ts'
-import { itemFieldsForm, legacyItemForm } from '../../src/lists/items/schema.ts'
+import { itemFieldsForm } from '../../src/lists/items/schema.ts'
 import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import type { AnyForm, RawForm } from '../../src/shared/form-schema.ts'
 
@@ -20,8 +20,7 @@ const worstCases = Object.entries({
 const forms: Record<string, AnyForm & { check(raw: RawForm): unknown }> = {
   loginForm,
   signupForm,
-  itemForm: legacyItemForm,
-  entryForm: itemFieldsForm
+  itemFieldsForm
 }
 
 /** One parser call for each combination of a worst-case text and a field. */

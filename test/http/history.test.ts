@@ -59,7 +59,7 @@ describe('the history page', () => {
     await itemService.tick(createSession(), listRef, { done: [bread] })
     await itemService.adjust(createSession(), listRef, oranges, 1000)
     await itemService.edit(createSession(), listRef, oranges, {
-      type: { value: 'Laranjas doces' },
+      name: { value: 'Laranjas doces' },
       shop: { value: 'Praça' },
       unit: { value: 'kg' }
     })

@@ -48,14 +48,14 @@ function createRecorder() {
       .map(row => [row.kind, row.change_key, row.digest, maskDetail(row.detail)].join(' '))
     return response
   }
-  return { person: createTestUser, stored, record }
+  return { createTestUser, stored, record }
 }
 
 describe('the changes that the API stores', () => {
-  const { person, stored, record } = createRecorder()
+  const { createTestUser, stored, record } = createRecorder()
 
   test('have the keys, digests and details of earlier releases', async t => {
-    const [owner, member] = [await person(t), await person(t)]
+    const [owner, member] = [await createTestUser(t), await createTestUser(t)]
     const headers = (name: string, ifMatch?: string) => ({
       'idempotency-key': name.replaceAll(' ', '-'),
       'if-match': ifMatch
@@ -120,10 +120,10 @@ describe('the changes that the API stores', () => {
 })
 
 describe('the changes that forms store', () => {
-  const { person, stored, record } = createRecorder()
+  const { createTestUser, stored, record } = createRecorder()
 
   test('have the keys, digests and details of earlier releases', async t => {
-    const [owner, member] = [await person(t), await person(t)]
+    const [owner, member] = [await createTestUser(t), await createTestUser(t)]
     const submit = async (name: string, path: string, form: Record<string, string> = {}, { client } = owner) => {
       await client.get('/listas/')
       return record(name, client.post(path, { operation: name.replaceAll(' ', '-'), ...form }))

@@ -15,7 +15,7 @@ import {
 import { newTokenForm } from '../../src/accounts/tokens/schema.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
 import { VIEWS_FOLDER } from '../../src/http/response/views.ts'
-import { itemFieldsForm, legacyItemForm, quickEntryForm } from '../../src/lists/items/schema.ts'
+import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
 import { listForm } from '../../src/lists/schema.ts'
 import type { AnyForm, FormField } from '../../src/shared/form-schema.ts'
 import { sharedSiteWithMail } from '../helper/mailbox.ts'
@@ -308,8 +308,8 @@ forEachEngine('form field limits', engine => {
 
   test('these tests cover every form schema, and every field on their pages belongs to a schema', async t => {
     const { client, cases } = await createUserWithCases(t)
-    // Exempt: the legacy field names, which only API clients send, and the two new-password fields of `passwordForm`.
-    const coveredForms = new Set([...cases.map(({ form }) => form), legacyItemForm, newPasswordForm])
+    // Exempt: the two new-password fields of `passwordForm`.
+    const coveredForms = new Set([...cases.map(({ form }) => form), newPasswordForm])
     const source = join(REPO_ROOT, 'src')
     const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(name =>
       /(schema|forms?)\.ts$/.test(name)

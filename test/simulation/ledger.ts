@@ -145,7 +145,7 @@ export class Ledger {
     }
     for (const { kind, detail } of changes) {
       for (const { id, before, after } of detail.items) {
-        if (kind === 'add' && before === null) this.items.set(id, { name: after?.type ?? '', createdBy: action })
+        if (kind === 'add' && before === null) this.items.set(id, { name: after?.name ?? '', createdBy: action })
         this.touches.push({ name: this.items.get(id)?.name ?? '', at: this.clock.now, by: action })
       }
     }

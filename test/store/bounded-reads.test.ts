@@ -38,7 +38,7 @@ forEachEngine('bounded work on large data', engine => {
     }
     const search = createSearchService({ ...deviceA.store, search: { ...deviceA.store.search, findSharedItems } })
     const { found, more } = await search.find(deviceA.db, accountId, 'bolo')
-    assert.deepEqual([found.map(({ type }) => type), more, sizes], [['bolo'], false, [2000, 101]])
+    assert.deepEqual([found.map(({ name }) => name), more, sizes], [['bolo'], false, [2000, 101]])
   })
 
   test('a shopping trip is stored with 1,000 names at most, however many were ticked at once', async () => {
@@ -46,7 +46,7 @@ forEachEngine('bounded work on large data', engine => {
     const shops = createShopService(deviceA.store, error => assert.fail(String(error)))
     shops.enqueueTicks(
       accountId,
-      Array.from({ length: 1200 }, (_, n) => ({ type: `item ${n}`, shop: 'Lidl', doneAt: n === 0 ? 1000 : 2000 }))
+      Array.from({ length: 1200 }, (_, n) => ({ name: `item ${n}`, shop: 'Lidl', doneAt: n === 0 ? 1000 : 2000 }))
     )
     await shops.whenIdle()
     const row = await deviceA.store.shopOrders.find(deviceA.db, accountId, 'lidl')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ChangeOutcome } from '../../src/lists/changes/change-log.ts'
-import { parseChangeDetail } from '../../src/lists/changes/diff.ts'
+import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import {
   applyAddChange,
   applyRemoveChange,
@@ -77,7 +77,7 @@ forEachEngine('the change log', engine => {
   test('a removal records the removed item and reports whether it existed', async () => {
     const account = await site.addAccount()
     const trickyItem = buildItemContent({
-      type: '🥑 "aspas"',
+      name: '🥑 "aspas"',
       thousandths: 9_999_000,
       unit: 'çã',
       shop: '\\',
@@ -119,7 +119,7 @@ forEachEngine('the change log', engine => {
   test('a failed change uses up neither a version nor its key', async () => {
     const account = await site.addAccount()
     await add(account, 'before')
-    await assert.rejects(add(account, 'k', { ...milk, type: null as never }))
+    await assert.rejects(add(account, 'k', { ...milk, name: null as never }))
     assert.deepEqual(await add(account, 'k'), { status: 'done', found: true })
     assert.deepEqual(
       (await readChangeLog(account)).map(row => row.version),
@@ -133,7 +133,7 @@ forEachEngine('the change log', engine => {
       `insert into compras (id_cliente, tipo, quantidade, local) values (${account}, 'Pão', 1, 'Padaria')`
     )
     const [item] = await listItems(account)
-    assert.equal(item?.type, 'Pão')
+    assert.equal(item?.name, 'Pão')
     assert.equal((await remove(account, 'r', item.id)).found, true)
     assert.deepEqual(await listItems(account), [])
   })

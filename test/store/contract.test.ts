@@ -125,7 +125,7 @@ forEachEngine(
     describe('items', () => {
       test('round-trip special characters unchanged', async () => {
         const accountId = await site.addAccount()
-        for (const type of [
+        for (const name of [
           `"; drop table compras; --`,
           '<script>',
           '🥑🇵🇹👩‍🍳',
@@ -136,11 +136,11 @@ forEachEngine(
           'ñ́'
         ]) {
           const trickyItem = buildItemContent({
-            type,
+            name,
             thousandths: 9_999_000,
-            shop: type,
-            note: type,
-            unit: [...type].slice(0, 12).join('')
+            shop: name,
+            note: name,
+            unit: [...name].slice(0, 12).join('')
           })
           await add({ accountId, ...trickyItem })
           const [item] = await store.items.findNewestOnFirstList(db, accountId, 1)
@@ -150,12 +150,12 @@ forEachEngine(
 
       test('can hold 140 characters outside the Basic Multilingual Plane', async () => {
         const accountId = await site.addAccount()
-        const type = '🥑'.repeat(140)
+        const name = '🥑'.repeat(140)
         await add({
           accountId,
-          ...buildItemContent({ type, shop: type, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) })
+          ...buildItemContent({ name, shop: name, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) })
         })
-        assert.equal((await listItems(accountId))[0]?.type, type)
+        assert.equal((await listItems(accountId))[0]?.name, name)
       })
 
       test('are paginated newest first, without duplicates', async () => {

@@ -6,8 +6,8 @@ import { MAX_LISTS } from '../../src/lists/limits.ts'
 import { twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
-const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
-  type,
+const item = (name: string, overrides: Partial<ItemData> = {}): ItemData => ({
+  name,
   thousandths: 1500,
   unit: 'kg',
   shop: 'Praça',
@@ -37,8 +37,8 @@ forEachEngine('importing lists', engine => {
     const [homeId = 0, , holidaysId = 0] = imported.lists
     const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', id: homeId })
     assert.deepEqual(
-      listView.items.map(({ type, doneAt, thousandths, unit, shop, note }) => [
-        type,
+      listView.items.map(({ name, doneAt, thousandths, unit, shop, note }) => [
+        name,
         !!doneAt,
         thousandths,
         unit,
@@ -100,8 +100,8 @@ forEachEngine('importing lists', engine => {
     assert.ok('listId' in imported)
     const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', id: imported.listId })
     assert.deepEqual(
-      listView.items.map(({ type }) => type),
-      fileLists[0]?.items.map(({ type }) => type)
+      listView.items.map(({ name }) => name),
+      fileLists[0]?.items.map(({ name }) => name)
     )
   })
 

@@ -11,7 +11,7 @@ forEachEngine('editing items', engine => {
     const [id = 0] = ids
     const outcomes = await Promise.all([
       deviceA.itemService.edit(deviceA.db, access, id, {
-        type: { seen: 'Leite', value: 'Leite magro' },
+        name: { seen: 'Leite', value: 'Leite magro' },
         unit: { seen: '', value: 'l' }
       }),
       deviceB.itemService.edit(deviceB.db, access, id, {
@@ -25,16 +25,16 @@ forEachEngine('editing items', engine => {
       outcomes.map(({ status }) => status),
       Array(4).fill('done')
     )
-    const { type, unit, shop, note, thousandths, doneAt } = await getItem(access, id)
-    assert.deepEqual([type, unit, shop, note, thousandths], ['Leite magro', 'l', 'Mercado', 'frio', 3000])
+    const { name, unit, shop, note, thousandths, doneAt } = await getItem(access, id)
+    assert.deepEqual([name, unit, shop, note, thousandths], ['Leite magro', 'l', 'Mercado', 'frio', 3000])
     assert.ok(doneAt)
   })
 
   test('a concurrent edit of the same field is a conflict, and the other fields are applied', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    await deviceB.itemService.edit(deviceB.db, access, id, { type: { seen: 'Leite', value: 'Leite gordo' } })
-    const edits = { type: { seen: 'Leite', value: 'Leite magro' }, note: { seen: '', value: 'frio' } }
+    await deviceB.itemService.edit(deviceB.db, access, id, { name: { seen: 'Leite', value: 'Leite gordo' } })
+    const edits = { name: { seen: 'Leite', value: 'Leite magro' }, note: { seen: '', value: 'frio' } }
     const outcome = await deviceA.itemService.edit(deviceA.db, access, id, edits, 'k')
     assert.deepEqual(
       { ...outcome, item: 0 },
@@ -42,28 +42,28 @@ forEachEngine('editing items', engine => {
         status: 'conflict',
         version: 3,
         item: 0,
-        conflicts: [{ field: 'type', seen: 'Leite', theirs: 'Leite gordo', yours: 'Leite magro' }]
+        conflicts: [{ field: 'name', seen: 'Leite', theirs: 'Leite gordo', yours: 'Leite magro' }]
       }
     )
     const current = await getItem(access, id)
-    assert.deepEqual([current.type, current.note], ['Leite gordo', 'frio'])
+    assert.deepEqual([current.name, current.note], ['Leite gordo', 'frio'])
     assert.deepEqual(
       await deviceB.itemService.edit(deviceB.db, access, id, edits, 'k'),
       outcome,
       'a replay returns the same result'
     )
-    const conflictOnly = await deviceA.itemService.edit(deviceA.db, access, id, { type: edits.type }, 'k2')
+    const conflictOnly = await deviceA.itemService.edit(deviceA.db, access, id, { name: edits.name }, 'k2')
     assert.equal('version' in conflictOnly && conflictOnly.version, undefined)
     assert.equal((await view(access)).list.version, 3, 'no change was recorded')
-    const resolved = { type: { seen: 'Leite gordo', value: 'Leite magro' } }
+    const resolved = { name: { seen: 'Leite gordo', value: 'Leite magro' } }
     assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, resolved, 'k2')).status, 'done')
-    assert.equal((await getItem(access, id)).type, 'Leite magro')
+    assert.equal((await getItem(access, id)).name, 'Leite magro')
   })
 
   test('setting a field to the value it already has is not a conflict', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const edits = { type: { seen: 'Leite', value: 'Leite gordo' } }
+    const edits = { name: { seen: 'Leite', value: 'Leite gordo' } }
     assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, edits)).status, 'done')
     assert.equal((await deviceB.itemService.edit(deviceB.db, access, id, edits)).status, 'done')
   })
@@ -117,7 +117,7 @@ forEachEngine('adding items', engine => {
       [milk, bread].sort()
     )
     const { items } = await view(access)
-    assert.deepEqual(items.map(({ type, thousandths, unit }) => `${type} ${thousandths} ${unit}`).toSorted(), [
+    assert.deepEqual(items.map(({ name, thousandths, unit }) => `${name} ${thousandths} ${unit}`).toSorted(), [
       'Arroz 2001 ',
       'Leite 2000 ',
       'Leite 2500 ',
@@ -169,7 +169,7 @@ forEachEngine('adding items', engine => {
       'already'
     )
     const found = await deviceB.itemService.find(deviceB.db, access, 'u-1')
-    assert.equal(found?.type, 'a')
+    assert.equal(found?.name, 'a')
     await deviceA.itemService.removeItems(deviceA.db, access, [found?.id ?? 0])
     await deviceA.history.undo(deviceA.db, access, getChangeVersion(added) + 1)
     assert.deepEqual((await getItem(access, found?.id ?? 0)).uid, 'u-1')
@@ -181,7 +181,7 @@ forEachEngine('a form sent to release 0.2.0 and retried on this one', engine => 
 
   test('has the same idempotency digest in both releases', async () => {
     const { access } = await createAccountWithItems()
-    const oranges = { type: 'Laranjas', thousandths: 5000, unit: '', shop: 'Mercado', note: '' }
+    const oranges = { name: 'Laranjas', thousandths: 5000, unit: '', shop: 'Mercado', note: '' }
     await deviceA.itemService.addItems(deviceA.db, access, [oranges], { key: 'a' })
     await deviceA.itemService.addItems(deviceA.db, access, [{ ...oranges, note: 'maduras' }], { key: 'b' })
     // The digests as 0.2.0 stored them.

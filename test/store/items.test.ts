@@ -43,7 +43,7 @@ forEachEngine('item operations', engine => {
           if (table === 'compras')
             await deviceA.itemService.addItems(deviceA.db, where, [buildItem('Sal'), buildItem('Alho')])
           await query('drop trigger number_taken')
-          const itemNames = (await view(where)).items.map(({ type }) => type)
+          const itemNames = (await view(where)).items.map(({ name }) => name)
           assert.deepEqual(itemNames, table === 'lists' ? ['Leite'] : ['Alho', 'Sal', 'Leite', 'a'])
         }
       } finally {
@@ -61,7 +61,7 @@ forEachEngine('item operations', engine => {
     assert.deepEqual('missing' in outcome && outcome.missing, [999_999])
     const { items, list } = await view(access)
     assert.deepEqual(
-      items.map(({ type }) => type),
+      items.map(({ name }) => name),
       ['d', 'c', 'b', 'a']
     )
     assert.deepEqual(

@@ -54,7 +54,7 @@ forEachEngine('undo', engine => {
     const steps = [
       () => deviceA.itemService.tick(deviceA.db, access, { done: [a, b] }),
       () => deviceA.itemService.adjust(deviceA.db, access, b, 500),
-      () => deviceA.itemService.edit(deviceA.db, access, b, { type: { seen: 'b', value: 'c' }, unit: { value: 'kg' } }),
+      () => deviceA.itemService.edit(deviceA.db, access, b, { name: { seen: 'b', value: 'c' }, unit: { value: 'kg' } }),
       async () =>
         deviceA.itemService.clear(
           deviceA.db,
@@ -195,7 +195,7 @@ forEachEngine('list history', engine => {
       [3, 2, 1]
     )
     assert.equal(rest.older, undefined)
-    assert.deepEqual(rest.entries.at(-1)?.detail.items[0]?.after?.type, 'a')
+    assert.deepEqual(rest.entries.at(-1)?.detail.items[0]?.after?.name, 'a')
     const otherAccount = createOwnerAccess(await site.addAccount(), (await view(access)).list.id)
     assert.deepEqual((await deviceB.history.getPage(deviceB.db, otherAccount)).entries, [])
   })
@@ -206,7 +206,7 @@ forEachEngine('list history', engine => {
     const states = [await describeItems(access)]
     const steps = [
       () => deviceA.itemService.tick(deviceA.db, access, { done: [a] }),
-      () => deviceA.itemService.edit(deviceA.db, access, a, { type: { value: 'z' } }),
+      () => deviceA.itemService.edit(deviceA.db, access, a, { name: { value: 'z' } }),
       () => deviceA.itemService.removeItems(deviceA.db, access, [a]),
       () => add(access, buildItem('c'))
     ]
@@ -217,7 +217,7 @@ forEachEngine('list history', engine => {
     for (const [n, expected] of states.entries()) {
       const snapshot = await deviceB.history.findSnapshot(deviceB.db, access, n + 1)
       const actual = snapshot?.items.map(
-        ({ type, thousandths, doneAt }) => `${doneAt === null ? '' : '✓'}${type} ${thousandths / 1000}`
+        ({ name, thousandths, doneAt }) => `${doneAt === null ? '' : '✓'}${name} ${thousandths / 1000}`
       )
       assert.deepEqual(actual?.sort(), expected.toSorted(), `after ${n + 1}`)
     }
@@ -242,7 +242,7 @@ forEachEngine('list history', engine => {
     }
     await site.database.query(`update lists set version = 3 where id = ${list.id}`)
     assert.deepEqual(
-      (await deviceB.history.findSnapshot(deviceB.db, access, 2))?.items.map(({ type, quantity }) => [type, quantity]),
+      (await deviceB.history.findSnapshot(deviceB.db, access, 2))?.items.map(({ name, quantity }) => [name, quantity]),
       [
         ['Leite', 3],
         ['a', 2]

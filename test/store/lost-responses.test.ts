@@ -61,7 +61,7 @@ forEachEngine(
         remove: ({ id }, k) => itemService.removeItems(db(), where, [id], k)
       }
       const complexChanges: typeof simpleChanges = {
-        edit: ({ id }, k) => itemService.edit(db(), where, id, { type: { value: 'Pão' } }, k),
+        edit: ({ id }, k) => itemService.edit(db(), where, id, { name: { value: 'Pão' } }, k),
         undo: ({ tickVersion }, k) => history.undo(db(), where, tickVersion, k),
         clear: ({ id, tickVersion }, k) => itemService.clear(db(), where, [{ id, version: tickVersion }], k),
         move: ({ id }, k) => itemService.move(db(), where, [id], otherList.listId, k),

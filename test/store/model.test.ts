@@ -8,7 +8,7 @@ import { forEachEngine } from '../helper.ts'
 
 /** An item as the model tracks it. */
 interface ModelItem {
-  type: string
+  name: string
   thousandths: number
   note: string
   isDone: boolean
@@ -104,9 +104,9 @@ forEachEngine('random operations by two devices on two servers', engine => {
     const view = await itemService.findListView(db, where)
     assert.ok(view)
     const items = new Map(
-      view.items.map(({ id, type, thousandths, note, doneAt, version }) => [
+      view.items.map(({ id, name, thousandths, note, doneAt, version }) => [
         id,
-        { type, thousandths, note, isDone: doneAt !== null, version }
+        { name: name, thousandths, note, isDone: doneAt !== null, version }
       ])
     )
     return { version: view.list.version, items }
@@ -142,7 +142,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
         const result = (await sendAndCheck('done', ({ itemService, db }) =>
           itemService.addItems(db, where, [buildItem('x', { thousandths: amount })], { key })
         )) as unknown as { items: { id: number }[] }
-        next.set(result.items[0]?.id as number, { type: 'x', thousandths: amount, note: '', isDone: false })
+        next.set(result.items[0]?.id as number, { name: 'x', thousandths: amount, note: '', isDone: false })
         modelList.record(next)
         return
       }
@@ -170,23 +170,23 @@ forEachEngine('random operations by two devices on two servers', engine => {
       }
       case 'edit': {
         // The name is edited conditionally, and the note unconditionally.
-        const [type, note] = [`t${amount}`, `n${amount}`]
+        const [name, note] = [`t${amount}`, `n${amount}`]
         const isConflict =
           currentItem !== undefined &&
           viewedItem !== undefined &&
-          currentItem.type !== viewedItem.type &&
-          currentItem.type !== type
+          currentItem.name !== viewedItem.name &&
+          currentItem.name !== name
         const isNoOp = isConflict && currentItem.note === note
         const result = await devices[device].itemService.edit(
           devices[device].db,
           where,
           id,
-          { type: { seen: viewedItem?.type ?? '', value: type }, note: { value: note } },
+          { name: { seen: viewedItem?.name ?? '', value: name }, note: { value: note } },
           key
         )
         assert.equal(result.status, currentItem === undefined ? 'notThere' : isConflict ? 'conflict' : 'done')
         if (currentItem === undefined || isNoOp) return
-        next.set(id, { ...currentItem, note, ...(!isConflict && { type }) })
+        next.set(id, { ...currentItem, note, ...(!isConflict && { name }) })
         modelList.record(next)
         return
       }
@@ -265,10 +265,16 @@ forEachEngine('random operations by two devices on two servers', engine => {
   }
 
   const toComparable = (
-    items: { id: number; type: string; thousandths: number; note: string; doneAt: number | null }[]
+    items: { id: number; name: string; thousandths: number; note: string; doneAt: number | null }[]
   ) =>
     items
-      .map(({ id, type, thousandths, note, doneAt }) => ({ id, type, thousandths, note, isDone: doneAt !== null }))
+      .map(({ id, name, thousandths, note, doneAt }) => ({
+        id,
+        name: name,
+        thousandths,
+        note,
+        isDone: doneAt !== null
+      }))
       .sort((a, b) => a.id - b.id)
   const stateToComparable = (state: State) =>
     [...state].map(([id, modelItem]) => ({ id, ...modelItem })).sort((a, b) => a.id - b.id)
@@ -337,7 +343,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
           const lists: [ListAccess, ListAccess] = [await createList(accountId, 'a'), await createList(accountId, 'b')]
           const model: Model = [new ModelList(), new ModelList()]
           const ids = await add(lists[0], buildItem('x'), buildItem('x'))
-          model[0].record(new Map(ids.map(id => [id, { type: 'x', thousandths: 2000, note: '', isDone: false }])))
+          model[0].record(new Map(ids.map(id => [id, { name: 'x', thousandths: 2000, note: '', isDone: false }])))
           const views = await Promise.all([0, 1].map(() => Promise.all(lists.map(list => readList(0, list)))))
           await fc.asyncModelRun(() => ({ model, real: { lists, views } }), commands)
 
@@ -355,8 +361,8 @@ forEachEngine('random operations by two devices on two servers', engine => {
             assert.ok(delta && !delta.full)
             const synced = new Map(states[pastVersion])
             for (const { id } of delta.removed) synced.delete(id)
-            for (const { id, type, thousandths, note, doneAt } of delta.items) {
-              synced.set(id, { type, thousandths, note, isDone: doneAt !== null })
+            for (const { id, name, thousandths, note, doneAt } of delta.items) {
+              synced.set(id, { name, thousandths, note, isDone: doneAt !== null })
             }
             assert.deepEqual(
               stateToComparable(synced),

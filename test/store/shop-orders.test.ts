@@ -27,14 +27,14 @@ forEachEngine('stored shop order', engine => {
   })
 
   const add = async (accountId: number, names: string, shop: string) => {
-    for (const type of names.split(' ')) {
+    for (const name of names.split(' ')) {
       await itemService.addItems(store.createSession(), createOwnerAccess(accountId), [
-        { type, thousandths: 1000, unit: '', shop, note: '' }
+        { name, thousandths: 1000, unit: '', shop, note: '' }
       ])
     }
   }
   const recordTrip = async (accountId: number, names: string, shop: string, at: number) => {
-    const ticked = names.split(' ').map((type, index) => ({ type, shop, doneAt: at + index * MINUTE_MS }))
+    const ticked = names.split(' ').map((name, index) => ({ name, shop, doneAt: at + index * MINUTE_MS }))
     shops.enqueueTicks(accountId, ticked)
     await shops.whenIdle()
     assert.deepEqual(failures, [])
@@ -76,7 +76,7 @@ forEachEngine('stored shop order', engine => {
     const view = await itemService.findListView(store.createSession(), createOwnerAccess(account))
     const [group] = groupByShop(view?.items ?? [], view?.ordering ?? EMPTY_ORDERING)
     assert.deepEqual(
-      group?.items.map(({ type }) => type),
+      group?.items.map(({ name }) => name),
       ['LEITE', 'PÃO']
     )
   })
@@ -129,7 +129,7 @@ forEachEngine('stored shop order', engine => {
     await add(account, 'x y z', 'Lidl')
     const full = await view()
     assert.deepEqual(
-      full.items.map(({ type }) => type),
+      full.items.map(({ name }) => name),
       ['z', 'y', 'x']
     )
     assert.deepEqual(full.ordering, ordering)
@@ -142,7 +142,7 @@ forEachEngine('stored shop order', engine => {
     await add(account, 'pao leite ovos', 'Lidl')
     const where = createOwnerAccess(account)
     const idsByName = new Map(
-      (await itemService.findListView(store.createSession(), where))?.items.map(({ id, type }) => [type, id])
+      (await itemService.findListView(store.createSession(), where))?.items.map(({ id, name }) => [name, id])
     )
     for (const type of ['ovos', 'pao', 'leite']) {
       await itemService.tick(store.createSession(), where, { done: [idsByName.get(type) ?? 0] })
@@ -198,7 +198,7 @@ forEachEngine('stored shop order', engine => {
   test(`is kept for at most ${MAX_SHOPS} shops`, async () => {
     const account = await site.addAccount()
     const ticked = Array.from({ length: MAX_SHOPS + 3 }, (_, shop) =>
-      ['a', 'b'].map((type, index) => ({ type, shop: `Loja ${shop}`, doneAt: now + index }))
+      ['a', 'b'].map((name, index) => ({ name, shop: `Loja ${shop}`, doneAt: now + index }))
     )
     shops.enqueueTicks(account, ticked.flat())
     await shops.whenIdle()

@@ -30,8 +30,8 @@ forEachEngine(
         store.createSession(60_000),
         createOwnerAccess(accountId)
       ]
-      await itemService.addItems(db, list, [buildItemContent({ type: 'Leite' }), buildItemContent({ type: 'Sal' })])
-      await itemService.addItems(db, list, [buildItemContent({ type: 'Leite' }), buildItemContent({ type: 'Alho' })], {
+      await itemService.addItems(db, list, [buildItemContent({ name: 'Leite' }), buildItemContent({ name: 'Sal' })])
+      await itemService.addItems(db, list, [buildItemContent({ name: 'Leite' }), buildItemContent({ name: 'Alho' })], {
         merge: true
       })
       const { items } = (await itemService.findListView(db, list)) ?? assert.fail()

@@ -17,7 +17,7 @@ forEachEngine('migration 0018', engine => {
     await migrate(deviceA.store.dialect)
     const uids = []
     for (const list of [access, other, foreign])
-      uids.push(...(await view(list)).items.map(({ type, uid }) => `${type} ${uid}`))
+      uids.push(...(await view(list)).items.map(({ name, uid }) => `${name} ${uid}`))
     assert.deepEqual(uids, ['newest null', 'newer null', 'older milk', 'elsewhere milk', 'foreign milk'])
   })
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { checkItemFields } from '../../src/http/api/resources/item.ts'
+import { parseItemFields } from '../../src/http/api/resources/item.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { parseUnitField } from '../../src/lists/items/quantity.ts'
-import { itemFieldsForm, legacyItemForm } from '../../src/lists/items/schema.ts'
+import { parseItemForm } from '../../src/lists/items/schema.ts'
 import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import { listForm } from '../../src/lists/schema.ts'
 import { splitShops } from '../../src/lists/shops/shop-names.ts'
@@ -16,23 +16,23 @@ describe('bidirectional and invisible characters', () => {
   test('bidi controls are stripped from names, shops, units and notes in forms, quick entry and the API', () => {
     for (const control of BIDI_CONTROLS) {
       const input = `a${control}b`
-      const form = legacyItemForm.check({
+      const form = parseItemForm({
         product_type: input,
         quantity: '1',
         local: `${control}${input}${control}`,
         note: input
       })
-      assert.deepEqual(form.ok && form.value, { type: 'ab', quantity: 1, shop: 'ab', note: 'ab' })
+      assert.deepEqual(form.ok && form.value, { name: 'ab', thousandths: 1000, unit: '', shop: 'ab', note: 'ab' })
       const parsed = parseQuickEntryText(`# ${input}\n${control}- [x] 2${control} kg ${input}\n  > ${input}`)
       const [entry] = parsed.ok ? parsed.entries : []
       assert.deepEqual(
         [entry?.name, entry?.thousandths, entry?.unit, entry?.shop, entry?.note, entry?.done],
         ['ab', 2000, 'kg', 'ab', 'ab', true]
       )
-      const { value, errors } = checkItemFields({ name: input, shop: input, note: input, unit: input })
-      assert.deepEqual([value, errors], [{ type: 'ab', shop: 'ab', note: 'ab', unit: 'ab' }, []])
+      const value = parseItemFields({ name: input, shop: input, note: input, unit: input })
+      assert.deepEqual(value, { name: 'ab', shop: 'ab', note: 'ab', unit: 'ab' })
       assert.deepEqual(parseUnitField(`k${control}g`), { value: 'kg' })
-      assert.equal(legacyItemForm.check({ product_type: control, quantity: '1', local: 'x' }).ok, false)
+      assert.equal(parseItemForm({ product_type: control, quantity: '1', local: 'x' }).ok, false)
     }
   })
 
@@ -40,16 +40,22 @@ describe('bidirectional and invisible characters', () => {
     for (const invisible of [...'\u200b\u200c\u200d\u200e\u200f\u2060\ufeff\u00ad']) {
       const input = `${invisible} ${invisible}leite${invisible} ${invisible}`
       const fields = { product_type: input, quantity: `${invisible}2${invisible}`, local: input, note: input }
-      const form = legacyItemForm.check(fields)
-      assert.deepEqual(form.ok && form.value, { type: 'leite', quantity: 2, shop: 'leite', note: 'leite' })
-      const entry = itemFieldsForm.check({
+      const form = parseItemForm(fields)
+      assert.deepEqual(form.ok && form.value, {
+        name: 'leite',
+        thousandths: 2000,
+        unit: '',
+        shop: 'leite',
+        note: 'leite'
+      })
+      const entry = parseItemForm({
         ...fields,
         quantity: `${invisible}1,5${invisible}`,
         unit: `${invisible}kg${invisible}`
       })
-      assert.deepEqual(entry.ok && [entry.value.type, entry.value.thousandths, entry.value.unit], ['leite', 1500, 'kg'])
-      const { value } = checkItemFields({ name: input, shop: input, note: input, unit: `${invisible}kg${invisible}` })
-      assert.deepEqual(value, { type: 'leite', shop: 'leite', note: 'leite', unit: 'kg' })
+      assert.deepEqual(entry.ok && [entry.value.name, entry.value.thousandths, entry.value.unit], ['leite', 1500, 'kg'])
+      const value = parseItemFields({ name: input, shop: input, note: input, unit: `${invisible}kg${invisible}` })
+      assert.deepEqual(value, { name: 'leite', shop: 'leite', note: 'leite', unit: 'kg' })
       const list = listForm.check({ name: input })
       assert.deepEqual(list.ok && list.value, { name: 'leite' })
       assert.deepEqual(splitShops(`${input},${input}`), ['leite'])

@@ -5,12 +5,11 @@ import { checkPasswordChange, loginForm, signupForm } from '../../src/accounts/s
 import { Problem } from '../../src/http/api/problem.ts'
 import { registerSchemaValidation } from '../../src/http/api/validation.ts'
 import { parseId } from '../../src/lists/ids.ts'
-import { legacyItemForm } from '../../src/lists/items/schema.ts'
+import { parseItemForm } from '../../src/lists/items/schema.ts'
 import type { RawForm, ValidationResult } from '../../src/shared/form-schema.ts'
 import { toLoginKey } from '../../src/shared/normalize-email.ts'
 import { fc } from '../helper/fast-check.ts'
 
-const { check: checkItem } = legacyItemForm
 const { check: checkLogin } = loginForm
 const { check: checkSignup } = signupForm
 
@@ -22,10 +21,13 @@ const visibleText = letters
 describe('item form', () => {
   test('accepts visible text and a quantity from 1 to 9999', () => {
     fc.assert(
-      fc.property(visibleText, fc.integer({ min: 1, max: 9999 }), visibleText, (type, quantity, shop) => {
-        fc.pre([...type].length <= 140 && [...shop].length <= 140)
-        const checked = checkItem({ product_type: type, quantity: String(quantity), local: shop })
-        assert.deepEqual(checked, { ok: true, value: { type: type.trim(), quantity, shop: shop.trim(), note: '' } })
+      fc.property(visibleText, fc.integer({ min: 1, max: 9999 }), visibleText, (name, quantity, shop) => {
+        fc.pre([...name].length <= 140 && [...shop].length <= 140)
+        const checked = parseItemForm({ product_type: name, quantity: String(quantity), local: shop })
+        assert.deepEqual(checked, {
+          ok: true,
+          value: { name: name.trim(), thousandths: quantity * 1000, unit: '', shop: shop.trim(), note: '' }
+        })
       })
     )
   })
@@ -40,7 +42,7 @@ describe('item form', () => {
         fc.constantFrom('product_type', 'local'),
         (before, code, after, field) => {
           const text = `${before}${String.fromCodePoint(code)}${after}`
-          const checked = checkItem({ product_type: 'a', quantity: '1', local: 'b', [field]: text })
+          const checked = parseItemForm({ product_type: 'a', quantity: '1', local: 'b', [field]: text })
           assert.ok(!checked.ok)
           assert.deepEqual(Object.keys(checked.errors), [field])
         }
@@ -48,16 +50,15 @@ describe('item form', () => {
     )
   })
 
-  test('rejects a quantity that is not an integer from 1 to 9999', () => {
+  test('rejects a quantity that is no number, not positive or above 9999', () => {
     const invalidQuantity = fc.oneof(
       fc.integer({ max: 0 }).map(String),
       fc.integer({ min: 10_000 }).map(String),
-      fc.double({ noInteger: true }).map(String),
-      fc.string().filter(text => !/^\s*0*\d{1,4}\s*$/.test(text))
+      fc.string().filter(text => !/\d/.test(text))
     )
     fc.assert(
       fc.property(invalidQuantity, quantity => {
-        const checked = checkItem({ product_type: 'a', quantity, local: 'b' })
+        const checked = parseItemForm({ product_type: 'a', quantity, local: 'b' })
         assert.ok(!checked.ok)
         assert.deepEqual(Object.keys(checked.errors), ['quantity'])
       })
@@ -78,14 +79,15 @@ describe('item form', () => {
       '\u3164',
       '\u202e'
     ]) {
-      const checked = checkItem({ product_type: text, quantity: '1', local: 'b' })
+      const checked = parseItemForm({ product_type: text, quantity: '1', local: 'b' })
       assert.ok(!checked.ok, JSON.stringify(text))
     }
   })
 
   test('rejects a name longer than 140 code points', () => {
     for (const character of ['a', 'ã', '🍊', '日']) {
-      const check = (times: number) => checkItem({ product_type: character.repeat(times), quantity: '1', local: 'b' })
+      const check = (times: number) =>
+        parseItemForm({ product_type: character.repeat(times), quantity: '1', local: 'b' })
       assert.ok(check(140).ok, character)
       assert.ok(!check(141).ok, character)
     }
@@ -98,7 +100,7 @@ describe('form validation', () => {
   test("accepts any input or reports errors at the form's own fields, and never throws", () => {
     const owner = { name: 'Ana Sousa', email: 'ana@example.org' }
     const forms: { check: (form: RawForm) => ValidationResult<unknown>; names: string[] }[] = [
-      { check: checkItem, names: ['product_type', 'quantity', 'local'] },
+      { check: parseItemForm, names: ['product_type', 'quantity', 'local'] },
       { check: checkLogin, names: ['email', 'password'] },
       { check: checkSignup, names: ['name', 'email', 'password'] },
       {

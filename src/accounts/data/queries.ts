@@ -1,4 +1,5 @@
 import { and, asc, count, eq, getTableColumns, gt, lte, type SQL, sql } from 'drizzle-orm'
+import { toStoredItem } from '../../lists/frozen-formats.ts'
 import { resolveThousandths } from '../../lists/items/quantity.ts'
 import { byteLengthSql, type RowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
@@ -35,7 +36,11 @@ export const accountDataQueries = {
       .where(and(isRemaining, lte(keyColumn, last)))
       .orderBy(asc(keyColumn))
     const rows = found as OwnedRow[]
-    return { rows: table === items ? rows.map(withEffectiveQuantity) : rows, last, hasMore }
+    return {
+      rows: table === items ? rows.map(row => toStoredItem(withEffectiveQuantity(row)) as OwnedRow) : rows,
+      last,
+      hasMore
+    }
   },
 
   /** Deletes a batch of up to `limit` rows. Call it again until it returns `none`. */

@@ -1,6 +1,7 @@
 import Type from 'typebox'
 import { listParamsSchema } from '../../http/api/resources/item.ts'
 import { schemaRef } from '../../http/api/response-schemas.ts'
+import { mapItemFields } from '../../lists/items/fields.ts'
 
 const MAX_PAGE_SIZE = 100
 
@@ -35,13 +36,14 @@ export const changesSinceQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
+/** Only the fields' types: the history of an adopted database may hold values outside today's limits. */
+const unconstrainedFieldSchemas = mapItemFields((_key, { apiName, apiSchema }) => [
+  apiName,
+  Type.Optional(Type.Unsafe({ type: (apiSchema as { type: unknown }).type }))
+])
 const itemFieldsSchema = Type.Object(
   {
-    name: Type.Optional(Type.String()),
-    quantity: Type.Optional(Type.Number()),
-    unit: Type.Optional(Type.String()),
-    shop: Type.Optional(Type.String()),
-    note: Type.Optional(Type.String()),
+    ...unconstrainedFieldSchemas,
     done: Type.Optional(Type.Boolean()),
     pictures: Type.Optional(Type.Array(Type.String(), { description: 'The ids of its pictures.' }))
   },

@@ -9,7 +9,7 @@ import { GUEST_ACTOR_ID } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
 import type { HistoryEntry, HistoryService } from '../../lists/history/service.ts'
 import { parseVersion } from '../../lists/ids.ts'
-import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { toFieldsJson } from '../../lists/items/fields.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { parsePictureHashes } from '../../lists/pictures/hashes.ts'
 import {
@@ -25,13 +25,9 @@ const UNREACHABLE_VERSION = Number.MAX_SAFE_INTEGER
 
 const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   if (content === null) return null
-  const { type, thousandths, unit, shop, note, doneAt, pictures } = content
+  const { doneAt, pictures } = content
   return {
-    name: type,
-    quantity: thousandths === undefined ? undefined : thousandths / QUANTITY_SCALE,
-    unit,
-    shop,
-    note,
+    ...toFieldsJson(content),
     done: doneAt === undefined ? undefined : doneAt !== null,
     pictures: pictures === undefined ? undefined : parsePictureHashes(pictures)
   }

@@ -1,6 +1,7 @@
 import type { Language, MessageKey, MessageParams, Translate } from '../../i18n/index.ts'
 import { type ChangeDetail, type ItemChange, type ItemContent, isEffectiveChange } from '../../lists/changes/diff.ts'
 import type { HistoryEntry } from '../../lists/history/service.ts'
+import { formatFieldValue, getFieldSpec, ITEM_FIELD_KEYS, type ItemFieldValue } from '../../lists/items/fields.ts'
 import { formatAmount, formatAmountLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ChangeKind } from '../../store/tables.ts'
@@ -134,10 +135,10 @@ function inferChangeKind({ items, list, pair }: ChangeDetail): ChangeKind {
 /** Formats an item as `laranjas (2 kg)`, because `2 kg de laranjas` would need the grammar of each language. */
 function formatItem({ id, before, after }: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
   const content = { ...findItem(id), ...before, ...after }
-  if (content.type === undefined) return t('history.someItem')
-  const { type, thousandths = QUANTITY_SCALE, unit = '' } = content
+  if (content.name === undefined) return t('history.someItem')
+  const { name, thousandths = QUANTITY_SCALE, unit = '' } = content
   const amount = before && after ? '' : formatAmountLabel(thousandths, unit, lang)
-  return amount ? `${isolateBidi(type)} (${isolateBidi(amount)})` : isolateBidi(type)
+  return amount ? `${isolateBidi(name)} (${isolateBidi(amount)})` : isolateBidi(name)
 }
 
 function formatItems(changes: readonly ItemChange[], context: HistoryTextContext): string {
@@ -157,16 +158,17 @@ function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryTextCont
     const format = (value: typeof oldAmount) => formatAmount(value.thousandths, value.unit, lang)
     parts.push(t('history.field.amount', { before: format(oldAmount), after: format(newAmount) }))
   }
-  for (const field of ['type', 'shop', 'note'] as const) {
-    const [from, to] = [before?.[field], after?.[field]]
-    if (to === undefined || from === to) continue
-    const none = t('history.field.none')
-    parts.push(t(`history.field.${field}`, { before: from || none, after: to || none }))
+  for (const key of ITEM_FIELD_KEYS) {
+    const { historyText } = getFieldSpec(key)
+    const [from, to] = [before?.[key], after?.[key]]
+    if (historyText === null || to === undefined || from === to) continue
+    const format = (value: ItemFieldValue = '') => formatFieldValue(key, value, lang) || t('history.field.none')
+    parts.push(t(historyText, { before: format(from), after: format(to) }))
   }
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))
   }
-  return t('history.edited', { name: content.type ?? t('history.someItem'), what: parts.join('; ') })
+  return t('history.edited', { name: content.name ?? t('history.someItem'), what: parts.join('; ') })
 }
 
 const pickAmount = (content: Partial<ItemContent> | null) => ({

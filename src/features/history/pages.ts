@@ -7,6 +7,7 @@ import { respond } from '../../http/response/respond.ts'
 import { formatDate, formatDateTime } from '../../i18n/index.ts'
 import { GUEST_ACTOR_ID, hasRole } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
+import { toStoredItem } from '../../lists/frozen-formats.ts'
 import type { HistoryEntry, HistoryService } from '../../lists/history/service.ts'
 import { findListById, parseVersion } from '../../lists/ids.ts'
 import { formatAmountLabel } from '../../lists/items/quantity.ts'
@@ -152,9 +153,9 @@ export function registerHistoryRoutes(
     const ordering = wantsJson(request)
       ? undefined
       : (await itemService.findListView(request.db, request.list))?.ordering
-    const rows = snapshot.items.map(({ id, type, thousandths, unit, shop, note, doneAt }) => ({
+    const rows = snapshot.items.map(({ id, name, thousandths, unit, shop, note, doneAt }) => ({
       id,
-      type,
+      name,
       shop,
       note,
       amount: formatAmountLabel(thousandths, unit, lang),
@@ -174,7 +175,10 @@ export function registerHistoryRoutes(
       return { ...row, photos: problem === undefined ? stored : [], lost: hashes.length - stored.length }
     }
     return respond(request, reply, {
-      json: () => ({ version: snapshot.version, items: rows.map(row => ({ ...row, amount: row.amount || '1' })) }),
+      json: () => ({
+        version: snapshot.version,
+        items: rows.map(row => toStoredItem({ ...row, amount: row.amount || '1' }))
+      }),
       page: () =>
         reply.page('lists/snapshot', {
           problem: hadPictures && problem !== undefined ? getStorageProblemKey(problem) : null,
@@ -228,8 +232,8 @@ export function registerHistoryRoutes(
 
 type ItemState = Partial<ItemContent>
 
-const isPartial = ({ type, thousandths, unit }: ItemState): boolean =>
-  type === undefined || thousandths === undefined || unit === undefined
+const isPartial = ({ name, thousandths, unit }: ItemState): boolean =>
+  name === undefined || thousandths === undefined || unit === undefined
 
 /** Infers the state of each item before these changes, as far as the changes record it. */
 function inferInitialStates(oldestFirst: readonly HistoryEntry[]): Map<number, ItemState> {

@@ -1,5 +1,5 @@
 import Type from 'typebox'
-import { EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
+import { EXAMPLE_ITEM, itemFieldSchemas } from '../../http/api/resources/item.ts'
 import { schemaRef } from '../../http/api/response-schemas.ts'
 import { MAX_IMPORT_MB } from '../../lists/import-export/types.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
@@ -27,11 +27,7 @@ const previewSchema = Type.Object(
         isTemplate: Type.Boolean({ description: 'Whether it is to fill other lists with.' }),
         items: Type.Array(
           Type.Object({
-            name: Type.String({ description: 'What to buy.' }),
-            quantity: Type.Number({ description: 'How much.' }),
-            unit: Type.String({ description: 'Empty for pieces.' }),
-            shop: Type.String({ description: 'Where to buy it; may be empty.' }),
-            note: Type.String({ description: 'What else to know of it.' }),
+            ...itemFieldSchemas,
             done: Type.Boolean({ description: 'Whether it is ticked off.' })
           }),
           { description: 'In the order of the file.' }

@@ -22,7 +22,7 @@ import {
   type ParsedFile
 } from '../../lists/import-export/types.ts'
 import type { ExportFormat } from '../../lists/import-export/writers/write.ts'
-import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { toListDataJson } from '../../lists/import-export/writers/write.ts'
 import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
 import { listForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
@@ -134,7 +134,7 @@ export function registerImportExportApiRoutes(
             detail: t(why.key, why.params)
           }))
         const remarks = { unread: toRemarksJson(parsed.unread), doubts: toRemarksJson(parsed.doubts) }
-        if (preview === 'true') return reply.send({ lists: parsed.lists.map(toPreviewJson), ...remarks })
+        if (preview === 'true') return reply.send({ lists: parsed.lists.map(toListDataJson), ...remarks })
 
         const checkedName = listForm.check({ name: name || t('lists.new') })
         if (!checkedName.ok)
@@ -184,16 +184,3 @@ async function parseUpload(
   if ('why' in parsed) throw invalidBodyProblem(parsed.why)
   return parsed
 }
-
-const toPreviewJson = ({ name, isTemplate, items }: ListData) => ({
-  name,
-  isTemplate,
-  items: items.map(({ type, thousandths, unit, shop, note, done }) => ({
-    name: type,
-    quantity: thousandths / QUANTITY_SCALE,
-    unit,
-    shop,
-    note,
-    done
-  }))
-})

@@ -11,6 +11,7 @@ import {
 } from '../../http/request/uploads.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { toStoredListData } from '../../lists/frozen-formats.ts'
 import { parseVersion } from '../../lists/ids.ts'
 import { decodeFile } from '../../lists/import-export/parsers/decode.ts'
 import { parseListsQueued } from '../../lists/import-export/parsers/queue.ts'
@@ -148,7 +149,10 @@ export async function registerImportRoutes(
       if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
       input.parsed = parsed
       if (rawValue(fields, 'do') !== 'import') {
-        return respond(request, reply, { json: () => parsed, page: () => renderPage(reply, input, NO_ERRORS) })
+        return respond(request, reply, {
+          json: () => ({ ...parsed, lists: toStoredListData(parsed.lists) }),
+          page: () => renderPage(reply, input, NO_ERRORS)
+        })
       }
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
       const checkedName = listForm.check({ name: input.name })

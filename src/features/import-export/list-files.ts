@@ -4,6 +4,7 @@ import { getRequestLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
 import type { ListData } from '../../lists/import-export/types.ts'
 import { type ExportFormat, serializeLists } from '../../lists/import-export/writers/write.ts'
+import { withFieldDefaults } from '../../lists/items/fields.ts'
 import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
 import type { ListService } from '../../lists/service.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
@@ -33,14 +34,7 @@ export async function loadListForExport(
   return {
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
-    items: view.items.map(({ type, thousandths, unit, shop, note, doneAt }) => ({
-      type,
-      thousandths,
-      unit,
-      shop,
-      note,
-      done: doneAt !== null
-    }))
+    items: view.items.map(item => ({ ...withFieldDefaults(item), done: item.doneAt !== null }))
   }
 }
 

@@ -27,8 +27,7 @@ import {
   parseNewItem,
   toChangeJson,
   toItemEdits,
-  toItemJson,
-  toThousandths
+  toItemJson
 } from '../../http/api/resources/item.ts'
 import {
   conditionalResponseSchemas,
@@ -39,7 +38,7 @@ import {
 import { problemForReason } from '../../http/response/error-map.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { MAX_ID } from '../../lists/ids.ts'
-import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
+import { MAX_QUANTITY, toThousandths } from '../../lists/items/quantity.ts'
 import type { ChangeApplied, ChangeRejected, EditRejection, Item, ItemService } from '../../lists/items/service.ts'
 import { toAddedItemsJson } from './api-bulk.ts'
 import { type AddItemBody, itemSchemas } from './api-schema.ts'

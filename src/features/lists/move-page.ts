@@ -55,9 +55,9 @@ export function registerMoveItemsRoutes(
       older: pageNumber < pageCount ? `${list.base}/mover?pagina=${pageNumber + 1}` : null,
       base: list.base,
       name: listDisplayName(request, view.list),
-      items: pageItems.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
+      items: pageItems.map(({ id, name, thousandths, unit, shop, doneAt }) => ({
         id,
-        type,
+        name,
         shop,
         isDone: doneAt !== null,
         amount: formatAmountLabel(thousandths, unit, getRequestLanguage(request)),

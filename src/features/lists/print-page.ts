@@ -30,8 +30,8 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
       madeAt: Date.now(),
       groups: groups.map(({ shop, items }) => ({
         shop,
-        items: items.map(({ type, thousandths, unit, note }) => ({
-          type,
+        items: items.map(({ name, thousandths, unit, note }) => ({
+          name,
           note,
           amount: formatAmountLabel(thousandths, unit, lang)
         }))
@@ -44,8 +44,8 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     // An item that may be bought in several shops is in each of their groups, but appears once in the text.
     const items = [...new Set(groups.flatMap(group => group.items))]
     const text = formatListAsText(
-      items.map(({ type, thousandths, unit, shop, note }) => ({
-        name: type,
+      items.map(({ name, thousandths, unit, shop, note }) => ({
+        name: name,
         thousandths,
         unit,
         shop,

@@ -60,7 +60,7 @@ export async function registerPictureRoutes(
     const { problem } = files
     return reply.page('items/pictures', {
       base: reply.request.list.base,
-      item: { id: item.id, type: item.type },
+      item: { id: item.id, name: item.name },
       hashes,
       mayWrite: hasRole(reply.request.list.role, 'writer'),
       canAddMore: hashes.length < MAX_PICTURES_PER_ITEM,

@@ -23,9 +23,9 @@ export function registerSearchRoute(app: FastifyInstance, { searchService }: { s
     return respond(request, reply, {
       json: () => ({
         more,
-        items: results.map(({ id, type, thousandths, unit, shop, note, isDone, list }) => ({
+        items: results.map(({ id, name, thousandths, unit, shop, note, isDone, list }) => ({
           id,
-          name: type,
+          name: name,
           quantity: thousandths / QUANTITY_SCALE,
           unit,
           shop,

@@ -42,7 +42,7 @@ export function registerUsualItemsRoutes(
     if (!view) throw notFoundError()
     const lang = getRequestLanguage(request)
     const names = await suggestionService.suggest(db, list.actorId, query, PAGE_SIZE)
-    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ type }) => foldItemName(type)))
+    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => foldItemName(name)))
     const rows = names.map(suggestion => ({
       ...suggestion,
       amount: formatAmountLabel(suggestion.thousandths, suggestion.unit, lang),

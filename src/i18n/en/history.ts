@@ -52,10 +52,6 @@ export const historyTexts: Translations<typeof pt> = {
     other: 'Moved {count} items here from “{list}”: {names}.'
   },
   'history.edited': 'Edited “{name}” ({what}).',
-  'history.field.amount': 'quantity: {before} → {after}',
-  'history.field.type': 'name: {before} → {after}',
-  'history.field.shop': 'shop: {before} → {after}',
-  'history.field.note': 'note: {before} → {after}',
   'history.field.none': 'none',
   'history.field.open': 'back on the list',
   'history.field.done': 'in the basket',

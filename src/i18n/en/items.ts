@@ -2,11 +2,6 @@ import type { Translations } from '../catalogue.ts'
 import type { itemTexts as pt } from '../pt/items.ts'
 
 export const itemTexts: Translations<typeof pt> = {
-  'label.type': 'Item',
-  'label.quantity': 'Quantity',
-  'label.shop': 'Shop (optional)',
-  'label.note': 'Note (optional)',
-  'field.quantity': 'Type a whole number from {min} to {max}.',
   'field.amount': 'Type a number up to {max}, more than zero: 2, 1.5 or ½, with three decimals at most.',
   'field.unit': 'Type the unit as a word that begins with a letter: kg, g, l, ml, packets…',
   'quick.onlyShop': 'The item is missing. Write, for example: milk @Market',
@@ -32,7 +27,6 @@ export const itemTexts: Translations<typeof pt> = {
   'flash.alreadyAdded': '“{type}” had already been added. It is on the list once.',
   'flash.deleted': 'Item deleted.',
   'flash.notThere': 'That item was no longer on the list.',
-  'label.unit': 'Unit (optional)',
   'quick.form': 'Write what you need',
   'quick.label': 'What do you need?',
   'quick.hint': 'For example: 2 kg oranges @Market',

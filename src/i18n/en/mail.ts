@@ -1,7 +1,7 @@
 import type { Translations } from '../catalogue.ts'
-import type { mail as pt } from '../pt/mail.ts'
+import type { mailTexts as pt } from '../pt/mail.ts'
 
-export const mail: Translations<typeof pt> = {
+export const mailTexts: Translations<typeof pt> = {
   'mail.hello': 'Hello {name},',
   'mail.helloYou': 'Hello,',
   'mail.from': 'Sent by carrinho, the shopping list at {site}.',

@@ -52,10 +52,6 @@ export const historyTexts: Translations<typeof pt> = {
     other: 'Movió aquí {count} artículos de «{list}»: {names}.'
   },
   'history.edited': 'Editó «{name}» ({what}).',
-  'history.field.amount': 'cantidad: {before} → {after}',
-  'history.field.type': 'nombre: {before} → {after}',
-  'history.field.shop': 'tienda: {before} → {after}',
-  'history.field.note': 'nota: {before} → {after}',
   'history.field.none': 'nada',
   'history.field.open': 'de vuelta en la lista',
   'history.field.done': 'en la cesta',

@@ -2,11 +2,6 @@ import type { Translations } from '../catalogue.ts'
 import type { itemTexts as pt } from '../pt/items.ts'
 
 export const itemTexts: Translations<typeof pt> = {
-  'label.type': 'Artículo',
-  'label.quantity': 'Cantidad',
-  'label.shop': 'Tienda (opcional)',
-  'label.note': 'Nota (opcional)',
-  'field.quantity': 'Escribe un número entero de {min} a {max}.',
   'field.amount': 'Escribe un número hasta {max}, mayor que cero: 2, 1,5 o ½, con tres decimales como máximo.',
   'field.unit': 'Escribe la unidad como una palabra que empiece por una letra: kg, g, l, ml, paquetes…',
   'quick.onlyShop': 'Falta el artículo. Escribe, por ejemplo: leche @Mercado',
@@ -32,7 +27,6 @@ export const itemTexts: Translations<typeof pt> = {
   'flash.alreadyAdded': '«{type}» ya se había añadido. Está en la lista una sola vez.',
   'flash.deleted': 'Artículo borrado.',
   'flash.notThere': 'Ese artículo ya no estaba en la lista.',
-  'label.unit': 'Unidad (opcional)',
   'quick.form': 'Escribir lo que falta',
   'quick.label': '¿Qué falta?',
   'quick.hint': 'Por ejemplo: 2 kg naranjas @Mercado',

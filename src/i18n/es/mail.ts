@@ -1,7 +1,7 @@
 import type { Translations } from '../catalogue.ts'
-import type { mail as pt } from '../pt/mail.ts'
+import type { mailTexts as pt } from '../pt/mail.ts'
 
-export const mail: Translations<typeof pt> = {
+export const mailTexts: Translations<typeof pt> = {
   'mail.hello': 'Hola, {name}:',
   'mail.helloYou': 'Hola:',
   'mail.from': 'Enviado por carrinho, la lista de la compra en {site}.',

@@ -49,10 +49,6 @@ export const historyTexts = {
     other: 'Moveu {count} artigos de «{list}» para aqui: {names}.'
   },
   'history.edited': 'Editou «{name}» ({what}).',
-  'history.field.amount': 'quantidade: {before} → {after}',
-  'history.field.type': 'nome: {before} → {after}',
-  'history.field.shop': 'loja: {before} → {after}',
-  'history.field.note': 'nota: {before} → {after}',
   'history.field.none': 'nada',
   'history.field.open': 'de volta à lista',
   'history.field.done': 'no cesto',

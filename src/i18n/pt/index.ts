@@ -5,11 +5,12 @@ import { clusterTexts } from './cluster.ts'
 import { commonTexts } from './common.ts'
 import { historyTexts } from './history.ts'
 import { homeTexts } from './home.ts'
-import { file } from './import-errors.ts'
 import { importExportTexts } from './import-export.ts'
+import { itemFieldTexts } from './item-fields.ts'
 import { itemTexts } from './items.ts'
+import { listFileTexts } from './list-files.ts'
 import { listTexts } from './lists.ts'
-import { mail } from './mail.ts'
+import { mailTexts } from './mail.ts'
 import { openIdTexts } from './openid.ts'
 import { passwordResetTexts } from './password-reset.ts'
 import { pictureTexts } from './pictures.ts'
@@ -26,6 +27,7 @@ export const ptCatalogue = {
   ...passwordResetTexts,
   ...accountDataTexts,
   ...itemTexts,
+  ...itemFieldTexts,
   ...sharingTexts,
   ...shopTexts,
   ...suggestionTexts,
@@ -39,6 +41,6 @@ export const ptCatalogue = {
   ...tokenTexts,
   ...importExportTexts,
   ...apiTexts,
-  ...file,
-  ...mail
+  ...listFileTexts,
+  ...mailTexts
 }

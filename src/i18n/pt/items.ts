@@ -1,9 +1,4 @@
 export const itemTexts = {
-  'label.type': 'Artigo',
-  'label.quantity': 'Quantidade',
-  'label.shop': 'Loja (opcional)',
-  'label.note': 'Nota (opcional)',
-  'field.quantity': 'Escreva um número inteiro de {min} a {max}.',
   'field.amount': 'Escreva um número até {max}, maior do que zero: 2, 1,5 ou ½, com três casas decimais no máximo.',
   'field.unit': 'Escreva a unidade como uma palavra que comece por uma letra: kg, g, l, ml, pacotes…',
   'quick.onlyShop': 'Falta o artigo. Escreva, por exemplo: leite @Mercado',
@@ -30,7 +25,6 @@ export const itemTexts = {
   'flash.alreadyAdded': '«{type}» já tinha sido adicionado. Está na lista uma só vez.',
   'flash.deleted': 'Artigo apagado.',
   'flash.notThere': 'Esse artigo já não estava na lista.',
-  'label.unit': 'Unidade (opcional)',
   'quick.form': 'Escrever o que falta',
   'quick.label': 'O que falta?',
   'quick.hint': 'Por exemplo: 2 kg laranjas @Mercado',

@@ -1,4 +1,4 @@
-export const mail = {
+export const mailTexts = {
   'mail.hello': 'Olá, {name}.',
   'mail.helloYou': 'Olá.',
   'mail.from': 'Enviado por carrinho, a lista de compras em {site}.',

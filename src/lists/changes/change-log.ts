@@ -5,7 +5,8 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type ChangeKind, changes } from '../../store/tables.ts'
 import { GUEST_ACTOR_ID, type ListRef } from '../access.ts'
-import { type ChangeDetail, type ItemContent, parseChangeDetail } from './diff.ts'
+import { parseChangeDetail, serializeChangeDetail } from '../frozen-formats.ts'
+import type { ChangeDetail, ItemContent } from './diff.ts'
 import { createHistoryLimiter, HistoryLimitReached } from './history-limit.ts'
 import { type LockedList, listWriter } from './list-writer.ts'
 
@@ -226,7 +227,7 @@ export function changeQueries(historyLimitBytes: number) {
   ): Promise<RecordedChange> => {
     const isEmpty = detail.items.length === 0 && Object.keys(detail).length === 1
     const itemId = detail.items.length === 1 ? (detail.items[0]?.id ?? null) : null
-    const text = isEmpty ? null : JSON.stringify(detail)
+    const text = isEmpty ? null : serializeChangeDetail(detail)
     if (!isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes: Buffer.byteLength(text ?? '') })
     try {
       await tx

@@ -1,8 +1,11 @@
-import type { ITEM_CONTENT_COLUMNS, items, ListRole } from '../../store/tables.ts'
+import type { items, ListRole } from '../../store/tables.ts'
 import type { ItemRef } from '../ids.ts'
 
 /** An item's fields, without its id, list and version. */
-export type ItemContent = Pick<typeof items.$inferSelect, keyof typeof ITEM_CONTENT_COLUMNS> & { thousandths: number }
+export type ItemContent = Omit<
+  typeof items.$inferSelect,
+  'id' | 'accountId' | 'listId' | 'version' | 'quantity' | 'thousandths'
+> & { thousandths: number }
 
 /** The effect of a change on one item. `before` and `after` hold only the fields that changed. */
 export interface ItemChange {
@@ -20,7 +23,7 @@ export interface ListContent {
   removedAt: number | null
 }
 
-/** The description of a change, stored as JSON in `changes.detail`. Its property names must not change. */
+/** The description of a change, stored in `changes.detail` by `serializeChangeDetail`. Its members are stored names. */
 export interface ChangeDetail {
   items: ItemChange[]
   list?: { before: Partial<ListContent>; after: Partial<ListContent> }
@@ -54,7 +57,7 @@ export interface ChangeDetail {
 export interface PresentItem {
   /** The index of the addition in the request. */
   index: number
-  item: Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'> & { id: number }
+  item: Pick<ItemContent, 'name' | 'thousandths' | 'unit' | 'shop'> & { id: number }
 }
 
 export interface EditConflict {
@@ -62,47 +65,6 @@ export interface EditConflict {
   seen: string | number | boolean
   theirs: string | number | boolean
   yours: string | number | boolean
-}
-
-/** The detail that release 0.2.0 stored for an added or removed item. */
-interface LegacyItemDetail {
-  type: string
-  quantity: number
-  shop: string
-  note?: string
-}
-
-interface StoredChange {
-  kind: string
-  itemId: number | null
-  detail: string | null
-}
-
-/** Parses the stored `detail` of a change, including the formats that older releases wrote. */
-export function parseChangeDetail({ kind, itemId, detail }: StoredChange): ChangeDetail {
-  if (detail === null) return { items: [] }
-  const parsed = JSON.parse(detail) as ChangeDetail | LegacyItemDetail
-  if (!('items' in parsed)) {
-    if (itemId === null) return { items: [] }
-    const { type, quantity, shop, note = '' } = parsed as LegacyItemDetail
-    const content = {
-      uid: null,
-      type,
-      thousandths: quantity * 1000,
-      unit: '',
-      shop,
-      note,
-      doneAt: null,
-      pictures: null
-    }
-    return {
-      items: [
-        kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }
-      ]
-    }
-  }
-  // Older releases stored a new item's id in `itemId` alone.
-  return { ...parsed, items: parsed.items.map(item => ({ ...item, id: item.id ?? itemId })) }
 }
 
 /**

@@ -1,7 +1,7 @@
-import { and, asc, count, eq, inArray, type SQL, sql } from 'drizzle-orm'
+import { and, asc, count, eq, getTableColumns, inArray, type SQL, sql } from 'drizzle-orm'
 import { type Db, padToPowerOfTwo, splitIntoChunks } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { ITEM_CONTENT_COLUMNS, items, lists } from '../../store/tables.ts'
+import { items, lists } from '../../store/tables.ts'
 import { canWriteList, isFirstList, type ListRef, matchesList } from '../access.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
 import { resolveThousandths, toLegacyQuantity } from '../items/quantity.ts'
@@ -17,13 +17,12 @@ export interface Item extends ItemContent {
   quantity: number
 }
 
-export const itemColumns = {
-  id: items.id,
-  version: items.version,
-  quantity: items.quantity,
-  thousandths: items.thousandths,
-  ...ITEM_CONTENT_COLUMNS
-}
+const { accountId: _accountId, listId: _listId, ...columnsWithoutList } = getTableColumns(items)
+/** The columns that an item is read with: all but those that place it on a list. */
+export const itemColumns = columnsWithoutList
+
+const { id: _id, version: _version, quantity: _quantity, ...contentColumns } = itemColumns
+const CONTENT_KEYS = Object.keys(contentColumns) as (keyof ItemContent)[]
 
 export const toItem = (row: Pick<typeof items.$inferSelect, keyof typeof itemColumns>): Item => ({
   ...row,
@@ -31,16 +30,8 @@ export const toItem = (row: Pick<typeof items.$inferSelect, keyof typeof itemCol
 })
 
 /** Picks the fields of an item that a change records. */
-export const toItemContent = ({
-  uid,
-  type,
-  unit,
-  shop,
-  note,
-  doneAt,
-  pictures,
-  thousandths
-}: ItemContent): ItemContent => ({ uid, type, unit, shop, note, doneAt, pictures, thousandths })
+export const toItemContent = (item: ItemContent): ItemContent =>
+  Object.fromEntries(CONTENT_KEYS.map(key => [key, item[key]])) as ItemContent
 
 export const indexContentsById = (listItems: readonly Item[]): Map<number, ItemContent> =>
   new Map(listItems.map(item => [item.id, toItemContent(item)]))

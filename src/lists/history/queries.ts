@@ -3,8 +3,9 @@ import { byteLengthSql, type RowBatch, selectSizeLimitedBatch } from '../../stor
 import { type Db, padToPowerOfTwo } from '../../store/db.ts'
 import { accounts, type ChangeKind, changes, DELETED_ACCOUNT_MARKER, lists } from '../../store/tables.ts'
 import { type ListRef, matchesList } from '../access.ts'
-import { type ChangeDetail, parseChangeDetail } from '../changes/diff.ts'
+import type { ChangeDetail } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
+import { parseChangeDetail } from '../frozen-formats.ts'
 
 /** The maximum number of changes in a batch, however small they are. */
 const BATCH_ROWS = 500

@@ -24,7 +24,7 @@ export interface HistoryEntry extends ChangeWithAuthor {
 export interface ItemRemoval {
   version: number
   /** The name of the first removed item. */
-  type: string
+  name: string
   /** Set if the items were moved to another list. */
   isMove: boolean
   /** The name of the user who removed the items, unless that is the caller. */
@@ -91,7 +91,7 @@ export function createHistoryService(store: ListStore) {
         if (!canUndo(change, list.role) || removed.length < wanted.size) return undefined
         const { version, detail } = change
         const who = findOtherAuthorName(list, change)
-        return { version, type: removed[0]?.before?.type ?? '', isMove: detail.pair !== undefined, who }
+        return { version, name: removed[0]?.before?.name ?? '', isMove: detail.pair !== undefined, who }
       }
       return undefined
     },

@@ -10,6 +10,8 @@ import {
 } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
+import { toStoredListData } from '../frozen-formats.ts'
+import { withFieldDefaults } from '../items/fields.ts'
 import { assertCanOwnLists, type ListLimitExceeded } from '../limits.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
@@ -39,7 +41,12 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       importedLists: readonly ListData[],
       key?: string
     ): Promise<ChangeApplied<{ lists: number[] }> | ChangeRejected | ListLimitExceeded> {
-      const changeRequest = createChangeRequest(accountId, key, 'import', JSON.stringify(importedLists))
+      const changeRequest = createChangeRequest(
+        accountId,
+        key,
+        'import',
+        JSON.stringify(toStoredListData(importedLists))
+      )
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
         await assertCanOwnLists(tx, accountId, importedLists.length, changeRequest.at)
         const listIds: number[] = []
@@ -48,7 +55,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
         for (const listData of importedLists) {
           const { name, isTemplate, items } = listData
           const contents = items.map(({ done, ...item }) => ({
-            ...item,
+            ...withFieldDefaults(item),
             uid: null,
             doneAt: done ? changeRequest.at : null,
             pictures: null

@@ -1,21 +1,14 @@
 import type { FieldError } from '../../shared/field-error.ts'
+import type { SubmittedFields } from '../items/fields.ts'
 
 /** Format-independent types and limits for importing and exporting lists. */
 
-/**
- * An item in an imported or exported file. The property names and their order are part of the import's idempotency
- * digest.
- */
-export interface ItemData {
-  type: string
-  thousandths: number
-  unit: string
-  /** Empty if the item can be bought anywhere. */
-  shop: string
-  note: string
+/** An item in an imported or exported file. An imported item has the later fields only if the file does. */
+export interface ItemData extends SubmittedFields {
   done: boolean
 }
 
+/** A list in an imported or exported file. The names and order of its members are part of the import's digest. */
 export interface ListData {
   /** Empty if the file does not name the list. */
   name: string

@@ -10,15 +10,18 @@ import {
   type PresentItem
 } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { computeLegacyAddDigest, toAddDigestInput } from '../frozen-formats.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
 import type { ListStore } from '../store.ts'
+import { type SubmittedFields, withFieldDefaults } from './fields.ts'
 import { createKnownNameResolver } from './known-names.ts'
 import { planMerge } from './merge.ts'
 import { isValidQuantity } from './quantity.ts'
-import { legacyItemForm, MAX_ITEMS } from './schema.ts'
+import { MAX_ITEMS } from './schema.ts'
 import { findItemIdsByUid } from './uids.ts'
 
-export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop' | 'note'> &
+/** An item to add, as the client sent it. */
+export type NewItem = SubmittedFields &
   Partial<Pick<ItemContent, 'uid'>> & {
     /** Adds the item already ticked. */
     done?: boolean
@@ -31,7 +34,7 @@ export type NewItem = Pick<ItemContent, 'type' | 'thousandths' | 'unit' | 'shop'
 
 /** Converts a parsed quick-entry line into an item to add. */
 export const toNewItem = ({ name, thousandths, unit, shop, note, done }: ParsedLine): NewItem => ({
-  type: name,
+  name: name,
   thousandths,
   unit,
   shop,
@@ -46,17 +49,6 @@ export type AddedItem = ItemChange & {
    * The shop of the existing item that an addition was merged into. Set only for the original request, not for a retry.
    */
   shop?: string
-}
-
-/**
- * Computes the idempotency digest that release 0.2.0 computed for the same form. During a rolling upgrade, a form may
- * reach an old server and its retry a new one. Returns undefined for additions that 0.2.0 had no form for.
- */
-function legacyAddDigest(added: readonly NewItem[]): string | undefined {
-  const [item] = added
-  if (added.length !== 1 || !item || item.unit !== '' || item.done || item.thousandths % 1000 !== 0) return undefined
-  const { type, thousandths, shop, note } = item
-  return legacyItemForm.digest({ type, quantity: thousandths / 1000, shop, note })
 }
 
 /** A requested item that is already on the list, so its quantity was left unchanged. */
@@ -131,21 +123,19 @@ export function addItemOperations({ changes, suggestions }: ListStore) {
       list.id,
       String(merge),
       uids.join(),
-      ...added.flatMap(({ type, thousandths, unit, shop, note }) => [type, thousandths, unit, shop, note]),
+      ...toAddDigestInput(added),
       ...(tickedIndexes.length > 0 ? ['ticked', tickedIndexes.join()] : []),
       ...(insteadOf.length > 0 ? ['instead of', insteadOf.join()] : [])
     )
-    const legacyDigest = uids.length + insteadOf.length > 0 || list.id !== 'first' ? undefined : legacyAddDigest(added)
+    const legacyDigest =
+      uids.length + insteadOf.length > 0 || list.id !== 'first' ? undefined : computeLegacyAddDigest(added)
     if (legacyDigest !== undefined) changeRequest.digest = legacyDigest
     if (!added.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
-    const contents = added.map(({ uid = null, type, thousandths, unit, shop, note, done }) => ({
-      uid,
-      type,
-      thousandths,
-      unit,
-      shop: shop || (defaultShop ?? ''),
-      note,
-      doneAt: done ? changeRequest.at : null,
+    const contents = added.map(item => ({
+      uid: item.uid ?? null,
+      ...withFieldDefaults(item),
+      shop: item.shop || (defaultShop ?? ''),
+      doneAt: item.done ? changeRequest.at : null,
       pictures: null
     }))
     const shops = new Map<number, string>()
@@ -166,8 +156,8 @@ export function addItemOperations({ changes, suggestions }: ListStore) {
         const { items, each } = await addOrMergeItems(tx, list, contents, merge, {
           onMerged: (id, { shop }) => shops.set(id, shop),
           ...(isWritten && {
-            onDuplicate: (index: number, { id, type, thousandths, unit, shop }: Item) =>
-              present.push({ index, item: { id, type, thousandths, unit, shop } })
+            onDuplicate: (index: number, { id, name, thousandths, unit, shop }: Item) =>
+              present.push({ index, item: { id, name, thousandths, unit, shop } })
           }),
           async resolveContents(existing) {
             const fillsShops = isWritten && defaultShop === undefined
@@ -247,7 +237,7 @@ interface MergeHooks {
    * Returns the final contents to add, given the existing items. An existing name may show that a leading number is
    * part of the name.
    */
-  resolveContents?: (existing: readonly Pick<ItemContent, 'type' | 'unit'>[]) => Promise<readonly ItemContent[]>
+  resolveContents?: (existing: readonly Pick<ItemContent, 'name' | 'unit'>[]) => Promise<readonly ItemContent[]>
 }
 
 /**

@@ -16,8 +16,10 @@ import {
 } from '../changes/change-log.ts'
 import { diffItemContent, type EditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { toEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
+import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
 import { isValidQuantity } from './quantity.ts'
 import type { FoundItem } from './queries.ts'
 
@@ -29,14 +31,9 @@ interface FieldEdit<V> {
   seen?: V | undefined
   value: V
 }
-export interface ItemEdits {
-  type?: FieldEdit<string>
-  thousandths?: FieldEdit<number>
-  unit?: FieldEdit<string>
-  shop?: FieldEdit<string>
-  note?: FieldEdit<string>
-  done?: FieldEdit<boolean>
-}
+
+/** The fields of an item to set, and its ticked state. */
+export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & { done?: FieldEdit<boolean> }
 
 export type ItemNotFound = { status: 'notThere' }
 /** The rejection when an item is not at the version that the precondition requires. */
@@ -117,7 +114,7 @@ export function singleItemOperations({ items, changes }: ListStore) {
         list.id,
         ref,
         toPreconditionDigestInput(precondition).join(),
-        JSON.stringify(fields)
+        toEditDigestInput(fields)
       )
       const outcome = await changeItem<OutOfBounds | ConflictRejection>(
         db,
@@ -170,11 +167,8 @@ function applyEdits(
   const after = { ...before }
   const conflicts: EditConflict[] = []
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null
-  for (const [field, edit] of Object.entries(valueEdits) as [
-    keyof typeof valueEdits,
-    { seen?: string; value: string }
-  ][]) {
-    const theirs = before[field] as string
+  for (const [field, edit] of Object.entries(valueEdits) as [ItemFieldKey, FieldEdit<ItemFieldValue>][]) {
+    const theirs = before[field]
     if (edit.seen === undefined || theirs === edit.seen || theirs === edit.value)
       Object.assign(after, { [field]: edit.value })
     else conflicts.push({ field, seen: edit.seen, theirs, yours: edit.value })

@@ -39,19 +39,19 @@ export const createKnownNameResolver =
     db: Db,
     accountId: number,
     { contents, texts, fillsShops }: EnteredItems,
-    existing: readonly Pick<ItemContent, 'type' | 'unit'>[]
+    existing: readonly Pick<ItemContent, 'name' | 'unit'>[]
   ): Promise<readonly ItemContent[]> => {
-    const names = new Set(existing.map(({ type }) => foldText(type)))
+    const names = new Set(existing.map(({ name }) => foldText(name)))
     const isOnList = (name: string) => names.has(foldText(name))
     const existingKeys = new Set(existing.map(mergeKey))
     // The names on the list are already loaded, so only other names are looked up.
     const namesToLookUp = contents.flatMap((content, index) => {
       const alternatives = findNumberedNameReadings(texts[index] ?? '').map(({ name }) => name)
-      const isKnown = isOnList(content.type) || alternatives.some(isOnList)
+      const isKnown = isOnList(content.name) || alternatives.some(isOnList)
       const needsShop = fillsShops && content.shop === '' && !existingKeys.has(mergeKey(content))
       return [
         ...(isKnown ? [] : alternatives),
-        ...(needsShop || (alternatives.length > 0 && !isKnown) ? [content.type] : [])
+        ...(needsShop || (alternatives.length > 0 && !isKnown) ? [content.name] : [])
       ]
     })
     const shops = new Map<string, string>()
@@ -62,11 +62,11 @@ export const createKnownNameResolver =
       shops.set(foldText(name), shop)
     }
     const completed = contents.map((content, index) => {
-      const reading = findKnownNameReading(texts[index] ?? '', content.type, names)
-      const { type, thousandths, unit } = reading ? { ...reading, type: reading.name } : content
-      const shop = content.shop || (fillsShops ? (shops.get(foldText(type)) ?? '') : '')
+      const reading = findKnownNameReading(texts[index] ?? '', content.name, names)
+      const { name, thousandths, unit } = reading ? { ...reading, name: reading.name } : content
+      const shop = content.shop || (fillsShops ? (shops.get(foldText(name)) ?? '') : '')
       const isUnchanged = reading === undefined && shop === content.shop
-      return isUnchanged ? content : { ...content, type, thousandths, unit, shop }
+      return isUnchanged ? content : { ...content, name, thousandths, unit, shop }
     })
     return completed.every((content, index) => content === contents[index]) ? contents : completed
   }

@@ -1,9 +1,9 @@
-import { foldText, isLongerThan } from '../../shared/text.ts'
+import { foldText } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from '../pictures/hashes.ts'
-import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
 import { shopsKey } from '../shops/shop-names.ts'
-import { inflectUnit, isValidQuantity, unitKey } from './quantity.ts'
+import { mapItemFields } from './fields.ts'
+import { isValidQuantity, unitKey } from './quantity.ts'
 
 /** An existing item and its content after the merge. */
 interface MergedItem<I> {
@@ -34,19 +34,9 @@ interface MergeRow {
 }
 
 /** Builds a key from an item's name and unit. Items with the same key may be merged, if their shops allow it. */
-export const mergeKey = ({ type, unit }: Pick<ItemContent, 'type' | 'unit'>): string =>
-  `${foldText(type)}\n${unitKey(unit)}`
+export const mergeKey = ({ name, unit }: Pick<ItemContent, 'name' | 'unit'>): string =>
+  `${foldText(name)}\n${unitKey(unit)}`
 const itemShopsKey = ({ shop }: ItemContent): string => shopsKey(shop)
-
-/**
- * Joins two notes, unless `existing` already contains `added` as whole lines. Returns undefined if the result is too
- * long for a note.
- */
-function mergeNotes(existing: string, added: string): string | undefined {
-  if (added === '' || `\n${existing}\n`.includes(`\n${added}\n`)) return existing
-  const merged = existing === '' ? added : `${existing}\n${added}`
-  return isLongerThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
-}
 
 /** Joins the pictures of two items. Returns undefined if they are too many for one item. */
 function mergePictures(existing: string | null, added: string | null): string | null | undefined {
@@ -56,39 +46,26 @@ function mergePictures(existing: string | null, added: string | null): string | 
 }
 
 /**
- * Returns whether `added` can be merged into an item with the same name and unit. Both must have the same shop, or one
- * of them none. A ticked addition is never merged into an unticked item, and the combined notes and pictures must fit
- * one item.
+ * Merges `added` into an item with the same name and unit. Returns undefined if they must stay separate: a field's merge
+ * rule finds a conflict, their pictures do not fit one item, or a ticked addition meets an unticked item.
  */
-const canMerge = (existing: ItemContent, added: ItemContent): boolean =>
-  (itemShopsKey(existing) === '' || itemShopsKey(added) === '' || itemShopsKey(existing) === itemShopsKey(added)) &&
-  mergeNotes(existing.note, added.note) !== undefined &&
-  mergePictures(existing.pictures, added.pictures) !== undefined &&
-  (added.doneAt === null || existing.doneAt !== null)
+function mergeContents(existing: ItemContent, added: ItemContent): ItemContent | undefined {
+  if (added.doneAt !== null && existing.doneAt === null) return undefined
+  const fields = mapItemFields((key, { merge }) => [key, merge(existing[key], added[key], { existing, added })])
+  const pictures = mergePictures(existing.pictures, added.pictures)
+  if (pictures === undefined || Object.values(fields).includes(undefined)) return undefined
+  return { ...existing, ...fields, doneAt: added.doneAt === null ? null : existing.doneAt, pictures }
+}
 
 /** Scores a merge candidate. The same shop weighs most, then the same ticked state. */
 const matchScore = (existing: ItemContent, added: ItemContent): number =>
   (itemShopsKey(existing) === itemShopsKey(added) ? 2 : 0) +
   ((existing.doneAt === null) === (added.doneAt === null) ? 1 : 0)
 
-function mergeContents(existing: ItemContent, added: ItemContent): ItemContent {
-  const isUnticking = existing.doneAt !== null && added.doneAt === null
-  const thousandths = isUnticking ? added.thousandths : existing.thousandths + added.thousandths
-  return {
-    ...existing,
-    thousandths,
-    unit: inflectUnit(thousandths, existing.unit),
-    doneAt: added.doneAt === null ? null : existing.doneAt,
-    shop: existing.shop || added.shop,
-    note: mergeNotes(existing.note, added.note) ?? existing.note,
-    pictures: mergePictures(existing.pictures, added.pictures) ?? existing.pictures
-  }
-}
-
 /**
  * Plans how additions merge into the existing items. Each goes into the best match, or the first of equal matches.
- * @param sumsDuplicates whether an unticked item's quantity is increased; otherwise it only takes the addition's shop
- * and note
+ * @param sumsDuplicates whether an unticked item's quantity is increased; otherwise only its other fields are
+ * merged
  */
 export function planMerge<I extends ItemContent>(
   existing: readonly I[],
@@ -117,18 +94,19 @@ export function planMerge<I extends ItemContent>(
     const isTicked = content.doneAt !== null
     const rows = getRows(content)
     // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
-    const candidates = rows.filter(row => canMerge(row.content, content) && (isTicked || !row.wasTicked))
+    const candidates = rows.filter(row => (isTicked || !row.wasTicked) && mergeContents(row.content, content))
     const [best] = candidates.sort((a, b) => matchScore(b.content, content) - matchScore(a.content, content))
-    if (best) {
+    const merged = best && mergeContents(best.content, content)
+    if (best && merged) {
       const { thousandths, unit } = best.content
       const isDuplicate = !sumsDuplicates && best.wasOpen && !isTicked
       if (isDuplicate) duplicates.push(index)
-      best.content = { ...mergeContents(best.content, content), ...(isDuplicate && { thousandths, unit }) }
+      best.content = { ...merged, ...(isDuplicate && { thousandths, unit }) }
       best.wasTicked ||= isTicked
       if (!isValidQuantity(best.content.thousandths)) return undefined
       targetRows.push(best)
     } else {
-      const row = { content: content, wasTicked: isTicked, wasOpen: false }
+      const row = { content, wasTicked: isTicked, wasOpen: false }
       newItems.push(row)
       targetRows.push(row)
       rows.unshift(row)

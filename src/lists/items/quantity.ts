@@ -219,3 +219,9 @@ export function inflectUnit(thousandths: number, unit: string): string {
   const inflected = unit.slice(0, prefixLength) + target.slice(prefixLength)
   return /\p{Ll}/u.test(unit) ? inflected : inflected.toUpperCase()
 }
+
+/** Converts a quantity to integer thousandths. Returns undefined if it has more than three decimals. */
+export function toThousandths(quantity: number): number | undefined {
+  const thousandths = Math.round(quantity * QUANTITY_SCALE)
+  return Math.abs(quantity * QUANTITY_SCALE - thousandths) < 1e-6 ? thousandths : undefined
+}

@@ -7,7 +7,7 @@ import { MAX_ID } from '../ids.ts'
 const itemColumns = {
   id: items.id,
   listId: items.listId,
-  type: items.type,
+  name: items.name,
   quantity: items.quantity,
   thousandths: items.thousandths,
   unit: items.unit,

@@ -88,8 +88,8 @@ export function createSearchService({ search }: ListStore) {
 
 function matchesAllWords(
   words: readonly string[],
-  { type, shop, note }: Pick<SearchItemRow, 'type' | 'shop' | 'note'>
+  { name, shop, note }: Pick<SearchItemRow, 'name' | 'shop' | 'note'>
 ): boolean {
-  const text = [type, shop, note].map(foldText).join('\n')
+  const text = [name, shop, note].map(foldText).join('\n')
   return words.every(word => text.includes(word))
 }

@@ -91,7 +91,7 @@ function sortByPosition<T>(
  * Groups items by shop, in the account's order. An item with several shops is in the group of each. Shops that are not
  * in the order are sorted by name. Items without a shop come first, unless the order places them elsewhere.
  */
-export function groupByShop<I extends { type: string; shop: string }>(
+export function groupByShop<I extends { name: string; shop: string }>(
   items: readonly I[],
   { shops, names }: ShopOrdering
 ): ShopGroup<I>[] {
@@ -117,7 +117,7 @@ export function groupByShop<I extends { type: string; shop: string }>(
   const keys = sortByPosition(Array.from(groups.keys()).sort(), indexPositions(shopOrder), key => key)
   return keys.map(key => {
     const { shop, items: groupItems } = groups.get(key) as ShopGroup<I>
-    return { shop, items: sortByPosition(groupItems, indexPositions(names.get(key) ?? []), ({ type }) => type) }
+    return { shop, items: sortByPosition(groupItems, indexPositions(names.get(key) ?? []), ({ name }) => name) }
   })
 }
 

@@ -23,7 +23,7 @@ export const canAddShopOrder = (shop: string, known: readonly string[]): boolean
 
 /** A ticked item. An old change may lack some of these fields. */
 interface TickedItem {
-  type?: string
+  name?: string
   shop?: string
   doneAt?: number | null
 }
@@ -47,10 +47,10 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
   let queue = Promise.resolve()
 
   const learn = async (accountId: number, ticked: readonly TickedItem[]) => {
-    const spellings = new Map(ticked.map(({ type = '' }) => [foldText(type), type]))
+    const spellings = new Map(ticked.map(({ name = '' }) => [foldText(name), name]))
     const shopNames = new Map(ticked.flatMap(({ shop = '' }) => splitShops(shop)).map(shop => [foldText(shop), shop]))
-    const ticks = ticked.flatMap(({ type = '', shop = '', doneAt }) =>
-      doneAt ? [{ name: foldText(type), shops: splitShops(shop).map(foldText), at: doneAt }] : []
+    const ticks = ticked.flatMap(({ name = '', shop = '', doneAt }) =>
+      doneAt ? [{ name: foldText(name), shops: splitShops(shop).map(foldText), at: doneAt }] : []
     )
     const trips = groupTicksIntoTrips(ticks)
     if (trips.length === 0) return

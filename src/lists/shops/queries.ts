@@ -63,9 +63,9 @@ export const shopOrderQueries = {
   },
 
   /** Returns the name and shop of the items on all of an account's lists, newest first. */
-  findItemShops: async (db: Db, accountId: number): Promise<{ type: string; shop: string }[]> =>
+  findItemShops: async (db: Db, accountId: number): Promise<{ name: string; shop: string }[]> =>
     db
-      .select({ type: items.type, shop: items.shop })
+      .select({ name: items.name, shop: items.shop })
       .from(items)
       .where(eq(items.accountId, accountId))
       .orderBy(desc(items.id))

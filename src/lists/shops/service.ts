@@ -67,7 +67,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     const ordering = toOrdering(rows)
     const withOrder = rows.filter(({ shop }) => shop !== SHOP_LIST_KEY).map(({ name }) => name)
     // A shop keeps its position in the order even while it has no items.
-    const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ type: '', shop }))
+    const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ name: '', shop }))
     const groups = groupByShop([...onLists, ...orderedShops], ordering)
     return { rows, ordering, groups }
   }
@@ -84,7 +84,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     if (key === '' || !group) return undefined
     const orderedNames = ordering.names.get(key) ?? []
     const orderedKeys = new Set(orderedNames.map(foldText))
-    const unorderedNames = dedupeNames(group.items.map(({ type }) => type)).filter(
+    const unorderedNames = dedupeNames(group.items.map(({ name }) => name)).filter(
       type => type !== '' && !orderedKeys.has(foldText(type))
     )
     // Sorted by name, so that a row does not jump when others are added or removed.
@@ -142,7 +142,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       await updateOrder(db, accountId, SHOP_LIST_KEY, row => {
         const ordering = { shops: parseOrderNames(row.ordered), names: new Map<string, string[]>() }
         const shown = groupByShop(
-          groups.map(group => ({ type: '', shop: group.shop })),
+          groups.map(group => ({ name: '', shop: group.shop })),
           ordering
         )
         order = moveInOrder(

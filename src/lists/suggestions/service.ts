@@ -59,8 +59,8 @@ const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: SuggestionRow
   boughtAt
 })
 
-const toPurchasedItem = ({ type, shop, unit, thousandths }: ItemContent): PurchasedItem => ({
-  name: type,
+const toPurchasedItem = ({ name, shop, unit, thousandths }: ItemContent): PurchasedItem => ({
+  name: name,
   shop,
   unit,
   thousandths

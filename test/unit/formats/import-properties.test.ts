@@ -68,10 +68,10 @@ test('any text is either rejected or imported within the field limits', () => {
       if ('why' in file) return
       for (const { name, items } of file.lists) {
         assert.ok(countCodePoints(name) <= MAX_LIST_NAME_LENGTH)
-        for (const { type, thousandths, unit, shop, note } of items) {
+        for (const { name, thousandths, unit, shop, note } of items) {
           assert.ok(
-            hasVisibleCharacters(type) &&
-              countCodePoints(type) <= MAX_TEXT_LENGTH &&
+            hasVisibleCharacters(name) &&
+              countCodePoints(name) <= MAX_TEXT_LENGTH &&
               countCodePoints(shop) <= MAX_TEXT_LENGTH
           )
           assert.ok(

@@ -11,12 +11,12 @@ export function parseOrFail(text: string, options?: ImportOptions): ParsedFile {
 /** Formats each item as one line: `Festa: 2 kg batatas @Lidl (nota) ✓`. */
 export const formatItems = ({ lists }: ParsedFile): string[] =>
   lists.flatMap(({ name, items }) =>
-    items.map(({ type, thousandths, unit, shop, note, done }) =>
+    items.map(({ name, thousandths, unit, shop, note, done }) =>
       [
         `${name}:`,
         thousandths / 1000,
         unit,
-        type,
+        name,
         shop && `@${shop}`,
         note && `(${note.replaceAll('\n', '; ')})`,
         done && '✓'

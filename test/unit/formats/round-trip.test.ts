@@ -9,8 +9,8 @@ import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../.
 import { fc } from '../../helper/fast-check.ts'
 import { scaledCaseCount } from '../../helper/quick-run.ts'
 
-const item = (type: string, overrides: Partial<ItemData> = {}): ItemData => ({
-  type,
+const item = (name: string, overrides: Partial<ItemData> = {}): ItemData => ({
+  name,
   thousandths: QUANTITY_SCALE,
   unit: '',
   shop: '',
@@ -88,7 +88,7 @@ test('export and import round-trip arbitrary lists', () => {
     .filter(text => hasVisibleCharacters(text) && !hasControlCharacters(text))
   const anyItem: fc.Arbitrary<ItemData> = fc.record(
     {
-      type: line,
+      name: line,
       thousandths: fc.oneof(fc.constant(QUANTITY_SCALE), fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })),
       unit: fc.oneof(
         fc.constantFrom('', 'kg', 'g', 'l', 'ml', 'pacotes', 'fl oz'),

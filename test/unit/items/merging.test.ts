@@ -5,9 +5,9 @@ import { planMerge } from '../../../src/lists/items/merge.ts'
 import { formatAmount, inflectUnit, unitKey } from '../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
-const item = (type: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
+const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,
-  type,
+  name,
   thousandths: 1000,
   unit: '',
   shop: '',
@@ -17,8 +17,8 @@ const item = (type: string, overrides: Partial<ItemContent> = {}): ItemContent =
   ...overrides
 })
 /** Formats an item as `2 Leite @Lidl`, with `x` before a ticked one. */
-const formatItem = ({ type, thousandths, shop, doneAt }: ItemContent) =>
-  `${doneAt === null ? '' : 'x '}${thousandths / 1000} ${type}${shop && ` @${shop}`}`
+const formatItem = ({ name, thousandths, shop, doneAt }: ItemContent) =>
+  `${doneAt === null ? '' : 'x '}${thousandths / 1000} ${name}${shop && ` @${shop}`}`
 
 function listAfter(existing: ItemContent[], added: ItemContent[]): string[] {
   const plan = planMerge(existing, added, content => content)

@@ -3,15 +3,15 @@ import { describe, test } from 'node:test'
 import { EMPTY_ORDERING, findShopGroup, groupByShop, type ShopOrdering } from '../../../src/lists/shops/groups.ts'
 
 const items = [
-  { id: 5, type: 'Sal', shop: '' },
-  { id: 4, type: 'Pão', shop: 'Pingo Doce' },
-  { id: 3, type: 'Leite', shop: 'Lidl, Pingo Doce' },
-  { id: 2, type: 'Ovos', shop: 'lídl' },
-  { id: 1, type: 'Frango', shop: 'Talho' }
+  { id: 5, name: 'Sal', shop: '' },
+  { id: 4, name: 'Pão', shop: 'Pingo Doce' },
+  { id: 3, name: 'Leite', shop: 'Lidl, Pingo Doce' },
+  { id: 2, name: 'Ovos', shop: 'lídl' },
+  { id: 1, name: 'Frango', shop: 'Talho' }
 ]
 const formatGroups = (ordering: ShopOrdering, listItems = items) =>
   groupByShop(listItems, ordering).map(
-    ({ shop, items: groupItems }) => `${shop}: ${groupItems.map(({ type }) => type).join(' ')}`
+    ({ shop, items: groupItems }) => `${shop}: ${groupItems.map(({ name }) => name).join(' ')}`
   )
 const buildOrdering = (shops: string[], names: Record<string, string[]> = {}): ShopOrdering => ({
   shops,
@@ -40,7 +40,7 @@ describe('grouping a list by shop', () => {
   })
 
   test('puts items without a position last, in their original order', () => {
-    const listItems = ['a', 'b', 'c', 'd'].map((type, id) => ({ id, type, shop: 'Lidl' }))
+    const listItems = ['a', 'b', 'c', 'd'].map((name, id) => ({ id, name, shop: 'Lidl' }))
     assert.deepEqual(formatGroups(buildOrdering([], { lidl: ['d', 'b'] }), listItems), ['Lidl: d b a c'])
   })
 

@@ -54,7 +54,7 @@ async function describeTicks(
 ): Promise<MessageDescriptor> {
   const [only, second] = [...done, ...open]
   const item = only && !second && !wantsJson(request) && (await itemService.find(request.db, request.list, only))
-  if (item) return { key: done.length > 0 ? 'list.js.ticked' : 'list.js.unticked', params: { type: item.type } }
+  if (item) return { key: done.length > 0 ? 'list.js.ticked' : 'list.js.unticked', params: { type: item.name } }
   const unticked: MessageDescriptor = { key: 'flash.untickedMany', params: { count: open.length } }
   if (done.length === 0) return unticked
   return { key: 'flash.tickedMany', params: { count: done.length }, also: open.length > 0 ? [unticked] : [] }

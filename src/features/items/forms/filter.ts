@@ -52,7 +52,7 @@ export const getCarriedInputs = (fields: RawForm): { name: string; value: string
  */
 export function buildReturnUrl(list: ListLocation, fields: RawForm): string {
   const url = buildListUrl(list, parseListFilter(fields))
-  if ([quickEntryForm.fields.entry, itemFieldsForm.fields.type].every(({ name }) => rawValue(fields, name) === ''))
+  if ([quickEntryForm.fields.entry, itemFieldsForm.fields.name].every(({ name }) => rawValue(fields, name) === ''))
     return url
   const draft = new URLSearchParams()
   for (const name of DRAFT_FIELD_NAMES) if (rawValue(fields, name) !== '') draft.set(name, rawValue(fields, name))

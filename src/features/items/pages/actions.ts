@@ -115,7 +115,7 @@ export function registerListActionRoutes(
     const item = await itemService.find(db, list, id)
     const thousandths = 'thousandths' in result ? result.thousandths : (item?.thousandths ?? 0)
     const amount = formatAmount(thousandths, item?.unit ?? '', getRequestLanguage(request))
-    const message = { key: 'list.js.counted' as const, params: { type: item?.type ?? '', amount }, also }
+    const message = { key: 'list.js.counted' as const, params: { type: item?.name ?? '', amount }, also }
     return respondDone(request, reply, version, message, {
       status,
       found: true,
@@ -140,7 +140,7 @@ export function registerListActionRoutes(
     if (!('version' in result)) return reject(request, reply, result.status)
     // A retried request no longer finds the item, and so cannot name it.
     const message: MessageDescriptor = item
-      ? { key: 'list.js.removed', params: { type: item.type } }
+      ? { key: 'list.js.removed', params: { type: item.name } }
       : { key: 'flash.deleted' }
     return respondDone(request, reply, result.version, { ...message, also }, { deleted: true })
   })
@@ -233,13 +233,13 @@ async function describeItemAfterUndo(
   language: Language,
   findItem: (id: number) => Promise<Item | undefined>
 ): Promise<MessageDescriptor | undefined> {
-  if (after === null) return { key: 'list.js.removed', params: { type: before?.type ?? '' } }
+  if (after === null) return { key: 'list.js.removed', params: { type: before?.name ?? '' } }
   const item = before === null ? after : await findItem(id)
   if (!item) return undefined
-  const { type = '', thousandths = QUANTITY_SCALE, unit = '', doneAt = null } = item
+  const { name = '', thousandths = QUANTITY_SCALE, unit = '', doneAt = null } = item
   if (before === null || 'doneAt' in after)
-    return { key: doneAt === null ? 'list.js.unticked' : 'list.js.ticked', params: { type } }
+    return { key: doneAt === null ? 'list.js.unticked' : 'list.js.ticked', params: { type: name } }
   return 'thousandths' in after
-    ? { key: 'list.js.counted', params: { type, amount: formatAmount(thousandths, unit, language) } }
-    : { key: 'undo.asBefore', params: { type, count: 1 } }
+    ? { key: 'list.js.counted', params: { type: name, amount: formatAmount(thousandths, unit, language) } }
+    : { key: 'undo.asBefore', params: { type: name, count: 1 } }
 }

@@ -3,7 +3,7 @@ import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestTranslator, hasJsonBody } from '../../../http/request/language.ts'
 import { getRequestIdempotencyKey, isFromOutbox, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, respond } from '../../../http/response/respond.ts'
-import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
+import { itemFieldsForm, parseItemForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import { POSSIBLE_SHOP_MENTION } from '../../../lists/quick-entry/shops.ts'
@@ -57,7 +57,7 @@ export function registerAddItemRoute(
 
   scope.post('/', options, async (request, reply) => {
     const fields = getFormBody(request)
-    const [hasEntry, hasName] = [quickEntryForm.fields.entry, itemFieldsForm.fields.type].map(
+    const [hasEntry, hasName] = [quickEntryForm.fields.entry, itemFieldsForm.fields.name].map(
       ({ name }) => rawValue(fields, name) !== ''
     )
     const saved = fields.boxes === undefined ? undefined : await saveSubmittedTicks(itemService, request)
@@ -90,7 +90,7 @@ export function registerAddItemRoute(
 
   const addFromFields = async (request: FastifyRequest, reply: FastifyReply) => {
     const fields = getFormBody(request)
-    const checked = itemFieldsForm.check(fields)
+    const checked = parseItemForm(fields)
     if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
     // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
     const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined
@@ -118,8 +118,8 @@ export function registerAddItemRoute(
     }
     const items = entriesToNewItems(parsed)
     // Without scripts a page of an earlier release sends both of its forms.
-    if (rawValue(fields, itemFieldsForm.fields.type.name) !== '') {
-      const checked = itemFieldsForm.check(fields)
+    if (rawValue(fields, itemFieldsForm.fields.name.name) !== '') {
+      const checked = parseItemForm(fields)
       if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
       items.push(checked.value)
     }
@@ -158,7 +158,7 @@ export function registerAddItemRoute(
       }
       return rejectForm(request, reply, result.status, {
         ...errorResponse(request, reply, submitted),
-        field: (input.isQuick ? quickEntryForm.fields.entry : itemFieldsForm.fields.type).name
+        field: (input.isQuick ? quickEntryForm.fields.entry : itemFieldsForm.fields.name).name
       })
     }
     return respond(request, reply, {

@@ -8,16 +8,15 @@ import { type FormErrors, NO_ERRORS, respond } from '../../../http/response/resp
 import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseId } from '../../../lists/ids.ts'
-import { formatAmount, formatQuantity, getQuantityStep } from '../../../lists/items/quantity.ts'
-import { itemFieldsForm } from '../../../lists/items/schema.ts'
+import { formatFieldValue, ITEM_FIELD_KEYS, type ItemFieldKey, mapItemFields } from '../../../lists/items/fields.ts'
+import { formatAmount, getQuantityStep } from '../../../lists/items/quantity.ts'
+import { itemFieldsForm, parseItemForm } from '../../../lists/items/schema.ts'
 import type { FoundItem, Item, ItemService } from '../../../lists/items/service.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
 import { generateUniqueKey } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyForm, type RawForm, rawValue } from '../../../shared/form-schema.ts'
 import { respondItemsRemoved } from '../presenters/removed-items.ts'
-
-type FieldName = keyof typeof itemFieldsForm.fields
 
 /** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
 const editForm: AnyForm = {
@@ -30,7 +29,7 @@ const editForm: AnyForm = {
 
 /** A field that two users changed concurrently, with both values formatted for display. */
 interface FieldConflict {
-  field: FieldName
+  field: ItemFieldKey
   theirs: string
   yours: string
 }
@@ -44,13 +43,8 @@ export function registerEditItemRoutes(
   { itemService, historyService, config }: { itemService: ItemService; historyService: HistoryService; config: Config }
 ): void {
   /** Returns an item's values as form inputs, keyed by field name. */
-  const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> => ({
-    [itemFieldsForm.fields.type.name]: item.type,
-    [itemFieldsForm.fields.thousandths.name]: formatQuantity(item.thousandths, getRequestLanguage(request)),
-    [itemFieldsForm.fields.unit.name]: item.unit,
-    [itemFieldsForm.fields.shop.name]: item.shop,
-    [itemFieldsForm.fields.note.name]: item.note
-  })
+  const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> =>
+    mapItemFields((key, { form }) => [form.field, formatFieldValue(key, item[key], getRequestLanguage(request))])
 
   interface EditPageState {
     item: FoundItem
@@ -159,10 +153,10 @@ export function registerEditItemRoutes(
       if (changed.length === 0) {
         return respond(request, reply, {
           redirectTo: `${list.base}/`,
-          flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.type } },
+          flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.name } },
           json: {
             status: 'done',
-            message: getRequestTranslator(request)('flash.unchanged', { type: checked.value.type })
+            message: getRequestTranslator(request)('flash.unchanged', { type: checked.value.name })
           }
         })
       }
@@ -181,8 +175,8 @@ export function registerEditItemRoutes(
         if (!item) return respondItemRemoved(request, reply)
         const savedValues = toFormValues(request, item)
         const choices = result.conflicts.map(({ field }) => {
-          const name = itemFieldsForm.fields[field as FieldName].name
-          return { field: field as FieldName, theirs: savedValues[name] ?? '', yours: form[name] ?? '' }
+          const name = itemFieldsForm.fields[field as ItemFieldKey].name
+          return { field: field as ItemFieldKey, theirs: savedValues[name] ?? '', yours: form[name] ?? '' }
         })
         // All other fields show the item as it is now, or the next save would put their old values back.
         const yours = Object.fromEntries(choices.map(({ field, yours }) => [itemFieldsForm.fields[field].name, yours]))
@@ -197,7 +191,7 @@ export function registerEditItemRoutes(
         flash: {
           kind: 'success',
           key: 'flash.edited',
-          params: { type: result.item?.type ?? checked.value.type },
+          params: { type: result.item?.name ?? checked.value.name },
           undo: { path: `${list.base}/anular`, version: result.version }
         },
         json: { status: result.status, version: result.version }
@@ -209,10 +203,11 @@ export function registerEditItemRoutes(
 const parseItemIdParam = ({ params }: FastifyRequest): number | undefined => parseId((params as { item: string }).item)
 
 /** Returns the fields that the user changed and did not discard after a conflict. None if the form is invalid. */
-function findChangedFields(fields: RawForm): FieldName[] {
-  const [before, after] = [itemFieldsForm.check(getSeenValues(fields)), itemFieldsForm.check(fields)]
+function findChangedFields(fields: RawForm): ItemFieldKey[] {
+  const [before, after] = [itemFieldsForm.check(getSeenValues(fields)), parseItemForm(fields)]
   if (!after.ok) return []
-  return (Object.keys(itemFieldsForm.fields) as FieldName[]).filter(name => {
+  return ITEM_FIELD_KEYS.filter(name => {
+    if (after.value[name] === undefined) return false
     if (rawValue(fields, `pick_${itemFieldsForm.fields[name].name}`) === 'theirs') return false
     return !before.ok || before.value[name] !== after.value[name]
   })

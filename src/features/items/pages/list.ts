@@ -23,14 +23,14 @@ interface ListPageDeps {
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
 function lineToFormFields(query: RawForm, language: Language): RawForm {
-  const { type, thousandths, unit, shop, note } = itemFieldsForm.fields
+  const { name, thousandths, unit, shop, note } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
   const filterShop = parseListFilter(query).shop ?? ''
   const parsed = parseQuickEntryText(text)
   const [entry] = parsed.ok && parsed.entries.length === 1 ? parsed.entries : []
-  if (!entry) return { [type.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
+  if (!entry) return { [name.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
   return {
-    [type.name]: entry.name,
+    [name.name]: entry.name,
     [thousandths.name]: formatQuantity(entry.thousandths, language),
     [unit.name]: entry.unit,
     [shop.name]: entry.shop || filterShop,
@@ -49,7 +49,7 @@ export function registerListPageRoutes(
   scope.get<{ Querystring: RawForm }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {
     const { query } = request
     // Input from before a login arrives in the query string.
-    const isQuick = rawValue(query, itemFieldsForm.fields.type.name) === ''
+    const isQuick = rawValue(query, itemFieldsForm.fields.name.name) === ''
     return respond(request, reply, {
       json: () => legacyListJson.read(request, reply, parseId(query.before)),
       page: () => renderList(request, reply, getAddFormState(query, isQuick), NO_ERRORS)

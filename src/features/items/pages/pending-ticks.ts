@@ -36,9 +36,9 @@ export function registerPendingTicksRoute(scope: FastifyInstance, { itemService 
     const lang = getRequestLanguage(request)
     return reply.page('items/pending', {
       base: list.base,
-      rows: rows.map(({ id, type, thousandths, unit, shop, doneAt }) => ({
+      rows: rows.map(({ id, name, thousandths, unit, shop, doneAt }) => ({
         id,
-        type,
+        name,
         shop,
         isTicked: doneAt === null,
         amount: formatAmountLabel(thousandths, unit, lang)

@@ -74,16 +74,16 @@ function describeDuplicates(
   const [only] = duplicates
   const also = describeGainedShops(changed)
   if (duplicates.length > 1 || !only) {
-    return { key: 'flash.againMany', params: { names: joinFirstFew(duplicates.map(({ item }) => item.type)) }, also }
+    return { key: 'flash.againMany', params: { names: joinFirstFew(duplicates.map(({ item }) => item.name)) }, also }
   }
   const { item, requested } = only
   if (also.length === 0 && requested.shop === '' && item.shop !== '') {
     also.push({ key: 'flash.keptShop', params: { shop: item.shop } })
   }
   if (requested.thousandths === QUANTITY_SCALE && requested.unit === '')
-    return { key: 'flash.again', params: { type: item.type }, also }
+    return { key: 'flash.again', params: { type: item.name }, also }
   const amount = formatAmount(item.thousandths, item.unit, language)
-  return { key: 'flash.againAmount', params: { type: item.type, amount }, also }
+  return { key: 'flash.againAmount', params: { type: item.name, amount }, also }
 }
 
 /** Builds the sentence for items that had no shop and have one now. */
@@ -119,11 +119,11 @@ function describeSingleAddition(
   language: Language,
   isQuick: boolean
 ): MessageDescriptor {
-  const { type, thousandths, unit, shop, done } = requested
-  if (!isQuick && !addition.merged) return { key: 'flash.added', params: { type } }
+  const { name, thousandths, unit, shop, done } = requested
+  if (!isQuick && !addition.merged) return { key: 'flash.added', params: { type: name } }
   const total = addition.after?.thousandths ?? thousandths
   const amount = formatAmount(total, unit, language)
-  const params = { type, amount, shop }
+  const params = { type: name, amount, shop }
   const mergedShop = getMergedShop(requested, addition)
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []
   if (done) return { key: 'flash.quickDone', params, also: shopNotice }
@@ -133,7 +133,7 @@ function describeSingleAddition(
     return { key: isOne ? 'flash.addedAt' : 'flash.quickAt', params }
   }
   const also: MessageDescriptor[] = hasGainedShop(addition)
-    ? [{ key: 'flash.gotShop', params: { type, shop } }]
+    ? [{ key: 'flash.gotShop', params: { type: name, shop } }]
     : shopNotice
   return { key: wasUnticked(addition) ? 'flash.cameBack' : 'flash.merged', params, also }
 }

@@ -32,8 +32,8 @@ function resolveAdditions(result: AddResult, { items }: Pick<AddItemsInput, 'ite
   const added: AddItemsResult =
     'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
   const resolved = items.map((item, index) => {
-    const { type, thousandths, unit, shop } = added.resolved?.[index] ?? item
-    return { ...item, type, thousandths, unit, shop }
+    const { name, thousandths, unit, shop } = added.resolved?.[index] ?? item
+    return { ...item, name, thousandths, unit, shop }
   })
   return { added, resolved }
 }
@@ -50,12 +50,12 @@ const isPlainReplay = (result: AddResult): boolean => result.status === 'already
 
 /** Describes the row of each requested item, and whether it was created, merged or already on the list. */
 const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, resolved: readonly NewItem[]) =>
-  resolved.map(({ type, thousandths, unit, done = false }, index) => {
+  resolved.map(({ name, thousandths, unit, done = false }, index) => {
     const existing = duplicates.find(duplicate => duplicate.index === index)?.item
     const added = items[each[index] ?? -1]
-    const row = { type, thousandths, unit, ...(existing ?? added?.after) }
+    const row = { name, thousandths, unit, ...(existing ?? added?.after) }
     const outcome = existing ? 'present' : added?.merged === false ? 'created' : 'merged'
-    return { name: row.type, thousandths: row.thousandths, unit: row.unit, isTicked: done, outcome }
+    return { name: row.name, thousandths: row.thousandths, unit: row.unit, isTicked: done, outcome }
   })
 
 /** Whether the user wrote a quantity that the item on the list does not have. */
@@ -70,7 +70,7 @@ export function describeAddResult(
   input: Omit<AddItemsInput, 'alternatives'>,
   language: Language
 ): MessageDescriptor {
-  if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.type ?? '' } }
+  if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.name ?? '' } }
   const { added, resolved } = resolveAdditions(result, input)
   return buildAddMessage(resolved, added, language, input)
 }

@@ -56,7 +56,7 @@ export function buildAddMoreAction(
   context: FollowUpContext,
   duplicates: readonly DuplicateItem[]
 ): FlashAction | undefined {
-  const items = duplicates.map(({ requested: { thousandths }, item: { type: name, unit, shop } }) => ({
+  const items = duplicates.map(({ requested: { thousandths }, item: { name, unit, shop } }) => ({
     name,
     thousandths,
     unit,
@@ -91,6 +91,6 @@ export const buildReparseAction = (
 /** Builds the button that removes the automatically filled-in shop from a new item. */
 export const buildRemoveShopAction = (
   context: FollowUpContext,
-  { type: name, thousandths, unit }: NewItem,
+  { name, thousandths, unit }: NewItem,
   replacedIds: readonly number[]
 ) => buildAddAction(context, { key: 'list.anywhere' }, [{ name, thousandths, unit, shop: '' }], replacedIds)

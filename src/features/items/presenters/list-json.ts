@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream'
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { legacyItemForm } from '../../../lists/items/schema.ts'
-import type { Item, ItemBatch, ItemService } from '../../../lists/items/service.ts'
+import { toLegacyItemJson } from '../../../lists/frozen-formats.ts'
+import type { ItemBatch, ItemService } from '../../../lists/items/service.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 
 /**
@@ -44,16 +44,6 @@ export function createLegacyListJson({ itemService, serverName }: { itemService:
 }
 
 export type LegacyListJson = ReturnType<typeof createLegacyListJson>
-
-/** Converts an item to the legacy column names that old clients know, plus the fields that later releases added. */
-const toLegacyItemJson = ({ id, type, quantity, shop, note, thousandths, unit, doneAt, version }: Item) => ({
-  id,
-  ...legacyItemForm.toJson({ type, quantity, shop, note }),
-  thousandths,
-  unit,
-  done: doneAt !== null,
-  version
-})
 
 /**
  * Yields the same JSON as for a short list, without holding all of it in memory. If the database fails half-way, the

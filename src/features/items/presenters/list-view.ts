@@ -15,7 +15,7 @@ interface ItemView {
   row: string
   version: number
   isTicked: boolean
-  type: string
+  name: string
   note: string
   shop: string
   amount: string
@@ -48,7 +48,7 @@ export function toItemView(
   lang: Language,
   tickedBy?: ReadonlyMap<number, string | null>
 ): ItemView {
-  const { id, version, doneAt, type, note, shop, unit, thousandths, pictures } = item
+  const { id, version, doneAt, name, note, shop, unit, thousandths, pictures } = item
   const amount = formatAmountLabel(thousandths, unit, lang)
   const tickerName = tickedBy?.get(id)
   return {
@@ -56,11 +56,11 @@ export function toItemView(
     row,
     version,
     isTicked: doneAt !== null,
-    type,
+    name,
     note,
     shop,
     amount,
-    label: amount ? `${type}, ${amount}` : type,
+    label: amount ? `${name}, ${amount}` : name,
     hasPictures: pictures !== null,
     tickedBy: tickerName === null ? getTranslatorForLanguage(lang)('history.guest') : tickerName?.split(' ', 1)[0]
   }

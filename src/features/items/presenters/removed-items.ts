@@ -12,9 +12,11 @@ import { buildListUrl, parseListFilter } from '../forms/filter.ts'
 function describeRemoval(removal: ItemRemoval | undefined, count: number): MessageDescriptor {
   if (!removal) return { key: 'flash.gone' }
   if (count > 1) return { key: 'flash.goneMany', params: { count } }
-  const { type, who, isMove } = removal
-  if (isMove) return { key: 'flash.goneElsewhere', params: { type } }
-  return who === undefined ? { key: 'flash.goneOne', params: { type } } : { key: 'flash.goneBy', params: { type, who } }
+  const { name, who, isMove } = removal
+  if (isMove) return { key: 'flash.goneElsewhere', params: { type: name } }
+  return who === undefined
+    ? { key: 'flash.goneOne', params: { type: name } }
+    : { key: 'flash.goneBy', params: { type: name, who } }
 }
 
 /**

@@ -17,7 +17,7 @@ export function splitQuantityCells(getCell: CellGetter): { number: string; unit:
   return { number, unit: /\d/.test(suffix) ? undefined : parseUnitField(suffix || getCell('unit')).value }
 }
 
-type RowAmount = Pick<ItemData, 'type' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
+type RowAmount = Pick<ItemData, 'name' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
   /** The warning to show for this row. */
   warning?: 'file.rounded' | 'file.thousands' | 'file.quantity'
   /** Set if the other decimal notation would give a different quantity. */
@@ -31,7 +31,7 @@ const findUnusedUnitColumn = (getCell: CellGetter, unit: string): 'unit'[] =>
   parseUnitField(getCell('unit') || unit).value === unit ? [] : ['unit']
 
 export function parseRowAmount(getCell: CellGetter, notation: NumberNotation, delimiter: string): RowAmount {
-  const defaults = { type: getCell('name'), thousandths: QUANTITY_SCALE, unit: '', shop: '', done: false }
+  const defaults = { name: getCell('name'), thousandths: QUANTITY_SCALE, unit: '', shop: '', done: false }
   if (getCell('quantity') === '') return parseAmountInName(getCell, defaults)
   const { number, unit } = splitQuantityCells(getCell)
   const parsed = number === '' || unit === undefined ? undefined : parseCellNumber(number, notation, delimiter)
@@ -61,9 +61,9 @@ export function parseRowAmount(getCell: CellGetter, notation: NumberNotation, de
 
 /** Parses a name cell that holds quick-entry text, such as `2 kg batatas`. */
 function parseAmountInName(getCell: CellGetter, defaults: Omit<RowAmount, 'unusedColumns'>): RowAmount {
-  const { value } = defaults.type.length > MAX_LINE_LENGTH ? {} : parseItemLine(defaults.type)
+  const { value } = defaults.name.length > MAX_LINE_LENGTH ? {} : parseItemLine(defaults.name)
   const unit = parseUnitField(getCell('unit')).value
-  const parsed = value ? { type: value.name, thousandths: value.thousandths, shop: value.shop, done: value.done } : {}
+  const parsed = value ? { name: value.name, thousandths: value.thousandths, shop: value.shop, done: value.done } : {}
   const itemUnit = value?.explicit.unit || unit === undefined ? (value?.unit ?? '') : unit
   return { ...defaults, ...parsed, unit: itemUnit, unusedColumns: findUnusedUnitColumn(getCell, itemUnit) }
 }

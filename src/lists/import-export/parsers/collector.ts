@@ -1,7 +1,8 @@
 import { type FieldError, failField } from '../../../shared/field-error.ts'
+import type { RawForm } from '../../../shared/form-schema.ts'
 import { CONTROL_CHARACTER_CLASS, countCodePoints, isLongerThan, stripInvisible } from '../../../shared/text.ts'
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
-import { itemFieldsForm, MAX_ITEMS } from '../../items/schema.ts'
+import { itemFieldsForm, MAX_ITEMS, parseItemForm } from '../../items/schema.ts'
 import { MAX_NOTE_LENGTH } from '../../quick-entry/entries.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../schema.ts'
 import { type ItemData, type ListData, MAX_IMPORT_LINES, type ParsedFile, type ParseFailure } from '../types.ts'
@@ -36,7 +37,7 @@ const cleanName = (name: string): string =>
 /** Cleans and truncates any text to a valid list name. */
 export const toListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
 
-const { type, thousandths, unit, shop, note } = itemFieldsForm.fields
+const { name: nameField, thousandths, unit, shop, note } = itemFieldsForm.fields
 
 /** Creates a collector for the lists, skipped lines and warnings of an imported file. It validates each item. */
 export function createImportCollector() {
@@ -82,11 +83,15 @@ export function createImportCollector() {
       return list
     },
 
-    /** Adds an item to a list, or reports its line as skipped if the item is invalid. */
-    addItem(list: ListData, item: ItemData, text: string, line?: number): void {
+    /**
+     * Adds an item to a list, or reports its line as skipped if the item is invalid.
+     * @param laterFields the file's values for the fields added after release 1.0, by their form names
+     */
+    addItem(list: ListData, item: ItemData, text: string, line?: number, laterFields: RawForm = {}): void {
       count += 1
-      const checked = itemFieldsForm.check({
-        [type.name]: toSingleLine(item.type),
+      const checked = parseItemForm({
+        ...laterFields,
+        [nameField.name]: toSingleLine(item.name),
         [thousandths.name]: String(item.thousandths / QUANTITY_SCALE),
         [unit.name]: item.unit,
         [shop.name]: toSingleLine(item.shop),
@@ -98,7 +103,11 @@ export function createImportCollector() {
         return
       }
       const [error = failField('field.invalid').error] = Object.values(checked.errors)
-      reportSkipped(text, checked.errors[type.name]?.key === 'field.required' ? { key: 'file.noName' } : error, line)
+      reportSkipped(
+        text,
+        checked.errors[nameField.name]?.key === 'field.required' ? { key: 'file.noName' } : error,
+        line
+      )
     },
 
     isFull,

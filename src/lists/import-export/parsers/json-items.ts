@@ -1,3 +1,4 @@
+import { getFieldSpec, LATER_FIELD_KEYS } from '../../items/fields.ts'
 import { parseUnitField, QUANTITY_SCALE, resolveThousandths } from '../../items/quantity.ts'
 import { MAX_LINE_LENGTH } from '../../quick-entry/entries.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
@@ -25,17 +26,26 @@ export function collectJsonItems(collector: ImportCollector, list: ListData, ite
     const parsed =
       typeof item === 'string' ? parseStringItem(item) : isJsonObject(item) ? parseItemObject(item) : undefined
     const excerpt = isJsonObject(item) ? Object.values(item).filter(isDisplayable).join(' ') : String(item ?? '')
-    if (parsed) collector.addItem(list, parsed, excerpt)
+    if (parsed) collector.addItem(list, parsed, excerpt, undefined, isJsonObject(item) ? pickLaterFields(item) : {})
     else collector.reportSkipped(excerpt, { key: 'file.noName' })
   }
 }
+
+/** Returns an item's later fields by their form names. The account's data export has them under their keys. */
+const pickLaterFields = (item: JsonObject): JsonObject =>
+  Object.fromEntries(
+    LATER_FIELD_KEYS.map(key => {
+      const { form, apiName } = getFieldSpec(key)
+      return [form.field, item[apiName] ?? item[key] ?? undefined]
+    })
+  )
 
 const isDisplayable = (value: unknown): boolean =>
   typeof value === 'number' || (typeof value === 'string' && value !== '')
 
 function parseStringItem(line: string): ItemData | undefined {
   const { value } = line.length > MAX_LINE_LENGTH ? {} : parseItemLine(line)
-  return value && { ...value, type: value.name, note: '' }
+  return value && { ...value, note: '' }
 }
 
 /**
@@ -43,18 +53,18 @@ function parseStringItem(line: string): ItemData | undefined {
  * name may contain one.
  */
 function parseItemObject(item: JsonObject): ItemData {
-  const type = pickText(item.name, item.type, item.tipo)
+  const name = pickText(item.name, item.type, item.tipo)
   const hasQuantity = [item.quantity, item.quantidade, item.thousandths].some(value => value !== undefined)
-  const parsed = hasQuantity || item.unit !== undefined ? undefined : parseStringItem(type)
+  const parsed = hasQuantity || item.unit !== undefined ? undefined : parseStringItem(name)
   const unit = parseUnitField(item.unit).value
   return {
-    type,
+    name,
     thousandths: parseThousandths(item),
     unit: unit ?? '',
     shop: pickText(item.shop, item.local) || (parsed?.shop ?? ''),
     note: joinNotes(pickText(item.note), unit === undefined ? pickText(item.unit) : ''),
     done: item.done === true || (item.doneAt ?? null) !== null || parsed?.done === true,
-    ...(parsed && { type: parsed.type, thousandths: parsed.thousandths, unit: parsed.unit })
+    ...(parsed && { name: parsed.name, thousandths: parsed.thousandths, unit: parsed.unit })
   }
 }
 

@@ -1,4 +1,5 @@
 import { hasVisibleCharacters } from '../../../shared/text.ts'
+import { getFieldSpec, LATER_FIELD_KEYS } from '../../items/fields.ts'
 import { joinShops } from '../../shops/shop-names.ts'
 import type { ImportOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { parseRowAmount, splitQuantityCells } from './amount-cells.ts'
@@ -117,7 +118,16 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
       label.use()
     ].filter(Boolean)
     const shop = item.shop && getCell('shop') ? joinShops([item.shop, getCell('shop')]) : item.shop || getCell('shop')
-    collector.addItem(getList(getCell), { ...item, shop, note: note.join('\n'), done: done || item.done }, text, line)
+    const laterFields = Object.fromEntries(
+      LATER_FIELD_KEYS.map(key => [getFieldSpec(key).form.field, getCell(key) || undefined])
+    )
+    collector.addItem(
+      getList(getCell),
+      { ...item, shop, note: note.join('\n'), done: done || item.done },
+      text,
+      line,
+      laterFields
+    )
   }
 
   for (const [index, row] of rows.entries()) {

@@ -1,11 +1,13 @@
 import Papa from 'papaparse'
+import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldText } from '../../../shared/text.ts'
+import { getFieldSpec, type ItemFieldKey, LATER_FIELD_KEYS } from '../../items/fields.ts'
 import { findColumnByHeader, guessColumns, type ItemColumn } from '../../quick-entry/cells.ts'
 
 /** Detects whether a text is a table saved by a spreadsheet, and what its columns contain. */
 
 /** The meaning of a column in an imported table: a field of an item or of its list. */
-export type ImportColumn = ItemColumn | 'list' | 'template' | 'number' | 'label' | 'unsure' | 'nothing'
+export type ImportColumn = ItemColumn | ItemFieldKey | 'list' | 'template' | 'number' | 'label' | 'unsure' | 'nothing'
 
 /** Returns a row's cell in the given column, or an empty string if it has none. */
 export type CellGetter = (column: ImportColumn) => string
@@ -42,7 +44,12 @@ const FILE_COLUMNS = new Map<string, ImportColumn>([
   ['item description', 'note'],
   ['item completed', 'done'],
   ['item uncertain', 'unsure'],
-  ['list icon', 'nothing']
+  ['list icon', 'nothing'],
+  ...LATER_FIELD_KEYS.flatMap(key =>
+    SUPPORTED_LANGUAGES.map(
+      language => [foldText(getTranslatorForLanguage(language)(getFieldSpec(key).columnTitle)), key] as const
+    )
+  )
 ])
 
 function mapHeaderColumns(names: readonly string[]): (ImportColumn | undefined)[] {

@@ -1,7 +1,15 @@
 import Papa from 'papaparse'
-import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
-import { formatQuantity } from '../../items/quantity.ts'
-import type { ItemData, ListData } from '../types.ts'
+import { getTranslatorForLanguage, type Language, type MessageKey } from '../../../i18n/index.ts'
+import {
+  CORE_FIELD_KEYS,
+  type EditableItem,
+  formatFieldValue,
+  type ItemFieldKey,
+  LATER_FIELD_KEYS,
+  mapItemFields,
+  withFieldDefaults
+} from '../../items/fields.ts'
+import type { ListData } from '../types.ts'
 
 /** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
 
@@ -15,12 +23,24 @@ const DELIMITERS = { pt: ';', en: ',', es: ';' } as const
 const FORMULA_START = /^'*[=+\-@\t\r＝＋－＠]/
 const escapeFormula = (text: string): string => (FORMULA_START.test(text) ? `'${text}` : text)
 
-/** Formats a quantity, with four decimals where three could be mistaken for thousands. */
-const formatQuantityCell = ({ thousandths }: ItemData, language: Language): string =>
-  formatQuantity(thousandths, language).replace(/[.,]\d{3}$/, '$&0')
+function formatCell(key: ItemFieldKey, item: EditableItem, language: Language): string {
+  const text = formatFieldValue(key, item[key], language)
+  // A quantity gets four decimals where three could be mistaken for thousands.
+  return key === 'thousandths' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
+}
 
-const COLUMNS = ['name', 'quantity', 'unit', 'shop', 'note', 'done', 'list', 'template', 'number'] as const
-type CsvRow = Partial<Record<(typeof COLUMNS)[number], string>>
+/** Later fields come last, so that the other columns keep their positions. */
+const COLUMNS = [...CORE_FIELD_KEYS, 'done', 'list', 'template', 'number', ...LATER_FIELD_KEYS] as const
+type CsvColumn = (typeof COLUMNS)[number]
+type CsvRow = Partial<Record<CsvColumn, string>>
+
+const COLUMN_TITLES = {
+  ...(mapItemFields((key, { columnTitle }) => [key, columnTitle]) as Record<ItemFieldKey, MessageKey>),
+  done: 'file.column.done',
+  list: 'file.column.list',
+  template: 'file.column.template',
+  number: 'file.column.number'
+} satisfies Record<CsvColumn, MessageKey>
 
 export function formatCsv(lists: readonly ListData[], language: Language): string {
   const t = getTranslatorForLanguage(language)
@@ -35,21 +55,18 @@ export function formatCsv(lists: readonly ListData[], language: Language): strin
   )
   const rows = lists.flatMap(({ name, isTemplate, items }, index) => {
     const listCells: CsvRow = { list: escapeFormula(name), template: isTemplate ? 'x' : '', number: String(index + 1) }
-    const itemRows = items.map(
-      (item): CsvRow => ({
-        name: escapeFormula(item.type),
-        quantity: formatQuantityCell(item, language),
-        unit: item.unit,
-        shop: escapeFormula(item.shop),
-        note: escapeFormula(item.note),
+    const itemRows = items.map((item): CsvRow => {
+      const fields = withFieldDefaults(item)
+      return {
+        ...mapItemFields(key => [key, formatCell(key, fields, language)]),
         done: item.done ? 'x' : '',
         ...listCells
-      })
-    )
+      }
+    })
     return itemRows.length > 0 ? itemRows : [listCells]
   })
   const table = [
-    usedColumns.map(column => t(`file.column.${column}`)),
+    usedColumns.map(column => t(COLUMN_TITLES[column])),
     ...rows.map(row => usedColumns.map(column => row[column] ?? ''))
   ]
   // Without the byte order mark, Excel assumes Windows-1252.

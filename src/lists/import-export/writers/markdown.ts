@@ -15,14 +15,14 @@ function formatListLines({ name, isTemplate, items }: ListData, language: Langua
   const lines = [`# ${escapeHeading(name)}`.trim(), '']
   if (isTemplate) lines.push(formatTemplateLine(language), '')
   let currentShop = ''
-  for (const { type, ...item } of items) {
+  for (const item of items) {
     if (item.shop !== currentShop) {
       if (lines.at(-1) !== '') lines.push('')
       // An empty subheading ends the previous shop.
       lines.push(`## ${escapeHeading(item.shop)}`.trim(), '')
       currentShop = item.shop
     }
-    lines.push(formatItemLine({ name: type, ...item }, language).replace(/^- (?!\[x\] )/, UNTICKED_PREFIX))
+    lines.push(formatItemLine(item, language).replace(/^- (?!\[x\] )/, UNTICKED_PREFIX))
     if (item.note) lines.push(...item.note.split('\n').map(line => `  > ${line}`))
   }
   return lines

@@ -1,5 +1,5 @@
 import type { Language } from '../../../i18n/index.ts'
-import { QUANTITY_SCALE } from '../../items/quantity.ts'
+import { toFieldsJson, withFieldDefaults } from '../../items/fields.ts'
 import type { ListData } from '../types.ts'
 import { formatCsv } from './csv.ts'
 import { formatMarkdown } from './markdown.ts'
@@ -15,19 +15,12 @@ export function serializeLists(lists: readonly ListData[], format: ExportFormat,
   return { csv: formatCsv, json: formatJson, md: formatMarkdown }[format](lists, language)
 }
 
-/** Formats lists as JSON with the API's field names. */
-const formatJson = (lists: readonly ListData[]): string => {
-  const exported = lists.map(({ name, isTemplate, items }) => ({
-    name,
-    isTemplate,
-    items: items.map(({ type, thousandths, unit, shop, note, done }) => ({
-      name: type,
-      quantity: thousandths / QUANTITY_SCALE,
-      unit,
-      shop,
-      note,
-      done
-    }))
-  }))
-  return `${JSON.stringify({ lists: exported }, null, 2)}\n`
-}
+/** Converts a list to the JSON of exports and import previews, which has the API's field names. */
+export const toListDataJson = ({ name, isTemplate, items }: ListData) => ({
+  name,
+  isTemplate,
+  items: items.map(item => ({ ...toFieldsJson(withFieldDefaults(item)), done: item.done }))
+})
+
+const formatJson = (lists: readonly ListData[]): string =>
+  `${JSON.stringify({ lists: lists.map(toListDataJson) }, null, 2)}\n`

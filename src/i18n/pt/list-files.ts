@@ -1,10 +1,5 @@
 /** Messages about imported files, and the column names of exported files. */
-export const file = {
-  'file.column.name': 'Artigo',
-  'file.column.quantity': 'Quantidade',
-  'file.column.unit': 'Unidade',
-  'file.column.shop': 'Loja',
-  'file.column.note': 'Nota',
+export const listFileTexts = {
   'file.column.done': 'Comprado',
   'file.column.list': 'Lista',
   'file.column.template': 'Modelo',

@@ -1,12 +1,7 @@
 import type { Translations } from '../catalogue.ts'
-import type { file as portuguese } from '../pt/import-errors.ts'
+import type { listFileTexts as portuguese } from '../pt/list-files.ts'
 
-export const file: Translations<typeof portuguese> = {
-  'file.column.name': 'Artículo',
-  'file.column.quantity': 'Cantidad',
-  'file.column.unit': 'Unidad',
-  'file.column.shop': 'Tienda',
-  'file.column.note': 'Nota',
+export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.done': 'Comprado',
   'file.column.list': 'Lista',
   'file.column.template': 'Plantilla',

@@ -1,12 +1,7 @@
 import type { Translations } from '../catalogue.ts'
-import type { file as portuguese } from '../pt/import-errors.ts'
+import type { listFileTexts as portuguese } from '../pt/list-files.ts'
 
-export const file: Translations<typeof portuguese> = {
-  'file.column.name': 'Item',
-  'file.column.quantity': 'Quantity',
-  'file.column.unit': 'Unit',
-  'file.column.shop': 'Shop',
-  'file.column.note': 'Note',
+export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.done': 'Bought',
   'file.column.list': 'List',
   'file.column.template': 'Template',

@@ -1,0 +1,23 @@
+import type { Translations } from '../catalogue.ts'
+import type { itemFieldTexts as portuguese } from '../pt/item-fields.ts'
+
+export const itemFieldTexts: Translations<typeof portuguese> = {
+  'label.type': 'Item',
+  'history.field.type': 'name: {before} → {after}',
+  'file.column.name': 'Item',
+
+  'label.quantity': 'Quantity',
+  'history.field.amount': 'quantity: {before} → {after}',
+  'file.column.quantity': 'Quantity',
+
+  'label.unit': 'Unit (optional)',
+  'file.column.unit': 'Unit',
+
+  'label.shop': 'Shop (optional)',
+  'history.field.shop': 'shop: {before} → {after}',
+  'file.column.shop': 'Shop',
+
+  'label.note': 'Note (optional)',
+  'history.field.note': 'note: {before} → {after}',
+  'file.column.note': 'Note'
+}

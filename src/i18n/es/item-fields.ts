@@ -1,0 +1,23 @@
+import type { Translations } from '../catalogue.ts'
+import type { itemFieldTexts as portuguese } from '../pt/item-fields.ts'
+
+export const itemFieldTexts: Translations<typeof portuguese> = {
+  'label.type': 'Artículo',
+  'history.field.type': 'nombre: {before} → {after}',
+  'file.column.name': 'Artículo',
+
+  'label.quantity': 'Cantidad',
+  'history.field.amount': 'cantidad: {before} → {after}',
+  'file.column.quantity': 'Cantidad',
+
+  'label.unit': 'Unidad (opcional)',
+  'file.column.unit': 'Unidad',
+
+  'label.shop': 'Tienda (opcional)',
+  'history.field.shop': 'tienda: {before} → {after}',
+  'file.column.shop': 'Tienda',
+
+  'label.note': 'Nota (opcional)',
+  'history.field.note': 'nota: {before} → {after}',
+  'file.column.note': 'Nota'
+}

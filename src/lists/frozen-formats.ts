@@ -1,0 +1,154 @@
+// The formats of items that are stored, hashed or promised to older clients. Servers of two releases share them during
+// an upgrade, so what this module produces for existing data must never change; test/http/stored-formats.test.ts pins
+// it. In all of them an item's `name` is called `type`.
+
+import { computeDigest } from '../shared/crypto.ts'
+import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
+import type { ListData } from './import-export/types.ts'
+import { getFieldSpec, type ItemFieldKey, LATER_FIELD_KEYS, type SubmittedFields } from './items/fields.ts'
+
+const renameKey = (object: object, from: string, to: string): object =>
+  from in object
+    ? Object.fromEntries(Object.entries(object).map(([key, value]) => [key === from ? to : key, value]))
+    : object
+
+/** Renames an item's `name` to `type`, keeping the order of its members. */
+export const toStoredItem = (item: object): object => renameKey(item, 'name', 'type')
+const fromStoredItem = (item: object): object => renameKey(item, 'type', 'name')
+
+const hasDefaultValue = (item: Partial<SubmittedFields>, key: ItemFieldKey): boolean =>
+  item[key] === undefined || item[key] === getFieldSpec(key).default
+
+/** Drops the later fields that have their default, so that such an item looks as it did in release 1.0. */
+function omitLaterDefaults(item: Partial<SubmittedFields>): object {
+  const omitted: string[] = LATER_FIELD_KEYS.filter(key => hasDefaultValue(item, key))
+  return omitted.length === 0
+    ? item
+    : Object.fromEntries(Object.entries(item).filter(([key]) => !omitted.includes(key)))
+}
+
+const LATER_DEFAULTS = Object.fromEntries(LATER_FIELD_KEYS.map(key => [key, getFieldSpec(key).default]))
+
+// `changes.detail`
+
+interface DetailMapping {
+  /** Converts the changed fields of an item that existed before and after the change. */
+  fields(fields: object): object
+  /** Converts a complete item that the change added or removed. */
+  item(item: object): object
+  fieldKey(key: string): string
+}
+
+function mapDetail(detail: ChangeDetail, mapping: DetailMapping): ChangeDetail {
+  const mapChange = (change: ItemChange) => {
+    const { before, after } = change
+    const convert = before && after ? mapping.fields : mapping.item
+    return { ...change, before: before && convert(before), after: after && convert(after) }
+  }
+  const { items, present, conflicts } = detail
+  return {
+    ...detail,
+    items: items.map(mapChange),
+    ...(present && { present: present.map(entry => ({ ...entry, item: mapping.fields(entry.item) })) }),
+    ...(conflicts && { conflicts: conflicts.map(entry => ({ ...entry, field: mapping.fieldKey(entry.field) })) })
+  } as ChangeDetail
+}
+
+const TO_STORED: DetailMapping = {
+  fields: toStoredItem,
+  item: item => toStoredItem(omitLaterDefaults(item)),
+  fieldKey: key => (key === 'name' ? 'type' : key)
+}
+
+const FROM_STORED: DetailMapping = {
+  fields: fromStoredItem,
+  item: item => ({ ...LATER_DEFAULTS, ...fromStoredItem(item) }),
+  fieldKey: key => (key === 'type' ? 'name' : key)
+}
+
+/** Returns the text that is stored in `changes.detail`. */
+export const serializeChangeDetail = (detail: ChangeDetail): string => JSON.stringify(mapDetail(detail, TO_STORED))
+
+/** The detail that release 0.2.0 stored for an added or removed item. */
+interface LegacyItemDetail {
+  type: string
+  quantity: number
+  shop: string
+  note?: string
+}
+
+interface StoredChange {
+  kind: string
+  itemId: number | null
+  detail: string | null
+}
+
+/** Parses the stored `detail` of a change, including the formats that older releases wrote. */
+export function parseChangeDetail({ kind, itemId, detail }: StoredChange): ChangeDetail {
+  if (detail === null) return { items: [] }
+  const parsed = JSON.parse(detail) as ChangeDetail | LegacyItemDetail
+  if ('items' in parsed) {
+    // Older releases stored a new item's id in `itemId` alone.
+    return mapDetail({ ...parsed, items: parsed.items.map(item => ({ ...item, id: item.id ?? itemId })) }, FROM_STORED)
+  }
+  if (itemId === null) return { items: [] }
+  const { type, quantity, shop, note = '' } = parsed
+  const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
+  const content = FROM_STORED.item(stored) as ItemContent
+  return {
+    items: [
+      kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }
+    ]
+  }
+}
+
+// Idempotency digests. They take items as the client sent them, before the server fills in or guesses any value.
+
+/** Returns the index, key and value of each later field that was sent with a value other than its default. */
+const listLaterFields = (items: readonly SubmittedFields[]): string[] =>
+  items.flatMap((item, index) =>
+    LATER_FIELD_KEYS.filter(key => !hasDefaultValue(item, key)).map(key => JSON.stringify([index, key, item[key]]))
+  )
+
+/** Returns the digest input for the fields of added items. */
+export function toAddDigestInput(items: readonly SubmittedFields[]): (string | number)[] {
+  const later = listLaterFields(items)
+  return [
+    ...items.flatMap(({ name, thousandths, unit, shop, note }) => [name, thousandths, unit, shop, note]),
+    ...(later.length > 0 ? ['later fields', later.join()] : [])
+  ]
+}
+
+/**
+ * Computes the digest that release 0.2.0 computed for the same form. During a rolling upgrade, a form may reach an old
+ * server and its retry a new one. Returns undefined for additions that 0.2.0 had no form for.
+ */
+export function computeLegacyAddDigest(items: readonly (SubmittedFields & { done?: boolean })[]): string | undefined {
+  const [item] = items
+  if (items.length !== 1 || !item || listLaterFields(items).length > 0) return undefined
+  const { name, thousandths, unit, shop, note, done } = item
+  if (unit !== '' || done || thousandths % 1000 !== 0) return undefined
+  return computeDigest(name, thousandths / 1000, shop, ...(note === '' ? [] : ['note', note]))
+}
+
+/** Returns the digest input for the edits of an item, which hold only the fields that the client sent. */
+export const toEditDigestInput = (edits: object): string => JSON.stringify(toStoredItem(edits))
+
+/** Returns imported lists as they enter the import's digest, and as the import page returns them in JSON. */
+export const toStoredListData = (lists: readonly ListData[]): object[] =>
+  lists.map(list => ({ ...list, items: list.items.map(item => toStoredItem(omitLaterDefaults(item))) }))
+
+// JSON for clients that predate the API
+
+/** Converts an item to the JSON of `GET /carrinho/`, with the field names of the Flask application. */
+export const toLegacyItemJson = (item: ItemContent & { id: number; quantity: number; version: number }) => ({
+  id: item.id,
+  tipo: item.name,
+  quantidade: item.quantity,
+  local: item.shop,
+  note: item.note,
+  thousandths: item.thousandths,
+  unit: item.unit,
+  done: item.doneAt !== null,
+  version: item.version
+})

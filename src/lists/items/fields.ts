@@ -1,0 +1,179 @@
+// An item's editable fields. Forms, the API, edits, merging, the history and exports all derive from this table.
+// CONTRIBUTING.md has the steps for adding a field.
+
+import Type, { type Static, type TSchema } from 'typebox'
+import type { Language, MessageKey } from '../../i18n/index.ts'
+import { type FieldResult, failField } from '../../shared/field-error.ts'
+import {
+  type FieldSchema,
+  integerField,
+  multilineField,
+  optionalTextField,
+  textField
+} from '../../shared/form-schema.ts'
+import { MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import type { ItemContent } from '../changes/diff.ts'
+import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
+import { keepExisting, type MergeRule, mergeNotes, mergeQuantities, mergeShops, mergeUnits } from './merge-rules.ts'
+import {
+  formatQuantity,
+  MAX_QUANTITY,
+  MAX_UNIT_LENGTH,
+  parseQuantityField,
+  parseUnitField,
+  QUANTITY_SCALE,
+  toThousandths
+} from './quantity.ts'
+
+/** The fields of an item that a user sets directly. A new column of the table `items` becomes one. */
+export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures'>
+export type ItemFieldKey = keyof EditableItem
+export type ItemFieldValue = EditableItem[ItemFieldKey]
+
+/** Describes one editable field of an item, whose stored value has the type `V`. */
+export interface FieldSpec<V> {
+  /** The value of a new item that was sent without the field. Undefined makes the field required. */
+  default: V | undefined
+  /** The form input: its name, label and limits. The limits are also enforced on API requests and imports. */
+  form: FieldSchema & { field: string }
+  /** Parses a form value, if the limits in `form` are not enough. */
+  parse?(raw: unknown): FieldResult<V>
+  /** Formats the value for forms, the history and CSV files. Not needed for text. */
+  format?(value: V, language: Language): string
+  /** The member's name in the API and in JSON exports. */
+  apiName: string
+  /** The member's JSON Schema in the API, with its description and an example. */
+  apiSchema: TSchema
+  apiExample: unknown
+  /** Convert between the stored value and the API's, if the two differ. */
+  toJson?(value: V): unknown
+  fromJson?(json: unknown): FieldResult<V>
+  /** Combines the values of two items when an addition is merged into an existing item. */
+  merge: MergeRule<V>
+  /** Describes an edit in the history, with `{before}` and `{after}`. Null for the two parts of the amount. */
+  historyText: MessageKey | null
+  /** The heading of the field's column in CSV files. */
+  columnTitle: MessageKey
+}
+
+/** Every editable field of an item, in the order of forms and API responses. */
+export const ITEM_FIELDS = {
+  name: {
+    default: undefined,
+    form: textField({ field: 'product_type', label: 'label.type' }),
+    apiName: 'name',
+    apiSchema: Type.String({ minLength: 1, maxLength: MAX_TEXT_LENGTH, description: 'What to buy.' }),
+    apiExample: 'Laranjas',
+    merge: keepExisting,
+    historyText: 'history.field.type',
+    columnTitle: 'file.column.name'
+  },
+  thousandths: {
+    default: QUANTITY_SCALE,
+    // The limits apply to the quantity as entered, not to its thousandths.
+    form: integerField({
+      field: 'quantity',
+      label: 'label.quantity',
+      minimum: 1 / QUANTITY_SCALE,
+      maximum: MAX_QUANTITY,
+      errorKey: 'field.amount'
+    }),
+    parse: parseQuantityField,
+    format: formatQuantity,
+    apiName: 'quantity',
+    apiSchema: Type.Number({
+      exclusiveMinimum: 0,
+      maximum: MAX_QUANTITY,
+      description: 'The quantity, with up to three decimals.'
+    }),
+    apiExample: 1.5,
+    toJson: (thousandths: number) => thousandths / QUANTITY_SCALE,
+    fromJson(quantity: unknown): FieldResult<number> {
+      const value = toThousandths(Number(quantity))
+      return value ? { value } : failField('field.amount', { max: MAX_QUANTITY })
+    },
+    merge: mergeQuantities,
+    historyText: null,
+    columnTitle: 'file.column.quantity'
+  },
+  unit: {
+    default: '',
+    form: optionalTextField({ field: 'unit', label: 'label.unit', maxLength: MAX_UNIT_LENGTH }),
+    parse: parseUnitField,
+    apiName: 'unit',
+    apiSchema: Type.String({
+      maxLength: MAX_UNIT_LENGTH,
+      description: `\`kg\`, \`g\`, \`l\`, \`ml\`, or a custom unit of up to ${MAX_UNIT_LENGTH} characters; empty for pieces.`
+    }),
+    apiExample: 'kg',
+    merge: mergeUnits,
+    historyText: null,
+    columnTitle: 'file.column.unit'
+  },
+  shop: {
+    default: '',
+    form: optionalTextField({ field: 'local', label: 'label.shop' }),
+    apiName: 'shop',
+    apiSchema: Type.String({ maxLength: MAX_TEXT_LENGTH, description: 'Where to buy it; may be empty.' }),
+    apiExample: 'Mercado',
+    merge: mergeShops,
+    historyText: 'history.field.shop',
+    columnTitle: 'file.column.shop'
+  },
+  note: {
+    default: '',
+    form: multilineField({ field: 'note', label: 'label.note', maxLength: MAX_NOTE_LENGTH }),
+    apiName: 'note',
+    apiSchema: Type.String({
+      maxLength: MAX_NOTE_LENGTH,
+      description: 'A free-text note, which may have several lines.'
+    }),
+    apiExample: 'sem caroço',
+    merge: mergeNotes,
+    historyText: 'history.field.note',
+    columnTitle: 'file.column.note'
+  }
+} as const satisfies { [K in ItemFieldKey]: FieldSpec<EditableItem[K]> }
+
+export const ITEM_FIELD_KEYS = Object.keys(ITEM_FIELDS) as ItemFieldKey[]
+
+/** The fields of release 1.0, which every client knows. This list never grows. */
+export const CORE_FIELD_KEYS = ['name', 'thousandths', 'unit', 'shop', 'note'] as const
+
+/** The fields added after release 1.0. An older page, client or stored change lacks them. */
+export const LATER_FIELD_KEYS = ITEM_FIELD_KEYS.filter(key => !CORE_FIELD_KEYS.some(coreKey => coreKey === key))
+
+/** An item's fields as a client sent them: the core fields, and only those later fields that were in the request. */
+export type SubmittedFields = Pick<EditableItem, (typeof CORE_FIELD_KEYS)[number]> & Partial<EditableItem>
+
+/** An item's fields under their API names, with their API types. */
+export type ItemFieldsJson = {
+  -readonly [K in ItemFieldKey as (typeof ITEM_FIELDS)[K]['apiName']]: Static<(typeof ITEM_FIELDS)[K]['apiSchema']>
+}
+
+export const getFieldSpec = (key: ItemFieldKey): FieldSpec<ItemFieldValue> =>
+  ITEM_FIELDS[key] as FieldSpec<ItemFieldValue>
+
+/** Builds an object with one entry for each field. `toEntry` may return undefined to leave a field out. */
+export const mapItemFields = <T>(
+  toEntry: (key: ItemFieldKey, spec: FieldSpec<ItemFieldValue>) => [name: string, value: T] | undefined
+): Record<string, T> =>
+  Object.fromEntries(ITEM_FIELD_KEYS.map(key => toEntry(key, getFieldSpec(key))).filter(entry => entry !== undefined))
+
+/** Returns exactly the editable fields of `item`, with the default for each one that it lacks. */
+export const withFieldDefaults = (item: Pick<EditableItem, 'name'> & Partial<EditableItem>): EditableItem =>
+  mapItemFields((key, spec) => [key, item[key] === undefined ? spec.default : item[key]]) as EditableItem
+
+/** Formats a field's value as a user reads and types it. */
+export const formatFieldValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
+  getFieldSpec(key).format?.(value, language) ?? String(value ?? '')
+
+/** Converts fields to their API names and values. The result has the fields that `item` has. */
+export function toFieldsJson(item: EditableItem): ItemFieldsJson
+export function toFieldsJson(item: Partial<EditableItem>): Partial<ItemFieldsJson>
+export function toFieldsJson(item: Partial<EditableItem>): Partial<ItemFieldsJson> {
+  return mapItemFields((key, { apiName, toJson }) => {
+    const value = item[key]
+    return value === undefined ? undefined : [apiName, toJson ? toJson(value) : value]
+  })
+}
