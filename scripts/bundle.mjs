@@ -82,8 +82,11 @@ export const bundlePrograms = (root, toDir) =>
     platform: 'node',
     target: 'node20',
     external: EXTERNAL_PACKAGES,
-    // CommonJS packages call `require`, which ES modules do not have.
-    banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
+    // CommonJS packages call `require`, which ES modules do not have. esbuild does not see the banner's names, so the
+    // alias avoids a clash with packages that import `createRequire` themselves, as fflate does.
+    banner: {
+      js: "import { createRequire as createBundleRequire } from 'node:module'; const require = createBundleRequire(import.meta.url);"
+    },
     logLevel: 'warning'
   })
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { crc32 } from 'node:zlib'
+import { crc32, inflateRawSync } from 'node:zlib'
 import sharp from 'sharp'
 import {
   addPictureViaForm,
@@ -308,7 +308,7 @@ function readZipEntries(archive: Buffer): { name: string; hash: string }[] {
     const local = archive.readUInt32LE(offset + 42)
     assert.equal(archive.readUInt32LE(local), 0x04034b50)
     const start = local + 30 + archive.readUInt16LE(local + 26)
-    const content = archive.subarray(start, start + archive.readUInt32LE(offset + 24))
+    const content = inflateRawSync(archive.subarray(start, start + archive.readUInt32LE(offset + 20)))
     assert.equal(crc32(content), archive.readUInt32LE(offset + 16))
     entries.push({ name, hash: hashPicture(content) })
     offset += 46 + nameLength
