@@ -110,16 +110,16 @@ async function readPassword(fromStdin = false): Promise<string> {
 }
 
 function promptHidden(prompt: string): Promise<string> {
-  const readline = createInterface({ input: process.stdin, output: process.stderr, terminal: true })
+  // `terminal` turns off the terminal's own echo, and without an `output` readline echoes nothing either.
+  const readline = createInterface({ input: process.stdin, terminal: true })
+  process.stderr.write(prompt)
   const input = new Promise<string>((resolve, reject) => {
     readline.once('SIGINT', () => reject(new CliError('', 130)))
-    readline.question(prompt, line => {
+    readline.once('line', line => {
       process.stderr.write('\n')
       resolve(line)
     })
   })
-  // The prompt is already printed, so this only stops the echo of the password.
-  Object.assign(readline, { _writeToOutput: () => {} })
   return input.finally(() => readline.close())
 }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { open } from 'node:fs/promises'
@@ -42,7 +42,45 @@ async function runWithBrokenStdout(args: string[], env: Env, output: 'left' | 'f
   return { code, stderr }
 }
 
+/** util-linux's `script` creates a real terminal. Other systems' versions take different options. */
+const hasScriptCommand = spawnSync('script', ['--version'], { encoding: 'utf8' }).stdout?.includes('util-linux')
+const needsTerminal = { skip: skipUnlessInCi(hasScriptCommand ? undefined : "util-linux's script is missing") ?? false }
+
+/** Runs `carrinho` on a terminal, and types the next of `inputs` at each prompt. Returns what the terminal showed. */
+async function runOnTerminal(args: string[], env: Env, inputs: string[]) {
+  const command = [process.execPath, CLI_PATH, ...args].map(word => `'${word}'`).join(' ')
+  const child = killOnExit(
+    spawn('script', ['--quiet', '--return', '--flush', '--command', `exec ${command}`, '/dev/null'], {
+      env: buildChildEnv(env)
+    })
+  )
+  const remaining = [...inputs]
+  let screen = ''
+  child.stdout?.on('data', chunk => {
+    screen += chunk
+    if (/(password|again): $/.test(screen)) child.stdin?.write(remaining.shift() ?? '')
+  })
+  const [code] = await once(child, 'close')
+  return { code, screen }
+}
+
 forEachEngine('carrinho', engine => {
+  test('the password prompt allows corrections and does not echo the password', needsTerminal, async t => {
+    const { env } = await createTestDatabase(t, engine)
+    const account = newAccount()
+    const inputs = [`${account.password}x\x7f\r`, `${account.password}\r`]
+    const { code, screen } = await runOnTerminal(['user', 'add', account.email, '--name', 'Ana'], env, inputs)
+    assert.equal(code, 0, screen)
+    assert.match(screen, /^password: \r\nagain: \r\n/)
+    await new Client(t, await startServer(t, env)).login(account)
+  })
+
+  test('Ctrl-C at the password prompt exits with 130', needsTerminal, async t => {
+    const { env } = await createTestDatabase(t, engine)
+    const result = await runOnTerminal(['user', 'passwd', 'ana@example.org'], env, ['abc\x03'])
+    assert.deepEqual(result, { code: 130, screen: 'password: ' })
+  })
+
   test('user add creates an account that can log in, and rejects a duplicate', async t => {
     const { env } = await createTestDatabase(t, engine)
     const account = newAccount()
