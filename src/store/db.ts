@@ -143,7 +143,14 @@ export function splitIntoChunks<T>(values: readonly T[], size: number = MAX_VALU
   return Array.from({ length: Math.ceil(values.length / size) }, (_, n) => values.slice(n * size, (n + 1) * size))
 }
 
-/** Stops drizzle from wrapping a driver's error in its own, whose message would put the query's values into the log. */
+/**
+ * Stops drizzle from wrapping every error of a query in a `DrizzleQueryError`. The wrapper's message would put the
+ * query's values, such as password hashes, into the log, and it hides the codes that decide retries and HTTP statuses.
+ *
+ * This replaces an internal method, because drizzle 0.45 has no option or hook for it. It wraps the error after our
+ * `QueryRunner` has thrown, so the alternative is to unwrap it wherever a query is awaited or its error is caught, and
+ * one omission would leak values. `test/store/query-errors.test.ts` fails if an upgrade makes the patch ineffective.
+ */
 export function disableDrizzleErrorWrapping({ prototype }: { prototype: object }): void {
   Object.assign(prototype, { queryWithCache: (_sql: string, _params: unknown[], run: () => unknown) => run() })
 }

@@ -139,6 +139,11 @@ export function registerRequestContext(
  * Lets a client read a response that is sent before its request is complete, such as 413. Node would close the
  * connection immediately, and further data would cause a TCP reset that can discard the response. This half-closes the
  * socket instead, and discards incoming data until the request ends or times out (`CLIENT_REQUEST_MS`).
+ *
+ * It replaces `destroySoon` on this one socket, because Node's HTTP server calls that method unconditionally after a
+ * response with `Connection: close`, and has no option or event for a lingering close. Keeping the connection alive
+ * instead would not help a client that itself sent `Connection: close`. `test/limits/large-bodies.test.ts` covers it
+ * ("still gets its error response if the client sends the whole body first").
  */
 function drainBeforeClose(request: IncomingMessage): void {
   const { socket } = request

@@ -48,7 +48,8 @@ export function handleSocketError(
   const status = getStatus(error.code)
   const fields = { status, code: error.code, address: socket.remoteAddress }
   logThrottled(`${status} ${error.code}`, () => log.info(fields, 'rejected request at the socket level'))
-  // Once another response's headers are sent, this response would be read as part of it.
+  // Once another response's headers are sent, this response would be read as part of it. Node has no public way
+  // from a socket to its response; its own default `clientError` handler reads the same private property.
   const pendingResponse = (socket as Socket & { _httpMessage?: OutgoingMessage })._httpMessage
   if (!socket.writable || pendingResponse?.headersSent) {
     socket.destroy()
