@@ -8,6 +8,7 @@ import {
   legacyMysqlTables,
   legacyPostgresTables,
   legacyRowInserts,
+  legacyTablesFor,
   openTestStore,
   runMigrateCommand
 } from './legacy-tables.ts'
@@ -230,6 +231,20 @@ forEachEngine(
   },
   { only: ['mariadb', 'postgres'] }
 )
+
+forEachEngine('blockers in both legacy tables', engine => {
+  test('a blocker of clientes that mentions compras does not hide the blockers of compras', async t => {
+    const database = await createDatabaseWithTables(t, engine, [
+      ...legacyTablesFor(engine),
+      "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')",
+      "insert into compras values (2147483647, 1, 'x', 1, 'y')"
+    ])
+    const store = await openTestStore(t, database)
+    const reported = (await inspectSchema(store.dialect)).blockers.join('\n')
+    assert.match(reported, /^clientes has used up its ids/m)
+    assert.match(reported, /^compras has used up its ids/m)
+  })
+})
 
 forEachEngine(
   'command-line output about an existing schema',

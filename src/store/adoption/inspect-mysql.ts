@@ -2,10 +2,9 @@ import type { RawQueryRunner } from '../dialect.ts'
 import {
   type ColumnInfo,
   findColumn,
-  findCommonBlockers,
   findIdBlockers,
+  inspectCommonSchema,
   isIntegerColumn,
-  LEGACY_TABLES,
   type SchemaInspection,
   type SchemaRepair,
   type TableInfo
@@ -29,11 +28,9 @@ const quote = (name: string) => `\`${name.replaceAll('`', '``')}\``
  */
 export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaInspection> {
   const tables = await readTables(run)
-  const blockers = findCommonBlockers(tables, quote)
+  const { blockers, soundTables } = inspectCommonSchema(tables, quote)
   const repairs: SchemaRepair[] = []
-  for (const legacy of LEGACY_TABLES) {
-    const table = tables.find(({ name }) => name === legacy.name)
-    if (!table || blockers.some(line => line.includes(legacy.name))) continue
+  for (const { table, legacy } of soundTables) {
     const addRepair = (note: string, change: string) =>
       repairs.push({ statement: `alter table ${legacy.name} ${change}`, note })
 

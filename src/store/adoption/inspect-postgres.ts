@@ -4,8 +4,8 @@ import { APP_TABLES } from '../tables.ts'
 import {
   type ColumnInfo,
   findColumn,
-  findCommonBlockers,
   findIdBlockers,
+  inspectCommonSchema,
   isIntegerColumn,
   LEGACY_TABLES,
   MAX_ROW_ID,
@@ -31,7 +31,7 @@ export async function inspectPostgresSchema(run: RawQueryRunner): Promise<Schema
   const { blockers: databaseBlockers, missingPrivileges } = await inspectDatabase(run)
   if (databaseBlockers.length > 0) return { blockers: databaseBlockers, missingPrivileges, repairs: [] }
   const tables = await readTables(run)
-  const blockers = findCommonBlockers(tables, quote)
+  const { blockers, soundTables } = inspectCommonSchema(tables, quote)
   const repairs: SchemaRepair[] = []
   const names = [...LEGACY_TABLES.map(({ name }) => name as string), ...APP_TABLES.map(getTableName)]
   for (const { name, isOwnedByUser, owner } of tables) {
@@ -40,9 +40,7 @@ export async function inspectPostgresSchema(run: RawQueryRunner): Promise<Schema
       `${name} belongs to ${owner}, and only its owner may alter it: alter table ${quote(name)} owner to current_user, as ${owner} or a superuser, with the name of carrinho's account for current_user`
     )
   }
-  for (const legacy of LEGACY_TABLES) {
-    const table = tables.find(({ name }) => name === legacy.name)
-    if (!table || blockers.some(line => line.includes(legacy.name))) continue
+  for (const { table, legacy } of soundTables) {
     const alter = `alter table ${legacy.name}`
     repairs.push(...planUniqueIndexDrops(table, legacy))
     for (const name of table.nondeterministicColumns) {

@@ -1,9 +1,8 @@
 import type { RawQueryRunner } from '../dialect.ts'
 import {
   findColumn,
-  findCommonBlockers,
   findIdBlockers,
-  LEGACY_TABLES,
+  inspectCommonSchema,
   type SchemaInspection,
   type SchemaRepair,
   type TableInfo
@@ -15,11 +14,9 @@ const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 /** Inspects an existing SQLite schema for problems that `migrate` can repair and for those that block it. Read-only. */
 export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaInspection> {
   const tables = await readTables(run)
-  const blockers = findCommonBlockers(tables, quote)
+  const { blockers, soundTables } = inspectCommonSchema(tables, quote)
   const repairs: SchemaRepair[] = []
-  for (const legacy of LEGACY_TABLES) {
-    const table = tables.find(({ name }) => name === legacy.name)
-    if (!table || blockers.some(line => line.includes(legacy.name))) continue
+  for (const { table, legacy } of soundTables) {
     const id = findColumn(table, legacy.idColumn)
     // Only the exact type INTEGER makes the primary key an alias of the rowid, which SQLite generates.
     if (id?.type !== 'integer' || table.primaryKey.join() !== legacy.idColumn) {

@@ -74,9 +74,16 @@ export const findColumn = (table: TableInfo, name: string): ColumnInfo | undefin
 
 export const isIntegerColumn = ({ type }: ColumnInfo): boolean => /^(tiny|small|medium|big)?int(eger)?\b/.test(type)
 
-/** Finds the problems that block a migration on any engine. `quote` quotes a SQL identifier. */
-export function findCommonBlockers(tables: TableInfo[], quote: (name: string) => string): string[] {
+/**
+ * Finds the problems that block a migration on any engine. `soundTables` are the legacy tables that exist and have no
+ * such problem; only those can be queried for further problems. `quote` quotes a SQL identifier.
+ */
+export function inspectCommonSchema<Table extends TableInfo>(
+  tables: Table[],
+  quote: (name: string) => string
+): { blockers: string[]; soundTables: { table: Table; legacy: LegacyTable }[] } {
   const blockers: string[] = []
+  const soundTables: { table: Table; legacy: LegacyTable }[] = []
   for (const legacy of LEGACY_TABLES) {
     const table = tables.find(({ name }) => name === legacy.name)
     const caseVariant = table ? undefined : tables.find(({ name }) => name.toLowerCase() === legacy.name)
@@ -85,7 +92,10 @@ export function findCommonBlockers(tables: TableInfo[], quote: (name: string) =>
         `the table ${caseVariant.name} differs in case from the expected ${legacy.name}: alter table ${quote(caseVariant.name)} rename to ${quote(legacy.name)}`
       )
     }
-    if (table) blockers.push(...findLegacyTableBlockers(table, legacy, quote))
+    if (!table) continue
+    const tableBlockers = findLegacyTableBlockers(table, legacy, quote)
+    blockers.push(...tableBlockers)
+    if (tableBlockers.length === 0) soundTables.push({ table, legacy })
   }
   for (const appTable of APP_TABLES) {
     const name = getTableName(appTable)
@@ -98,7 +108,7 @@ export function findCommonBlockers(tables: TableInfo[], quote: (name: string) =>
       `the table ${name} belongs to another application (without the column ${firstColumns.find(column => !findColumn(table, column))}), but carrinho needs that name: alter table ${quote(name)} rename to ${quote(`${name}_old`)}, or give carrinho a database of its own`
     )
   }
-  return blockers
+  return { blockers, soundTables }
 }
 
 function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (name: string) => string): string[] {
