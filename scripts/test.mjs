@@ -54,6 +54,15 @@ function findTestFiles(path) {
     })
 }
 
+const isSlowFile = path => path !== BROWSER_SMOKE_TEST && SLOW_FOLDERS.some(folder => path.startsWith(`${folder}/`))
+
+/** Returns the test files under these paths, relative to the root. A quick run leaves out the slow ones. */
+const selectTestFiles = searchPaths =>
+  searchPaths
+    .flatMap(path => findTestFiles(path))
+    .map(path => relative(root, path))
+    .filter(path => !isQuick || !isSlowFile(path))
+
 /** Files in one folder share a process, because loading their common modules takes longer than most files' tests. */
 const FILES_PER_PROCESS = 8
 
@@ -131,6 +140,14 @@ async function main() {
     installMissing(ALL_SERVERS)
     return 0
   }
+  const files = selectTestFiles(paths.length > 0 ? paths : [join(root, 'test')])
+  // Without this check the path would be ignored, and with no files left Node would search for tests itself.
+  const emptyPaths = paths.filter(path => selectTestFiles([path]).length === 0)
+  for (const path of emptyPaths) {
+    const hasTests = findTestFiles(path).length > 0
+    console.error(hasTests ? `${path} needs the full run: npm run test:all -- ${path}` : `${path} has no test files`)
+  }
+  if (emptyPaths.length > 0) return 1
   if (!isOnlyServers) {
     const built = spawnSync(process.execPath, [join(root, 'scripts/build.mjs')], { stdio: 'inherit' })
     if (built.status !== 0) return built.status ?? 1
@@ -153,12 +170,6 @@ async function main() {
     if (interrupted) return 1
     // Store the SQLite files in memory: no quick test cuts the power or fills a disk.
     if (isQuick && memory) env.TMPDIR = memory
-    const files = (paths.length > 0 ? paths : [join(root, 'test')])
-      .flatMap(path => findTestFiles(path))
-      .map(path => relative(root, path))
-      .filter(
-        path => !isQuick || path === BROWSER_SMOKE_TEST || !SLOW_FOLDERS.some(folder => path.startsWith(`${folder}/`))
-      )
     const { paths: filesToRun, remove } = isQuick ? groupTestFiles(files) : { paths: files, remove() {} }
     const code = await runTests(filesToRun, env).finally(remove)
     reportMissing(missing)
