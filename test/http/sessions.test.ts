@@ -35,11 +35,15 @@ forEachEngine('sessions', engine => {
   test('login issues a new session id, which prevents session fixation', async t => {
     const { account } = await signedIn(t, site.server)
     const client = await signedIn(t, site.server)
-    const before = client.cookies.get(SESSION_COOKIE_NAME)
-    await client.get('/logout')
-    await client.logout()
-    await client.login(account)
-    assert.notEqual(client.cookies.get(SESSION_COOKIE_NAME), before)
+    const planted = new Client(t, site.server)
+    for (const [name, value] of client.cookies) planted.cookies.set(name, value)
+    assert.ok(await planted.isSignedIn(), 'the session is live before the login')
+    // GET /login redirects a client that is signed in, so the CSRF token comes from another page.
+    await client.get('/conta')
+    assert.equal((await client.post('/login', { email: account.email, password: account.password })).status, 303)
+    assert.ok(visibleText((await client.get('/conta')).text).includes(account.email))
+    assert.notEqual(client.cookies.get(SESSION_COOKIE_NAME), planted.cookies.get(SESSION_COOKIE_NAME))
+    assert.equal(await planted.isSignedIn(), false, 'the session id from before the login is no longer valid')
   })
 
   test('the session cookie is HttpOnly and SameSite=Lax', async t => {
