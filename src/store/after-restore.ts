@@ -16,7 +16,7 @@ export interface RestoreReport {
  * since the backup. It grows with age, so that a second restore of the same backup also skips those issued after the
  * first, and it grows slowly, because ids have 32 bits.
  */
-export const computeRestoreGap = (ageMs: number): number =>
+const computeRestoreGap = (ageMs: number): number =>
   1_000_000 + Math.ceil(10_000 * Math.sqrt(Math.max(0, ageMs) / 1000))
 
 /**

@@ -2,7 +2,7 @@ import { type SQL, sql } from 'drizzle-orm'
 import type { PgColumn } from 'drizzle-orm/pg-core'
 
 /** The maximum number of bytes that one statement reads, updates or deletes, unless a single row is larger. */
-export const MAX_BATCH_BYTES = 2 * 1024 * 1024
+const MAX_BATCH_BYTES = 2 * 1024 * 1024
 
 const FIRST_PROBE_ROWS = 8
 const PROBE_GROWTH = 4

@@ -1,7 +1,7 @@
 import type { Dialect, RawQueryRunner } from './dialect.ts'
 
 /** The sequence or auto-increment counter from which a table's ids are generated. */
-export interface IdCounter {
+interface IdCounter {
   /** No id above this has been issued. */
   last: number
   advanceTo(last: number): Promise<unknown>

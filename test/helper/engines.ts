@@ -12,7 +12,7 @@ export const adminUrls: Record<Engine, string | undefined> = {
   postgres: process.env.CARRINHO_TEST_POSTGRES
 }
 
-export interface EngineInfo {
+interface EngineInfo {
   engine: Engine
   /** The reason why this engine cannot be tested on this machine; undefined if it can. */
   skip: string | undefined
@@ -20,7 +20,7 @@ export interface EngineInfo {
 
 const ENGINE_NAMES: Engine[] = ['sqlite', 'mariadb', 'postgres']
 
-export const engines: EngineInfo[] = ENGINE_NAMES.map(engine => ({
+const engines: EngineInfo[] = ENGINE_NAMES.map(engine => ({
   engine,
   skip: skipReasonIfUnset(adminUrls[engine], `CARRINHO_TEST_${engine.toUpperCase()}`)
 }))

@@ -15,7 +15,7 @@ const visibleColumns = {
   lastUsedAt: tokens.lastUsedAt
 }
 /** The details of an API token that its owner can see. The secret is not among them. */
-export type ApiToken = Pick<TokenRow, keyof typeof visibleColumns>
+type ApiToken = Pick<TokenRow, keyof typeof visibleColumns>
 
 export type TokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> & { accountName: string; email: string }
 

@@ -8,8 +8,6 @@ import type { AccountStore } from '../store.ts'
 import type { TokenWithAccount } from './queries.ts'
 import type { TokenScope } from './schema.ts'
 
-export type { ApiToken } from './queries.ts'
-
 /** The maximum number of valid API tokens that an account may have. */
 export const MAX_TOKENS_PER_ACCOUNT = 50
 

@@ -32,7 +32,7 @@ declare module 'fastify' {
   }
 }
 
-export type PageName =
+type PageName =
   | 'account/account'
   | 'account/delete'
   | 'account/openid'
