@@ -69,7 +69,6 @@ interface LegacySchema {
   /** Statements that create the tables and insert their rows. */
   tables: string[]
   emails?: string[]
-  create?: string
   /** Matches the repair that migrate should report. */
   expectedRepair?: RegExp
 }
@@ -103,7 +102,7 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
         'create table compras (id_compras integer not null auto_increment, id_cliente integer, tipo varchar(80), quantidade integer, local varchar(80), primary key (id_compras), unique key one_a_customer (id_cliente), foreign key (id_cliente) references clientes (id_cliente))',
         'alter table clientes modify nome varchar(80) null, add unique (nome), add constraint email unique (email), add unique index ix_clientes_both (nome, password)',
         'create table alembic_version (version_num varchar(32) not null)',
-        ...legacyRowInserts.map(row => row.replace("7, 'Rui'", "7, 'Rui'"))
+        ...legacyRowInserts
       ],
       expectedRepair: /unique|once/
     },
