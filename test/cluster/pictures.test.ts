@@ -79,11 +79,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     const responses = await Promise.all(Array.from({ length: 12 }, () => client.get(path)))
     for (const response of responses) assert.equal(response.status, 503)
     assert.match(visibleText(responses[0]?.text ?? ''), /A lista funciona sem elas/)
-    const [, listResult] = await Promise.all([
-      client.get(path),
-      signedIn(t, server).then(other => assertListWorks(server, other, 'pão'))
-    ])
-    assert.equal(listResult, undefined)
+    await Promise.all([client.get(path), signedIn(t, server).then(other => assertListWorks(server, other, 'pão'))])
     await assertListWorks(server, client, 'leite')
     assert.match((await client.get(page)).text, /não estão disponíveis agora/)
     const rejected = await submitPictureForm(client, id, await createPhoto())

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { getAccountIdByEmail } from './accounts.ts'
 import type { Client } from './client.ts'
 import { visibleText } from './html.ts'
 import type { Site } from './servers.ts'
@@ -34,10 +35,8 @@ export async function createListViaForm(
   return Number(id)
 }
 
-export const getAccountId = async (site: Site, client: { account: { email: string } }) => {
-  const [row] = await site.database.query(`select id_cliente from clientes where email = '${client.account.email}'`)
-  return Number(row?.id_cliente)
-}
+export const getAccountId = (site: Site, client: { account: { email: string } }) =>
+  getAccountIdByEmail(site.database, client.account.email)
 
 /** Returns the names of a list's items, read from the database. */
 export const queryItemNames = async (site: Site, client: Client & { account: { email: string } }, list: number) => {

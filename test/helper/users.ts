@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { getAccountIdByEmail } from './accounts.ts'
 import type { ApiClient } from './api.ts'
 import { parseAddedPicture, uploadPictureViaApi } from './api-pictures.ts'
 import { parseItemResponse, parseListResponse, sharedApiSite } from './api-site.ts'
@@ -88,10 +89,7 @@ export function sharedSiteWithUsers(engine: Engine, env: Record<string, string> 
   const api = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000', ...env })
   const createTestUser = async (t: Scope): Promise<TestUser> => {
     const { client, apiClient } = await api.createUser(t)
-    const [row] = await api.site.database.query(
-      `select id_cliente from clientes where email = '${client.account.email}'`
-    )
-    return { id: Number(row?.id_cliente), client, apiClient }
+    return { id: await getAccountIdByEmail(api.site.database, client.account.email), client, apiClient }
   }
   return { ...api, createTestUser }
 }

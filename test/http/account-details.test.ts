@@ -146,11 +146,9 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
 
   test('works for a Flask account, even if its stored e-mail address is invalid', async t => {
     const flask = await insertLegacyAccount(site.database)
-    await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
     const client = new Client(t, site.server)
-    // Sign-up and login both reject such an address, but an account that is already signed in may have one.
-    await site.database.query(`update clientes set email = '${flask.email}' where id_cliente = ${flask.id}`)
     await client.login(flask)
+    // Sign-up and login both reject such an address, but an account that is already signed in may have one.
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
     assert.equal((await postIdentity(client, { name: 'Lia', password: flask.password })).status, 303)
     const email = newAccount().email

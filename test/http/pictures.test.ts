@@ -15,6 +15,7 @@ import {
   listPictureFiles,
   newAccount,
   PHONE_PHOTO_SIZE,
+  type Scope,
   sharedSiteWithFiles,
   signedIn,
   signedInWithItem,
@@ -235,12 +236,17 @@ forEachEngine('item pictures', engine => {
     }
   })
 
-  test('pictures are served as image/jpeg with nosniff and a sandbox CSP, and support Range and If-None-Match', async t => {
+  /** Uploads a picture, and returns its path and the response to a plain GET. */
+  async function addAndGetPicture(t: Scope) {
     const { client, id, page } = await signedInWithItem(t, site.server)
     await addPictureViaForm(client, id, await createPhoto())
     const [path = ''] = findPicturePaths((await client.get(page)).text)
     const full = await client.get(path)
-    const { headers } = full
+    return { client, path, full, tag: full.headers.etag ?? '' }
+  }
+
+  test('a picture is served as a private image/jpeg, with nosniff and a sandbox CSP', async t => {
+    const { headers } = (await addAndGetPicture(t)).full
     assert.equal(headers['content-type'], 'image/jpeg')
     assert.equal(headers['x-content-type-options'], 'nosniff')
     assert.equal(
@@ -248,10 +254,17 @@ forEachEngine('item pictures', engine => {
       "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox"
     )
     assert.match(headers['cache-control'] ?? '', /private/)
-    assert.equal(headers['accept-ranges'], 'bytes')
-    const tag = headers.etag ?? ''
+  })
+
+  test('a picture request with a matching If-None-Match gets 304', async t => {
+    const { client, path, tag } = await addAndGetPicture(t)
     const conditional = await client.get(path, { 'if-none-match': tag })
     assert.deepEqual([conditional.status, conditional.bytes], [304, 0])
+  })
+
+  test('a picture request with a single Range gets that part, unless If-Range differs', async t => {
+    const { client, path, full, tag } = await addAndGetPicture(t)
+    assert.equal(full.headers['accept-ranges'], 'bytes')
     const size = full.bytes
     for (const [range, from, to] of [
       ['bytes=0-9', 0, 9],
