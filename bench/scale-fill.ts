@@ -15,6 +15,8 @@ const BATCH_SIZE = 100_000
 
 export interface BenchDatabase {
   run(sql: string): Promise<unknown>
+  /** Returns the column `n` of a query's first row. */
+  queryNumber(sql: string): Promise<number>
   /** Inserts `count` accounts with ids starting at `from`, each with an empty list and a session. */
   addAccounts(from: number, count: number): Promise<void>
   /**
@@ -117,6 +119,7 @@ export async function openMariadb(url: string): Promise<BenchDatabase> {
   const run = (sql: string) => db.query(sql)
   return {
     run,
+    queryNumber: async sql => Number((await db.query<mysql.RowDataPacket[]>(sql))[0][0]?.n),
     ...(await createSeeders(mariadb, run)),
     async getTableSizes() {
       await db.query(`analyze table ${TABLES.join(', ')}`)
@@ -145,6 +148,7 @@ export async function openPostgres(url: string): Promise<BenchDatabase> {
   const run = (sql: string) => db.query(sql)
   return {
     run,
+    queryNumber: async sql => Number((await db.query(sql)).rows[0]?.n),
     ...(await createSeeders(postgres, run)),
     async getTableSizes() {
       for (const table of TABLES) await db.query(`vacuum analyze ${table}`)
@@ -172,6 +176,7 @@ export async function openSqlite(folder: string): Promise<BenchDatabase> {
   const run = async (sql: string) => db.exec(sql)
   return {
     run,
+    queryNumber: async sql => Number(db.prepare(sql).get()?.n),
     ...(await createSeeders(sqlite, run)),
     getTableSizes: async () => ({}),
     findPid: async () => undefined,

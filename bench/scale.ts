@@ -1,264 +1,263 @@
 /**
- * `npm run bench -- scale`, or `scale mariadb`, `scale postgres`: measures the CPU time of a page, a write and a login
- * on the web server and in the database, with little and with much data in other accounts. Also measures the size of an
- * account, an item and a change. CPU time is used because other load on the machine hardly affects it, but does affect
- * latency.
+ * `npm run bench -- scale`, or `scale mariadb`, `scale postgres`: measures the CPU time of each operation in a
+ * shopper's week, on the web server and in a database filled with other accounts, and prints the table of
+ * docs/sizing.md. CPU time is used because other load on the machine affects it much less than latency.
  */
-import { Agent, request } from 'node:http'
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type HttpResponse, SimulatedBrowser } from '../lab/workload/browser.ts'
+import { getForm } from '../lab/workload/forms.ts'
+import { FIRST_LIST_PATH, ListPage, type WriteRequest } from '../lab/workload/list-page.ts'
 // @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
 import { startServers } from '../scripts/servers.mjs'
-import { getTotalCpuMs, waitUntilIdle } from './cpu.ts'
+import { getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
+import { createBenchDatabase } from './database.ts'
 import { BENCH_PASSWORD } from './fill.ts'
-import { type RunningServer, runCli, startBenchServer } from './processes.ts'
+import { type RunningServer, startBenchServer } from './processes.ts'
+import { median } from './results.ts'
 import { type BenchDatabase, getAccountEmail, openMariadb, openPostgres } from './scale-fill.ts'
-import { BenchClient } from './visitor.ts'
+import {
+  type Cost,
+  type EngineResult,
+  formatSizingTable,
+  ITEMS_PER_LIST,
+  ITEMS_PER_WEEK,
+  type Operation,
+  type RowSizes
+} from './scale-model.ts'
+import { openLiveUpdateStreams, STREAM_COUNT } from './streams.ts'
+import { ITEM_NAMES } from './visitor.ts'
 
-const ACCOUNTS = Number(process.env.SCALE_ACCOUNTS ?? 100_000)
-const ITEMS = Number(process.env.SCALE_ITEMS ?? 2_000_000)
-const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
+const ACCOUNTS = Number(process.env.SCALE_ACCOUNTS ?? 50_000)
+const ITEMS = Number(process.env.SCALE_ITEMS ?? 1_000_000)
+const STREAMS = Number(process.env.SCALE_STREAMS ?? STREAM_COUNT)
+const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 3)
 const WARM_UP_ROUNDS = 2
-const PAGES = 800
-const WRITES = 400
-const LOGINS = 4
-/**
- * Half of the visitors only read their lists of 20 items and the others only write, so that the pages do not change.
- */
-const VISITORS = 16
-const ITEMS_PER_VISITOR = 20
 
-/** A shopper's assumed requests per week. See docs/operating.md for the reasoning. */
-const WEEKLY_USAGE = { pages: 10, adds: 15, removes: 15, logins: 0.25 }
-/** The share of a week's requests that falls in its busiest hour, and the CPU utilisation allowed in that hour. */
-const PEAK_HOUR_SHARE = 0.05
-const MAX_CPU_UTILISATION = 0.5
+/** The accounts that send requests. The others only hold a stream open, or fill the database. */
+const SHOPPERS = 32
+const SIGNED_IN_ACCOUNTS = Math.max(SHOPPERS, STREAMS)
+const CONCURRENCY = 8
+const READS_PER_SHOPPER = 25
+const LOGINS_PER_ROUND = 4
+/** The streams' heartbeat interval, so that every sample includes one heartbeat per stream. */
+const IDLE_SAMPLE_MS = 3000
 
-interface Cost {
-  webMs: number
-  /** NaN if the database runs on another machine. */
-  databaseMs: number
+const ENGINES = [
+  { key: 'mariadb', name: 'MariaDB', urlVariable: 'CARRINHO_TEST_MARIADB', open: openMariadb },
+  { key: 'postgres', name: 'PostgreSQL', urlVariable: 'CARRINHO_TEST_POSTGRES', open: openPostgres }
+]
+
+interface Deployment {
+  app: RunningServer
+  /** The id of the database's main process; undefined if it runs on another machine. */
+  databasePid: number | undefined
 }
-type RequestKind = 'page' | 'write' | 'login'
-type Costs = Record<RequestKind, Cost>
 
-const median = (values: number[]): number =>
-  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
+type Sample = Partial<Record<Operation, Cost>>
 
 /**
  * Runs the scale benchmarks.
- * @param engines `mariadb`, `postgres`; empty for both
+ * @param engineKeys `mariadb`, `postgres`; empty for both
  */
-export async function measureScale(engines: string[]): Promise<void> {
-  const wanted = ['mariadb', 'postgres'].filter(name => engines.length === 0 || engines.includes(name))
-  const servers = await startServers({ wanted })
+export async function measureScale(engineKeys: string[]): Promise<void> {
+  const engines = ENGINES.filter(({ key }) => engineKeys.length === 0 || engineKeys.includes(key))
+  if (engines.length === 0) throw new Error(`unknown engine ${engineKeys.join(', ')}: expected mariadb or postgres`)
+  const servers = await startServers({ wanted: engines.map(({ key }) => key) })
+  const results: EngineResult[] = []
   try {
-    if (wanted.includes('mariadb')) await measureEngine('MariaDB', servers.env.CARRINHO_TEST_MARIADB, openMariadb)
-    if (wanted.includes('postgres')) await measureEngine('PostgreSQL', servers.env.CARRINHO_TEST_POSTGRES, openPostgres)
+    for (const { name, urlVariable, open } of engines)
+      results.push(await measureEngine(name, servers.env[urlVariable], open))
   } finally {
     await servers.stop()
   }
-}
-
-/** A web server, its database, and the visitors who have accounts in it. */
-interface Deployment {
-  db: BenchDatabase
-  /** The id of the database's main process. */
-  pid: number | undefined
-  app: RunningServer
-  visitors: BenchClient[]
+  console.log(formatSizingTable(results, { accounts: ACCOUNTS, items: ITEMS, streams: STREAMS }))
 }
 
 async function measureEngine(
   engine: string,
-  server: string,
+  serverUrl: string,
   open: (url: string) => Promise<BenchDatabase>
-): Promise<void> {
-  const admin = await open(server)
-  const cleanups: (() => Promise<unknown>)[] = [() => admin.end()]
-  const startDeployment = async (name: string): Promise<Deployment> => {
-    await admin.run(`drop database if exists ${name}`)
-    await admin.run(`create database ${name}`)
-    cleanups.unshift(() => admin.run(`drop database ${name}`))
-    const url = new URL(server)
-    url.pathname = `/${name}`
-    await runCli(['migrate'], { DB_HOST: url.href })
-    const db = await open(url.href)
-    cleanups.unshift(() => db.end())
-    const env = { DB_HOST: url.href, SESSION_SECRET: 'only for the bench and never elsewhere', DRAIN_MS: '0' }
-    const app = await startBenchServer(env)
-    cleanups.unshift(() => app.stop())
-    await db.addAccounts(1, VISITORS)
-    await db.addItems(1, VISITORS, VISITORS * ITEMS_PER_VISITOR)
-    return {
-      db,
-      pid: await db.findPid(),
-      app,
-      visitors: Array.from({ length: VISITORS }, () => new BenchClient(app.url))
-    }
-  }
+): Promise<EngineResult> {
+  const startedAt = performance.now()
+  const logProgress = (step: string) =>
+    console.error(`${engine}: ${step} after ${Math.round((performance.now() - startedAt) / 1000)} s`)
+  const { url, drop } = await createBenchDatabase(serverUrl, 'bench_scale')
+  const cleanups = [drop]
   try {
-    const [small, filled] = [await startDeployment('bench_scale_small'), await startDeployment('bench_scale')]
-    const empty = await filled.db.getTableSizes()
-    const startedAt = performance.now()
-    await filled.db.addAccounts(1000, ACCOUNTS)
-    await filled.db.addItems(1000, ACCOUNTS, ITEMS)
-    const full = await filled.db.getTableSizes()
-    console.error(`${engine}: filled in ${Math.round((performance.now() - startedAt) / 1000)} s`)
-    await waitUntilIdle(filled.pid)
-    const costs = await measureAlternately(small, filled)
-    printCosts(engine, costs)
-    printSizes(engine, empty, full)
-    printCapacity(engine, costs[1])
+    const db = await open(url)
+    cleanups.unshift(() => db.end())
+    const seededSizes = await fillDatabase(db)
+    const databasePid = await db.findPid()
+    await waitUntilIdle(databasePid)
+    logProgress('filled')
+
+    const app = await startBenchServer({
+      DB_HOST: url,
+      SESSION_SECRET: 'only for the bench and never elsewhere',
+      DRAIN_MS: '0',
+      LOG_LEVEL: 'warn'
+    })
+    cleanups.unshift(() => app.stop())
+    const browsers: SimulatedBrowser[] = []
+    // Sequential, because the server rejects a login that waits too long for the CPU.
+    while (browsers.length < SIGNED_IN_ACCOUNTS) browsers.push(await logIn(app, browsers.length + 1))
+    logProgress('signed in')
+
+    const deployment = { app, databasePid }
+    const samples: Sample[] = []
+    for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+      const sample = await measureRequests(deployment, browsers.slice(0, SHOPPERS))
+      if (round >= 0) samples.push(sample)
+    }
+    logProgress('requests measured')
+    // The database's flushing and vacuuming after the writes would outweigh the cost of idle streams.
+    await waitUntilIdle(databasePid)
+    for (let round = 0; round < ROUNDS; round++)
+      samples.push(await measureStreams(deployment, browsers.slice(0, STREAMS)))
+    logProgress('streams measured')
+    const change = seededSizes.change + (await measureExtraDetailBytes(db))
+    return { engine, sizes: { ...seededSizes, change }, getCost: operation => getMedianCost(samples, operation) }
   } finally {
     for (const cleanup of cleanups) await cleanup()
   }
 }
 
-/** Logs the visitors in sequentially, because the server rejects a login that waits too long for the CPU. */
-async function logIn(visitors: BenchClient[]): Promise<void> {
-  for (const [n, visitor] of visitors.entries()) await visitor.logIn(getAccountEmail(n + 1), BENCH_PASSWORD)
-}
-
-const measureByKind: Record<RequestKind, (deployment: Deployment) => Promise<Cost>> = {
-  login: deployment => measureCost(deployment, LOGINS, () => logIn(deployment.visitors.slice(0, LOGINS))),
-  page: deployment =>
-    measureCost(deployment, PAGES, () => spreadRequests(deployment.visitors.slice(0, VISITORS / 2), PAGES, openList)),
-  async write(deployment) {
-    // Delete earlier additions, so that each round adds both new items and duplicates.
-    await deployment.db.run(`delete from compras where id_cliente <= ${VISITORS} and tipo not like 'Produto %'`)
-    return measureCost(deployment, WRITES, () =>
-      spreadRequests(deployment.visitors.slice(VISITORS / 2), WRITES, addItem)
-    )
+/** Seeds the accounts that sign in and then all others, and returns the disk space that each row of the latter took. */
+async function fillDatabase(db: BenchDatabase): Promise<RowSizes> {
+  await db.addAccounts(1, SIGNED_IN_ACCOUNTS)
+  await db.addItems(1, SHOPPERS, SHOPPERS * ITEMS_PER_LIST)
+  const before = await db.getTableSizes()
+  await db.addAccounts(SIGNED_IN_ACCOUNTS + 1, ACCOUNTS)
+  await db.addItems(SIGNED_IN_ACCOUNTS + 1, ACCOUNTS, ITEMS)
+  const after = await db.getTableSizes()
+  const getGrowth = (table: string) => (after[table] ?? 0) - (before[table] ?? 0)
+  return {
+    account: (getGrowth('clientes') + getGrowth('lists') + getGrowth('sessions')) / ACCOUNTS,
+    item: getGrowth('compras') / ITEMS,
+    change: getGrowth('changes') / ITEMS
   }
 }
 
-/**
- * Returns the median costs after the warm-up rounds. Rounds alternate between the deployments, so that other load on
- * the machine affects both.
- */
-async function measureAlternately(...deployments: [Deployment, Deployment]): Promise<[Costs, Costs]> {
-  const samples = deployments.map((): Record<RequestKind, Cost[]> => ({ login: [], page: [], write: [] }))
-  for (const deployment of deployments) await logIn(deployment.visitors)
-  for (let round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
-    for (const kind of ['login', 'page', 'write'] as const) {
-      for (const [n, deployment] of deployments.entries()) {
-        const cost = await measureByKind[kind](deployment)
-        if (round >= WARM_UP_ROUNDS) samples[n]?.[kind].push(cost)
+/** Returns by how many bytes the average change that the server wrote is larger than a seeded one. */
+async function measureExtraDetailBytes(db: BenchDatabase): Promise<number> {
+  const getAverage = (condition: string) =>
+    db.queryNumber(`select avg(octet_length(detail)) as n from changes where list_id <= ${SHOPPERS} and ${condition}`)
+  return (await getAverage(`version > ${ITEMS_PER_LIST}`)) - (await getAverage(`version <= ${ITEMS_PER_LIST}`))
+}
+
+async function logIn(app: RunningServer, accountId: number): Promise<SimulatedBrowser> {
+  const browser = new SimulatedBrowser(app.url)
+  const form = getForm((await browser.get('/login')).body, '/login')
+  const response = await browser.post(
+    form.buildSubmission({ email: getAccountEmail(accountId), password: BENCH_PASSWORD })
+  )
+  if (response.status !== 303) throw new Error(`login returned ${response.status}`)
+  return browser
+}
+
+/** Takes every shopper through one week: add items, tick them, clear them. The lists end as they began. */
+async function measureRequests(deployment: Deployment, shoppers: SimulatedBrowser[]): Promise<Sample> {
+  /** Prepares each shopper's requests from their current page, outside the measurement, and measures sending them. */
+  const measure = async (prepare: (page: ListPage) => (Pick<WriteRequest, 'send'> | undefined)[]): Promise<Cost> => {
+    const queue: { browser: SimulatedBrowser; requests: ReturnType<typeof prepare> }[] = []
+    for (const browser of shoppers) {
+      const page = new ListPage(assertSuccess(await browser.get(FIRST_LIST_PATH)).body, true)
+      queue.push({ browser, requests: prepare(page) })
+    }
+    const count = queue.flatMap(({ requests }) => requests).length
+    const drainQueue = async () => {
+      for (let next = queue.pop(); next; next = queue.pop()) {
+        for (const request of next.requests) {
+          if (!request) throw new Error('the list page does not offer the action')
+          assertSuccess(await request.send(next.browser))
+        }
       }
     }
-  }
-  const getMedianCost = (costs: Cost[]): Cost => ({
-    webMs: median(costs.map(cost => cost.webMs)),
-    databaseMs: median(costs.map(cost => cost.databaseMs))
-  })
-  return samples.map(({ login, page, write }) => ({
-    login: getMedianCost(login),
-    page: getMedianCost(page),
-    write: getMedianCost(write)
-  })) as [Costs, Costs]
-}
-
-async function measureCost({ app, pid }: Deployment, count: number, action: () => Promise<unknown>): Promise<Cost> {
-  const readCpuMs = () => ({
-    web: getTotalCpuMs(app.pid),
-    database: pid === undefined ? Number.NaN : getTotalCpuMs(pid)
-  })
-  const start = readCpuMs()
-  await action()
-  const end = readCpuMs()
-  return { webMs: (end.web - start.web) / count, databaseMs: (end.database - start.database) / count }
-}
-
-/** Sends `count` requests in total. The visitors run concurrently, and each sends its share sequentially. */
-const spreadRequests = (
-  visitors: BenchClient[],
-  count: number,
-  action: (visitor: BenchClient) => Promise<void>
-): Promise<unknown> =>
-  Promise.all(
-    visitors.map(async visitor => {
-      for (let n = 0; n < count / visitors.length; n++) await action(visitor)
+    return measureCost(deployment, count, async () => {
+      await Promise.all(Array.from({ length: CONCURRENCY }, drainQueue))
+      await waitForBackgroundJobs(deployment.app)
     })
-  )
-
-const openList = (visitor: BenchClient) => send(visitor, 'GET', 200, { accept: 'text/html' })
-
-/** Adds an item the way the page's script does. */
-const addItem = (visitor: BenchClient) =>
-  send(
-    visitor,
-    'POST',
-    201,
-    {
-      accept: 'application/json',
-      'content-type': 'application/x-www-form-urlencoded',
-      'sec-fetch-site': 'same-origin'
-    },
-    new URLSearchParams(visitor.buildNextAddForm()).toString()
-  )
-
-const agent = new Agent({ keepAlive: true })
-
-/** Sends a request that accepts compression, as a browser does, and discards the response body. */
-function send(
-  visitor: BenchClient,
-  method: string,
-  expected: number,
-  headers: Record<string, string>,
-  body?: string
-): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const allHeaders = { cookie: visitor.cookie, 'accept-encoding': 'gzip, deflate, br', ...headers }
-    const outgoing = request(`${visitor.url}/carrinho/`, { method, headers: allHeaders, agent }, response => {
-      response.on('end', () =>
-        response.statusCode === expected ? resolve() : reject(new Error(`${method} returned ${response.statusCode}`))
-      )
-      response.on('error', reject)
-      response.resume()
-    })
-    outgoing.on('error', reject)
-    outgoing.end(body)
-  })
-}
-
-const formatMs = (value: number) => (Number.isNaN(value) ? '–' : value.toFixed(2))
-const formatInteger = (value: number) => Math.round(value).toLocaleString('en')
-
-function printCosts(engine: string, [small, filled]: [Costs, Costs]): void {
-  console.log(
-    `\n| ${engine}, CPU ms | web, small | web, filled | database, small | database, filled |\n|---|---|---|---|---|`
-  )
-  for (const kind of ['page', 'write', 'login'] as const) {
-    const values = [small[kind].webMs, filled[kind].webMs, small[kind].databaseMs, filled[kind].databaseMs]
-    console.log(`| ${kind} | ${values.map(formatMs).join(' | ')} |`)
   }
-}
-
-function printSizes(engine: string, empty: Record<string, number>, full: Record<string, number>): void {
-  const getGrowth = (...tables: string[]) =>
-    tables.reduce((sum, name) => sum + (full[name] ?? 0) - (empty[name] ?? 0), 0)
-  console.log(`\n| ${engine} | bytes each |\n|---|---|`)
-  console.log(`| account with its list | ${formatInteger(getGrowth('clientes', 'lists') / ACCOUNTS)} |`)
-  console.log(`| session | ${formatInteger(getGrowth('sessions') / ACCOUNTS)} |`)
-  console.log(`| item | ${formatInteger(getGrowth('compras') / ITEMS)} |`)
-  console.log(`| change | ${formatInteger(getGrowth('changes') / ITEMS)} |`)
-}
-
-/** Prints how many shoppers one web server CPU and one database CPU can serve in the busiest hour. */
-function printCapacity(engine: string, costs: Costs): void {
-  const weekMs = (metric: keyof Cost) =>
-    // After each addition the page fetches the list.
-    (WEEKLY_USAGE.pages + WEEKLY_USAGE.adds) * costs.page[metric] +
-    (WEEKLY_USAGE.adds + WEEKLY_USAGE.removes) * costs.write[metric] +
-    WEEKLY_USAGE.logins * costs.login[metric]
-  const getShoppersPerCpu = (metric: keyof Cost) =>
-    (MAX_CPU_UTILISATION * 3_600_000) / (PEAK_HOUR_SHARE * weekMs(metric))
-  console.log(`\n| ${engine} | CPU ms per shopper and week | shoppers per CPU |\n|---|---|---|`)
-  for (const [name, metric] of [
-    ['web server', 'webMs'],
-    ['database', 'databaseMs']
-  ] as const) {
-    console.log(
-      `| ${name} | ${formatMs(weekMs(metric))} | ${Number.isNaN(getShoppersPerCpu(metric)) ? '–' : formatInteger(getShoppersPerCpu(metric))} |`
+  const measureReads = (path: string, accept: string) => {
+    const options = { accept, headers: { 'accept-encoding': 'gzip, deflate, br' } }
+    return measure(() =>
+      Array(READS_PER_SHOPPER).fill({ send: (browser: SimulatedBrowser) => browser.get(path, options) })
     )
   }
+  const names = ITEM_NAMES.slice(0, ITEMS_PER_WEEK)
+  return {
+    page: await measureReads(FIRST_LIST_PATH, 'text/html'),
+    add: await measure(page =>
+      names.map(name => page.add({ name, quantity: 2, unit: '', shop: 'Mercado' }, true, randomUUID()))
+    ),
+    tick: await measure(page => {
+      const added = page.rows.filter(({ name }) => names.includes(name))
+      if (added.length !== names.length) throw new Error(`the page shows ${added.length} of the added items`)
+      return added.map(row => page.tick(row, true))
+    }),
+    clear: await measure(page => [page.clear()]),
+    suggestion: await measureReads('/sugestoes?q=le', 'application/json'),
+    login: await measureCost(deployment, LOGINS_PER_ROUND, async () => {
+      for (let accountId = 1; accountId <= LOGINS_PER_ROUND; accountId++) await logIn(deployment.app, accountId)
+    })
+  }
+}
+
+/** Measures opening a stream and keeping it open, which costs heartbeats and a share of the poll for list versions. */
+async function measureStreams(deployment: Deployment, browsers: SimulatedBrowser[]): Promise<Sample> {
+  const streamMinutes = (browsers.length * IDLE_SAMPLE_MS) / 60_000
+  const measureIdle = () => measureCost(deployment, streamMinutes, () => sleep(IDLE_SAMPLE_MS))
+  const baseline = await measureIdle()
+  const cookies = browsers.map(({ cookie }) => cookie)
+  let closeStreams = () => {}
+  const streamOpen = await measureCost(deployment, browsers.length, async () => {
+    closeStreams = await openLiveUpdateStreams(deployment.app.url, cookies)
+    // The first events follow the next poll, within a second.
+    await sleep(1100)
+  })
+  const withStreams = await measureIdle()
+  closeStreams()
+  return {
+    streamOpen,
+    streamMinute: {
+      webMs: Math.max(0, withStreams.webMs - baseline.webMs),
+      databaseMs: Math.max(0, withStreams.databaseMs - baseline.databaseMs)
+    }
+  }
+}
+
+/** Returns the CPU time that `action` causes, divided by `count`. */
+async function measureCost(
+  { app, databasePid }: Deployment,
+  count: number,
+  action: () => Promise<unknown>
+): Promise<Cost> {
+  const startMeter = (pid: number | undefined) => {
+    if (pid === undefined) return () => Number.NaN
+    const before = takeCpuSnapshot(pid)
+    return () => getCpuMsBetween(before, takeCpuSnapshot(pid)) / count
+  }
+  const [readWebMs, readDatabaseMs] = [startMeter(app.pid), startMeter(databasePid)]
+  await action()
+  return { webMs: readWebMs(), databaseMs: readDatabaseMs() }
+}
+
+/** Waits, for at most 10 s, for the jobs that follow a write: updating suggestions and the order of shops. */
+async function waitForBackgroundJobs(app: RunningServer): Promise<void> {
+  for (let attempt = 0; attempt < 100; attempt++) {
+    const before = takeCpuSnapshot(app.pid)
+    await sleep(100)
+    if (getCpuMsBetween(before, takeCpuSnapshot(app.pid)) < 2) return
+  }
+}
+
+function assertSuccess(response: HttpResponse): HttpResponse {
+  if (response.status >= 300) throw new Error(`a request returned ${response.status}: ${response.body.slice(0, 200)}`)
+  return response
+}
+
+function getMedianCost(samples: Sample[], operation: Operation): Cost {
+  const costs = samples.flatMap(sample => sample[operation] ?? [])
+  return { webMs: median(costs.map(cost => cost.webMs)), databaseMs: median(costs.map(cost => cost.databaseMs)) }
 }

@@ -4,7 +4,7 @@ import { type PageForm, parseListPageForms } from '../lab/workload/forms.ts'
 /**
  * The items that a user adds in rotation. Repeated names are merged into the existing item, so that no list grows long.
  */
-const ITEM_NAMES = [
+export const ITEM_NAMES = [
   'Leite',
   'Pão',
   'Ovos',
