@@ -71,7 +71,7 @@ export async function backUpDatabase(target: string): Promise<void> {
   const { database } = readAdminCommandConfig()
   if (database.engine !== 'sqlite') {
     throw new CliError(
-      `backup is for the embedded database, and DB_HOST names a server: use ${DUMP_COMMANDS[database.engine]} (see docs/operating.md)`,
+      `backup is for the embedded database, and DB_HOST names a server: use ${DUMP_COMMANDS[database.engine]} (see docs/running.md)`,
       2
     )
   }
@@ -154,7 +154,7 @@ export const showStatus = () =>
     print(`cluster size: ${info.clusterSize}`)
     // A database user without the privilege to see replication waits still gets the rest of the status.
     const slowNodes = await store.dialect.findSlowNodes().catch(() => [])
-    if (slowNodes.length > 0) print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see docs/operating.md)`)
+    if (slowNodes.length > 0) print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see docs/running.md)`)
     const { blockers } = await inspectSchema(store.dialect)
     if (blockers.length > 0) throw new CliError(blockers.join('\n'))
     const { found, known, problem, pendingContracts } = await store.readSchemaVersion(store.createSession())

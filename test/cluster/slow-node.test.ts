@@ -74,7 +74,7 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
   })
   await eventually(async () => assert.equal(SLOW_NODE_LINE.exec((await runCli(['status'], env)).stdout)?.[1], 'two'))
   await eventually(async () => assert.deepEqual(await getSlowNodes(), ['two']))
-  // The remedy from docs/operating.md: writes no longer wait for a desynced node, although it is still slow.
+  // The remedy from docs/running.md: writes no longer wait for a desynced node, although it is still slow.
   await second.query({ sql: 'set global wsrep_desync = on', timeout: TIMEOUTS.recovery })
   await eventually(async () => assert.doesNotMatch((await runCli(['status'], env)).stdout, SLOW_NODE_LINE))
   stop()

@@ -7,7 +7,7 @@ import { type Engine, skipUnlessInCi } from './engines.ts'
 import { CLI_PATH, runCli } from './processes.ts'
 import { createTempFolder, type Scope } from './scope.ts'
 
-/** The dump and restore commands from docs/operating.md, for the database at a URL. */
+/** The dump and restore commands from docs/running.md, for the database at a URL. */
 const commands = {
   mariadb: {
     dump: (url: URL) => ['mariadb-dump', ...mariadbOptions(url), '--single-transaction', url.pathname.slice(1)],

@@ -79,7 +79,7 @@ ${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setu
 export type DocumentedProxy = keyof typeof configBuilders
 export const documentedProxies = Object.keys(configBuilders) as DocumentedProxy[]
 
-/** Starts a proxy configured as in docs/operating.md, with `server` as both of its backends. `url` is its HTTPS URL. */
+/** Starts a proxy configured as in docs/installing.md, with `server` as both of its backends. `url` is its HTTPS URL. */
 export async function startDocumentedProxy(
   t: Scope,
   name: DocumentedProxy,

@@ -62,7 +62,7 @@ async function getByHttp2(url: string, path: string, headers: Record<string, str
 }
 
 forEachEngine(
-  'behind the proxies configured as in docs/operating.md',
+  'behind the proxies configured as in docs/installing.md',
   engine => {
     const scope = suiteScope()
     let database: TestDatabase

@@ -138,7 +138,7 @@ function createCrossSiteLogger(): (request: FastifyRequest) => void {
     logged.add(key)
     request.log.warn(
       hosts,
-      'rejected cross-site form; if unexpected, check that the proxy forwards Host (see docs/operating.md)'
+      'rejected cross-site form; if unexpected, check that the proxy forwards Host (see docs/installing.md)'
     )
   }
 }
