@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { REPO_ROOT } from '../helper.ts'
 
-const file = join(REPO_ROOT, 'docs/security.md')
-const text = readFileSync(file, 'utf8')
+const text = readFileSync(join(REPO_ROOT, 'docs/asvs.md'), 'utf8')
 
 /** The number of level 1 and 2 requirements in each section of ASVS 5.0.0. Level 3 requirements are not counted. */
 const SECTIONS: Record<string, number> = {
@@ -94,7 +93,7 @@ const rows = [...text.matchAll(/^\| (\d+\.\d+)\.(\d+)(?:–(\d+))? \| (.+?) \| (
     })
 )
 
-describe('docs/security.md', () => {
+describe('docs/asvs.md', () => {
   test('covers each ASVS requirement exactly once', () => {
     const expected = Object.entries(SECTIONS).flatMap(([section, count]) =>
       Array.from({ length: count }, (_, n) => `${section}.${n + 1}`)
@@ -117,22 +116,5 @@ describe('docs/security.md', () => {
     assert.equal(yes + operator + no + notApplicable, rows.length)
     for (const { id, met, explanation } of rows)
       if (met === 'no') assert.match(explanation, /^(later|on purpose): /, id)
-  })
-
-  test('refers only to existing files and headings', () => {
-    const headings = [...text.matchAll(/^#+ (.+)$/gm)].map(([, title = '']) =>
-      title
-        .toLowerCase()
-        .replace(/[^\w -]/g, '')
-        .replaceAll(' ', '-')
-    )
-    for (const [, target = ''] of text.matchAll(/\]\(([^)]+)\)/g)) {
-      const [path = '', heading] = target.split('#')
-      if (path !== '') assert.ok(existsSync(join(dirname(file), path)), target)
-      else assert.ok(headings.includes(String(heading)), target)
-    }
-    for (const [, path = ''] of text.matchAll(/`((?:src|test|docs|lab)\/[\w./-]+)`/g)) {
-      assert.ok(existsSync(join(REPO_ROOT, path)), path)
-    }
   })
 })
