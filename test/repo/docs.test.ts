@@ -8,13 +8,19 @@ const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
 const collectMatches = (text: string, pattern: RegExp) =>
   new Set([...text.matchAll(pattern)].map(([, first = '']) => first))
 
-const pages = [
-  'README.md',
-  'src/store/pool/README.md',
-  ...readdirSync(join(REPO_ROOT, 'docs'))
+const listPages = (folder: string) =>
+  readdirSync(join(REPO_ROOT, folder))
     .filter(name => name.endsWith('.md'))
-    .map(name => `docs/${name}`)
-]
+    .map(name => join(folder, name))
+
+/** The pages to check. Generated results, in docs/lab, are not among them. */
+const pages = [...listPages('.'), ...listPages('docs'), 'src/store/pool/README.md']
+
+const MAX_WORDS = 2500
+const PAGES_WITHOUT_WORD_LIMIT = ['CHANGELOG.md', 'docs/asvs.md']
+
+/** Counts words as `wc -w` does. */
+const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0
 
 /** Returns the anchors that GitHub generates for a file's headings. */
 const getHeadingAnchors = (path: string) =>
@@ -45,6 +51,14 @@ describe('documentation', () => {
       }
     })
   }
+
+  test(`no page exceeds ${MAX_WORDS} words, except the changelog and the ASVS appendix`, () => {
+    const tooLong = pages
+      .filter(page => !PAGES_WITHOUT_WORD_LIMIT.includes(page))
+      .map(page => ({ page, words: countWords(read(page)) }))
+      .filter(({ words }) => words > MAX_WORDS)
+    assert.deepEqual(tooLong, [])
+  })
 
   test("the README's code map lists every source folder, and only existing paths", () => {
     const map = /## The code\n+```\n([\s\S]*?)```/.exec(read('README.md'))?.[1] ?? ''
@@ -87,9 +101,9 @@ describe('documentation', () => {
     assert.deepEqual(documented.sort(), inCode.sort())
   })
 
-  test("docs/operating.md lists exactly carrinho's own metrics", () => {
-    const text = read('docs/operating.md')
-    const section = text.slice(text.indexOf('## Metrics'), text.indexOf('## The log'))
+  test("docs/running.md lists exactly carrinho's own metrics", () => {
+    const text = read('docs/running.md')
+    const section = text.slice(text.indexOf('## Metrics'), text.indexOf('## Logs'))
     const documented = collectMatches(section, /(?<=^\| .*)`([a-z_]+[a-z])`(?=.* \| )/gm)
     const source = read('src/http/logging/metrics.ts')
     assert.deepEqual([...documented].sort(), [...collectMatches(source, /'carrinho_([a-z_]+)'/g)].sort())
