@@ -4,6 +4,7 @@ import type { JsonObject } from '../shared/request.ts'
 /**
  * A user's action, stored as the form to post. It is pending until it has an `outcome` or a `refusal`. With a `refusal` it is
  * shown until the user dismisses it. With an `outcome` alone it is a receipt, which updates older copies of the list.
+ * Fetching the page again instead would fail if the connection dropped right after the confirmation.
  *
  * Entries outlive releases, and tabs of different releases share them, so a member never changes its name or meaning.
  */
@@ -14,7 +15,11 @@ export interface OutboxEntry {
   key: string
   /** The id of the account that created the entry. */
   account: string
-  /** The entry is posted to `list/action`, such as `/listas/7` and `marcar`. The action of an addition is empty. */
+  /**
+   * The entry is posted to `list/action`, such as `/listas/7` and `marcar`. The action of an addition is empty.
+   * Entries of release 1.0 use `/carrinho`, which is another list after a hand-over: their additions then reach the new
+   * first list, and their other changes are shown as not done.
+   */
   list: string
   action: string
   fields: Record<string, string>

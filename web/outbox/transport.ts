@@ -33,6 +33,7 @@ export async function deliverEntry(entry: OutboxEntry, tokens: CsrfTokenHolder):
   const error = response && isAppError(response) ? readAppJson(response) : undefined
   // These errors affect every entry alike, except those of the picture storage, which only pictures need.
   const isBusy = error && [429, 503, 504].includes(Number(response?.status)) && !/^pictures_/.test(String(error.error))
+  // If the site responds to a probe right after this failure, the entry itself is the likely cause.
   const state = isBusy ? 'unavailable' : (await probeSite()).state
   if (state === 'signedIn' || state === 'signedOut') return { kind: 'failed', reason: String(error?.message ?? '') }
   return { kind: 'unavailable', isIntercepted: state === 'intercepted' }

@@ -82,7 +82,8 @@ export async function registerSessions(
   })
 
   // The library supports only one cookie name and value, and clears a cookie that it cannot read, which may belong to
-  // another carrinho on this host. So it is given only the first verified id, and the others are loaded below.
+  // another carrinho on this host, as cookies ignore ports. So it is given only the first verified id, and the others
+  // are loaded below.
   app.addHook('onRequest', (request, _reply, done) => {
     request.verifiedSessionIds = cookies.readVerifiedIds(request)
     request.isSharedComputer = request.verifiedSessionIds.some(({ id }) => isSharedId(id))
@@ -181,7 +182,8 @@ async function changeSession(request: FastifyRequest, action: () => Promise<void
 }
 
 /**
- * Signs the account in under a fresh session id, and resolves once the session is stored.
+ * Signs the account in under a fresh session id, and resolves once the session is stored. The library would save it
+ * only while sending the response, too late to show an error page.
  * @param isShared whether this is a shared computer; defaults to the setting of the session being replaced
  * @throws AppError if the session could not be stored
  */

@@ -15,7 +15,7 @@ const ACQUIRE_TIMEOUT_MS = 10 * 60_000
  * inserts of one key conflict at certification. If the holder dies, its lease expires. The lease of a holder that is
  * merely slow may expire too, so the migrations' statements are safe to run concurrently.
  * @param report called once with a message if the wait takes longer than a second
- * @throws `Refusal` when the lock was not free within ten minutes
+ * @throws `CliError` when the lock was not free within ten minutes
  */
 export async function withLeaseLock<R>(
   run: RawQueryRunner,

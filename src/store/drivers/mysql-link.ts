@@ -125,6 +125,7 @@ export const awaitDriverResult = (
       // An error with a SQL state comes from the server; any other means that the connection broke.
       if (error) reject(error.sqlState === undefined ? new ConnectionLost(error) : error)
       else if (Array.isArray(result)) resolve({ rows: result as unknown[][], affectedRows: 0 })
+      // A connection that is out of sync with the server would otherwise pass for an empty result.
       else if (isSelect) reject(new ConnectionLost(new Error('a SELECT returned no result set')))
       else {
         const { affectedRows, insertId } = result as ResultSetHeader

@@ -90,7 +90,7 @@ interface BackupSummary {
 /**
  * Writes a consistent snapshot of the SQLite database to a new file, while servers continue to write. The file gets its
  * final name only once it is complete, flushed to disk and verified.
- * @throws ConfigError when there is no database; `Refusal` when the target exists or cannot be written
+ * @throws ConfigError when there is no database; `CliError` when the target exists or cannot be written
  */
 export function backUpSqliteDatabase(file: string, target: string): BackupSummary {
   if (!existsSync(file)) throw new ConfigError([`DATA_DIR: there is no database ${file}, expects the folder of one`])

@@ -38,7 +38,7 @@ interface MigrationReport extends AdoptionReport {
  * other means. Drops nothing that a recently seen server still needs. Safe to run concurrently, and again after an
  * interruption.
  * @param report receives messages about waiting for the lock, and about servers that will stop serving
- * @throws the database's error; `Refusal`, with nothing changed, when the schema is too new for this release or needs a
+ * @throws the database's error; `CliError`, with nothing changed, when the schema is too new for this release or needs a
  * manual fix first
  */
 export async function migrate(dialect: Dialect, report: (line: string) => void = () => {}): Promise<MigrationReport> {
