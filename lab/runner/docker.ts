@@ -22,7 +22,7 @@ export class CommandError extends Error {
 }
 
 /**
- * Runs `runDocker` with `args` and returns its standard output.
+ * Runs `docker` with `args` and returns its standard output.
  * @throws CommandError if the command fails or times out
  */
 export function runDocker(args: string[], options: CommandOptions = {}): Promise<string> {

@@ -45,7 +45,7 @@ function findUnsupportedPaths(tree: Identifier, path: string[]): string[][] {
   return Object.entries(tree).flatMap(([key, value]) => {
     if (key === '__compat' || key === path.at(-1)) return []
     const child = value as Identifier
-    // Members of `PlotWindow` are globals.
+    // Members of `Window` are globals.
     const childPath = path[0] === 'Window' ? [key] : [...path, key]
     if (child.__compat && isUnsupported(child.__compat)) return [childPath]
     return findUnsupportedPaths(child, path.length === 0 ? [key] : childPath)

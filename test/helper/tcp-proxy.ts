@@ -23,7 +23,7 @@ export interface TcpProxy {
 const MAX_SEGMENT_BYTES = 1448
 
 /**
- * The proxy's action on a chunk from the client. `setPacketLoss` forwards it, then closes the connection instead of
+ * The proxy's action on a chunk from the client. `lose` forwards it, then closes the connection instead of
  * returning the response; undefined just forwards it.
  */
 export type ProxyAction = 'lose' | undefined

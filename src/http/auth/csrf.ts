@@ -87,7 +87,7 @@ function findCsrfToken(request: FastifyRequest): string | undefined {
 
 /**
  * Checks whether another site's page sent the request. `Sec-Fetch-Site` decides if present: no page can forge it, and
- * it does not depend on a proxy forwarding the host and port. Without it (plain HTTP, old browsers), the `EventOrigin`
+ * it does not depend on a proxy forwarding the host and port. Without it (plain HTTP, old browsers), the `Origin`
  * host must be this site's.
  */
 export function isCrossSite(request: FastifyRequest): boolean {

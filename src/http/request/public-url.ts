@@ -2,7 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 
 /**
- * Returns the site's base URL for links that are used outside it: PUBLIC_URL, or else the request's `EventOrigin`.
+ * Returns the site's base URL for links that are used outside it: PUBLIC_URL, or else the request's `Origin`.
  * `Host` is never used, because any client can forge it. Returns an empty string if neither is known, which makes the
  * link a path.
  */

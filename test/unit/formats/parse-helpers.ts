@@ -10,10 +10,10 @@ export function parseOrFail(text: string, options?: ImportOptions): ParsedFile {
 
 /** Formats each item as one line: `Festa: 2 kg batatas @Lidl (nota) ✓`. */
 export const formatItems = ({ lists }: ParsedFile): string[] =>
-  lists.flatMap(({ name, items }) =>
+  lists.flatMap(({ name: listName, items }) =>
     items.map(({ name, thousandths, unit, shop, note, done }) =>
       [
-        `${name}:`,
+        `${listName}:`,
         thousandths / 1000,
         unit,
         name,

@@ -1,17 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
+import { withFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { planMerge } from '../../../src/lists/items/merge.ts'
 import { formatAmount, inflectUnit, unitKey } from '../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,
-  name,
-  thousandths: 1000,
-  unit: '',
-  shop: '',
-  note: '',
+  ...withFieldDefaults({ name }),
   doneAt: null,
   pictures: null,
   ...overrides
