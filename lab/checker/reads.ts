@@ -12,7 +12,7 @@ import type { ItemMoment } from './linearisations.ts'
 import { collectWrites } from './writes.ts'
 
 /** The kind of an incorrect read. `stale` means that the whole list had the observed state at an earlier time. */
-export type ReadAnomalyKind = AnomalyKind | 'stale'
+type ReadAnomalyKind = AnomalyKind | 'stale'
 
 export interface ReadReport {
   /** The number of reads that followed a write to the same list. */

@@ -182,7 +182,7 @@ ${timeline}`
   )
 }
 
-export const OVERVIEW_COLUMNS = [
+const OVERVIEW_COLUMNS = [
   'scenario',
   'passed',
   'longest gap per fault / without a database, ms',
@@ -210,7 +210,7 @@ function describeFaults(result: RunResult): string {
     .join('; ')
 }
 
-export const buildOverviewRow = (result: RunResult): (string | number)[] => [
+const buildOverviewRow = (result: RunResult): (string | number)[] => [
   `${result.scenario} ${result.title}${result.asked ? ` (partial run: \`${result.asked}\`)` : ''}`,
   result.passed ? 'yes' : 'NO',
   describeFaults(result) || '–',

@@ -18,7 +18,7 @@ export function getPublishedEndpoints(env: NodeJS.ProcessEnv = process.env) {
 }
 
 /** Returns this computer's external IPv4 addresses, excluding Docker's interfaces. */
-export const getLanAddresses = (): string[] =>
+const getLanAddresses = (): string[] =>
   Object.entries(networkInterfaces())
     .filter(([name]) => !/^(docker|br-|veth)/.test(name))
     .flatMap(([, addresses = []]) => addresses)

@@ -110,10 +110,7 @@ export function checkLedgerCoverage(
 /**
  * Counts the customer requests that overlap a fault: those that started and succeeded within it (`ok`), and all others.
  */
-export function countRequestsDuring(
-  context: ScenarioContext,
-  fault: FaultRecord
-): { ok: number; unsuccessful: number } {
+function countRequestsDuring(context: ScenarioContext, fault: FaultRecord): { ok: number; unsuccessful: number } {
   const from = context.startedAt + fault.struckMs
   const to = context.startedAt + fault.healingMs
   const overlapping = context.history.filter(

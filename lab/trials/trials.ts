@@ -246,7 +246,7 @@ function toTable(results: readonly TrialResult[]) {
     note:
       `Median / worst. ${CUSTOMERS} customers, ${CUSTOMERS_PER_LIST} on each list, about 50 requests/s, and a probe every 20 ms, on one machine that runs all the hosts. ` +
       'The last two columns are the longest stalls of the machine itself during the fault: of a 4 KB write (disk) and of a timer (CPU). ' +
-      'These are observations, not proof that a failure is impossible: see the notes on Galera.',
+      'These are observations, not proof that a failure is impossible.',
     head: [
       'fault',
       'times',

@@ -3,7 +3,7 @@ import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import type { Duplex } from 'node:stream'
 
 /** Matches the time that the site's own script waits for a response before it retries. */
-export const RESPONSE_TIMEOUT_MS = 10_000
+const RESPONSE_TIMEOUT_MS = 10_000
 
 export interface HttpResponse {
   status: number
@@ -37,7 +37,7 @@ export interface FormSubmission {
 }
 
 /** A file to upload with a form's fields. */
-export interface UploadFile {
+interface UploadFile {
   field: string
   type: string
   bytes: Buffer

@@ -87,7 +87,7 @@ describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
 
   test('opens from the home page and can be filtered by shop', async t => {
     const items = [{ tipo: 'Pão', local: 'Padaria' }, { tipo: 'Sal', local: '' }, { tipo: 'Leite' }]
-    const { page, client, proxy } = await openBehindProxy(t, site, { items: items, serviceWorkers: 'allow' })
+    const { page, client, proxy } = await openBehindProxy(t, site, { items, serviceWorkers: 'allow' })
     const allRows = ['5 Sal Em qualquer loja', '5 Leite Mercado', '5 Pão Padaria']
     dropAllRequests(proxy)
     await openCachedPage(page, '/')

@@ -45,5 +45,5 @@ export async function hangFolder(t: Scope, folder: string): Promise<HangingFolde
   await Promise.race([new Promise(resolve => server.stdout.once('data', resolve)), exited])
   assert.equal(server.exitCode, null, 'the FUSE mount failed')
   isMounted = true
-  return { killServer, unmount: unmount }
+  return { killServer, unmount }
 }

@@ -50,7 +50,7 @@ export async function startInProcessServer(t: Scope, env: Env): Promise<TestServ
     get exited(): never {
       throw new Error('an in-process server has no exit code')
     },
-    stop: stop,
+    stop,
     kill: async () => void (await stop())
   }
 }

@@ -106,7 +106,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
     const items = new Map(
       view.items.map(({ id, name, thousandths, note, doneAt, version }) => [
         id,
-        { name: name, thousandths, note, isDone: doneAt !== null, version }
+        { name, thousandths, note, isDone: doneAt !== null, version }
       ])
     )
     return { version: view.list.version, items }
@@ -270,7 +270,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
     items
       .map(({ id, name, thousandths, note, doneAt }) => ({
         id,
-        name: name,
+        name,
         thousandths,
         note,
         isDone: doneAt !== null

@@ -1,14 +1,12 @@
 import { withJitter } from '../shared/request.ts'
 import { type EntryOutcome, findTextError, isPendingEntry, isReceipt, type OutboxEntry } from './entry.ts'
-import { findNextToSend, isStuckEntry } from './schedule.ts'
+import { findNextToSend, INITIAL_OUTBOX_RETRY_MS, isStuckEntry, MAX_OUTBOX_RETRY_MS } from './schedule.ts'
 import type { OutboxStore } from './storage.ts'
 import { discardEntries, recordOutcome, resolveLateReferences } from './transitions.ts'
 import { type CsrfTokenHolder, deliverEntry } from './transport.ts'
 
 /** After this long without a response, the page says that the change is waiting. */
 const SLOW_MS = 3_000
-const INITIAL_RETRY_MS = 500
-const MAX_RETRY_MS = 5_000
 /** A phone may freeze a background tab that holds the lock. */
 const LOCK_TIMEOUT_MS = 15_000
 /** The maximum number of pending outbox entries for an account on one device. */
@@ -67,7 +65,7 @@ export class Outbox {
   private isSendRequested = false
   private isSignedOut = false
   private ignoresUnreadableStore = false
-  private retryMs = INITIAL_RETRY_MS
+  private retryMs = INITIAL_OUTBOX_RETRY_MS
   private timer?: ReturnType<typeof setTimeout>
 
   constructor(account: string, store: OutboxStore, host: OutboxHost) {
@@ -142,8 +140,8 @@ export class Outbox {
     this.sending = undefined
     clearTimeout(this.timer)
     this.timer = undefined
-    this.scheduleRetry(this.isOffline ? this.retryMs : MAX_RETRY_MS)
-    this.retryMs = this.isOffline ? Math.min(2 * this.retryMs, MAX_RETRY_MS) : INITIAL_RETRY_MS
+    this.scheduleRetry(this.isOffline ? this.retryMs : MAX_OUTBOX_RETRY_MS)
+    this.retryMs = this.isOffline ? Math.min(2 * this.retryMs, MAX_OUTBOX_RETRY_MS) : INITIAL_OUTBOX_RETRY_MS
   }
 
   private async sendAll(): Promise<void> {
@@ -170,7 +168,7 @@ export class Outbox {
       return !this.isOffline
     }
     if (!entry || delivery?.kind !== 'settled') return false
-    this.retryMs = INITIAL_RETRY_MS
+    this.retryMs = INITIAL_OUTBOX_RETRY_MS
     await this.record(entry, delivery.outcome)
     return true
   }
@@ -211,7 +209,7 @@ export class Outbox {
       } else if (entry.hasWaited) this.notifyWaiting(key)
     }
     // The tab that stored an entry may be closed before it has sent it.
-    if (!this.sending) this.scheduleRetry(MAX_RETRY_MS)
+    if (!this.sending) this.scheduleRetry(MAX_OUTBOX_RETRY_MS)
     this.host.onChange()
   }
 

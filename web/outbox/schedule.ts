@@ -1,7 +1,11 @@
-// Decides which entry is sent next, and which wait for the user.
+// Decides which entry is sent next and when, and which wait for the user.
 
 import { mustBeSentAfter } from './dependencies.ts'
 import type { OutboxEntry } from './entry.ts'
+
+/** The outbox's delay before it tries to send again. It doubles from the first value to the second during an outage. */
+export const INITIAL_OUTBOX_RETRY_MS = 500
+export const MAX_OUTBOX_RETRY_MS = 5_000
 
 /** Older entries are sent only after confirmation: another user may have bought the same item meanwhile. */
 const HOLD_AFTER_MS = 12 * 60 * 60_000

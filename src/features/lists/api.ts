@@ -30,7 +30,7 @@ import type { FieldError } from '../../shared/field-error.ts'
 import { listSchemas, type listUpdateSchema, type newListSchema } from './api-schema.ts'
 
 function validateName(name: string): string {
-  const checked = listForm.check({ name: name })
+  const checked = listForm.check({ name })
   if (!checked.ok) throw invalidFieldsProblem({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
   return checked.value.name
 }

@@ -45,7 +45,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const items = [...new Set(groups.flatMap(group => group.items))]
     const text = formatListAsText(
       items.map(({ name, thousandths, unit, shop, note }) => ({
-        name: name,
+        name,
         thousandths,
         unit,
         shop,

@@ -25,7 +25,7 @@ export function registerSearchRoute(app: FastifyInstance, { searchService }: { s
         more,
         items: results.map(({ id, name, thousandths, unit, shop, note, isDone, list }) => ({
           id,
-          name: name,
+          name,
           quantity: thousandths / QUANTITY_SCALE,
           unit,
           shop,

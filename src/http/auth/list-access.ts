@@ -49,7 +49,7 @@ interface ListUrlScheme {
 /** Returns the base path of a list's pages. An account's first list keeps its original path, /carrinho. */
 export const listBasePath = (id: ListId): string => (id === 'first' ? '/carrinho' : `/listas/${id}`)
 
-const PAGE_URL_SCHEME: ListUrlScheme = { parseId: parseId, getBasePath: listBasePath }
+const PAGE_URL_SCHEME: ListUrlScheme = { parseId, getBasePath: listBasePath }
 
 /** Parses a list id from an API request: a number or `first`. Returns undefined if it is invalid. */
 export const parseListId = (text: string): ListId | undefined =>

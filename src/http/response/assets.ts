@@ -76,7 +76,7 @@ export async function registerStaticAssets(app: FastifyInstance, names: AssetNam
     const etag = `"${name}${content ? `.${encoding}` : ''}"`
     reply.headers({
       'cache-control': name === requested ? 'public, max-age=31536000, immutable' : 'no-store',
-      etag: etag,
+      etag,
       vary: 'accept-encoding'
     })
     if (matchesIfNoneMatch(request, etag)) return reply.status(304).send()

@@ -30,10 +30,10 @@ export function sendJpeg(
   if (byteRange === 'none') {
     const contentRange = `bytes */${content.length}`
     onUnsatisfiableRange?.(contentRange)
-    const headers = { ...PICTURE_HEADERS, etag: etag, 'content-range': contentRange, 'content-length': 0 }
+    const headers = { ...PICTURE_HEADERS, etag, 'content-range': contentRange, 'content-length': 0 }
     return reply.status(416).headers(headers).send()
   }
-  reply.headers({ ...PICTURE_HEADERS, etag: etag })
+  reply.headers({ ...PICTURE_HEADERS, etag })
   if (byteRange === undefined) return reply.send(toBuffer(content))
   reply.status(206).header('content-range', `bytes ${byteRange.from}-${byteRange.to}/${content.length}`)
   return reply.send(toBuffer(content.subarray(byteRange.from, byteRange.to + 1)))

@@ -34,7 +34,7 @@ export type NewItem = SubmittedFields &
 
 /** Converts a parsed quick-entry line into an item to add. */
 export const toNewItem = ({ name, thousandths, unit, shop, note, done }: ParsedLine): NewItem => ({
-  name: name,
+  name,
   thousandths,
   unit,
   shop,

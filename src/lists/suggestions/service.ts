@@ -60,7 +60,7 @@ const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: SuggestionRow
 })
 
 const toPurchasedItem = ({ name, shop, unit, thousandths }: ItemContent): PurchasedItem => ({
-  name: name,
+  name,
   shop,
   unit,
   thousandths

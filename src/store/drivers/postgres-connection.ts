@@ -55,7 +55,7 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPr
     keepAlive: true,
     keepAliveInitialDelayMillis: 1000,
     application_name: 'carrinho',
-    types: { getTypeParser: getTypeParser }
+    types: { getTypeParser }
   })
   const connection = new PostgresConnection(client, database.host, onPrimary)
   catchParserErrors(client)

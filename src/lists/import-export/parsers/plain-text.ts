@@ -125,7 +125,7 @@ export function parsePlainText(text: string, { shops = [] }: ImportOptions): Par
       const lineNumber = block.from + line
       const fullNote = [note, notes.get(lineNumber) ?? '', label].filter(hasVisibleCharacters).join('\n')
       const item = {
-        name: name,
+        name,
         thousandths,
         unit,
         shop: shop || (kind === 'shop' ? headingText : ''),
