@@ -7,14 +7,14 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import autocannon from 'autocannon'
 // @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
-import { startServers } from '../scripts/servers.mjs'
-import { getCpuMsBetween, takeCpuSnapshot } from './cpu.ts'
+import { startTestDependencies } from '../scripts/servers.mjs'
+import { getCpuMsBetween, readThreadCpuTimes } from './cpu.ts'
 import { createBenchDatabase } from './database.ts'
 import { BENCH_PASSWORD } from './fill.ts'
-import { type RunningServer, startBenchServer } from './processes.ts'
-import { formatNumber, median, reportResult } from './results.ts'
-import { openMariadb } from './scale-fill.ts'
-import { BenchClient } from './visitor.ts'
+import { type BenchServerProcess, startBenchServer } from './processes.ts'
+import { formatBenchNumber, median, recordBenchResult } from './results.ts'
+import { openMariadbSeeder } from './scale-fill.ts'
+import { BenchHttpClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 20)
 const REQUESTS = Number(process.env.BENCH_REQUESTS ?? 1500)
@@ -23,8 +23,8 @@ const ITEMS = 20
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
 interface Deployment {
-  app: RunningServer
-  visitor: BenchClient
+  app: BenchServerProcess
+  visitor: BenchHttpClient
   /** Deletes the items added since the initial fill, because a list holds at most 10,000 items. */
   resetList(): Promise<unknown>
   databasePid: number | undefined
@@ -34,10 +34,10 @@ interface Deployment {
  * Compares the CPU cost of this build with the build in `folder`.
  * @throws Error if the folder contains no build
  */
-export async function compareWithOlderBuild([folder = '']: string[]): Promise<void> {
+export async function benchmarkAgainstOlderBuild([folder = '']: string[]): Promise<void> {
   const older = resolve(folder)
   if (folder === '' || !existsSync(`${older}/dist/cli.js`)) throw new Error(`no build in ${older}: npm run build there`)
-  const servers = await startServers({ wanted: ['mariadb'] })
+  const servers = await startTestDependencies({ wanted: ['mariadb'] })
   const cleanups: (() => unknown)[] = [() => servers.stop()]
   try {
     const server = servers.env.CARRINHO_TEST_MARIADB
@@ -58,12 +58,12 @@ export async function compareWithOlderBuild([folder = '']: string[]): Promise<vo
 async function startDeployment(server: string, name: string, folder: string | undefined, cleanups: (() => unknown)[]) {
   const { url, drop } = await createBenchDatabase(server, `bench_${name}`, folder)
   cleanups.unshift(drop)
-  const db = await openMariadb(url)
+  const db = await openMariadbSeeder(url)
   cleanups.unshift(() => db.end())
   const env = { DB_HOST: url, SESSION_SECRET: 'only for the bench and never elsewhere', DRAIN_MS: '0' }
   const app = await startBenchServer(env, folder)
   cleanups.unshift(() => app.stop())
-  const visitor = new BenchClient(app.url)
+  const visitor = new BenchHttpClient(app.url)
   await visitor.signUp('Ana Martins', 'bench@example.org', BENCH_PASSWORD)
   for (let n = 0; n < ITEMS; n++) await visitor.add(`Produto número ${n}`, 1 + (n % 12), SHOPS[n % SHOPS.length] ?? '')
   const resetList = () => db.run(`delete from compras where tipo not like 'Produto %'`)
@@ -99,7 +99,7 @@ interface CpuCost {
 async function measureCost(deployment: Deployment, buildRequest: RequestBuilder, amount: number): Promise<CpuCost> {
   await deployment.resetList()
   const pids = [deployment.app.pid, deployment.databasePid ?? deployment.app.pid] as const
-  const before = pids.map(takeCpuSnapshot)
+  const before = pids.map(readThreadCpuTimes)
   const result = await autocannon({
     url: deployment.app.url,
     connections: CONNECTIONS,
@@ -107,7 +107,7 @@ async function measureCost(deployment: Deployment, buildRequest: RequestBuilder,
     requests: [buildRequest(deployment)]
   })
   const [web = 0, database = 0] = pids.map(
-    (pid, index) => (1000 * getCpuMsBetween(before[index] ?? new Map(), takeCpuSnapshot(pid))) / amount
+    (pid, index) => (1000 * getCpuMsBetween(before[index] ?? new Map(), readThreadCpuTimes(pid))) / amount
   )
   const failed = result.errors + result['4xx'] + result['5xx']
   if (failed > 0) throw new Error(`${failed} of ${amount} requests failed`)
@@ -137,9 +137,9 @@ async function compare(
     database: median(samples.map(cost => cost.databaseUs))
   })) as [{ web: number; database: number }, { web: number; database: number }]
   const ratio = median(ratios.map(({ total }) => total))
-  reportResult(
+  recordBenchResult(
     `${label}: CPU time relative to the older build`,
-    `${formatNumber(ratio)} (web server alone ${formatNumber(median(ratios.map(({ web }) => web)))}: ${formatNumber(current.web)} to ${formatNumber(older.web)} µs; database ${formatNumber(current.database)} to ${formatNumber(older.database)} µs)`,
+    `${formatBenchNumber(ratio)} (web server alone ${formatBenchNumber(median(ratios.map(({ web }) => web)))}: ${formatBenchNumber(current.web)} to ${formatBenchNumber(older.web)} µs; database ${formatBenchNumber(current.database)} to ${formatBenchNumber(older.database)} µs)`,
     'at most 1.05',
     ratio <= 1.05
   )

@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** Linux reports CPU time in hundredths of a second, whatever the kernel's tick rate. */
+/**
+ * The length of one unit of CPU time in /proc. Linux reports hundredths of a second, whatever the kernel's tick rate.
+ */
 const TICK_MS = 10
 
 interface ProcessStat {
@@ -32,7 +34,7 @@ function readStat(pid: number): ProcessStat | undefined {
 }
 
 /** Returns the CPU time that a process and its children, including exited ones, have used so far. */
-export function getTotalCpuMs(pid: number): number {
+export function getProcessTreeCpuMs(pid: number): number {
   const self = readStat(pid)
   if (!self) throw new Error(`no such process: ${pid}`)
   const children = readdirSync('/proc')
@@ -45,12 +47,12 @@ export function getTotalCpuMs(pid: number): number {
 /**
  * Waits, for at most a minute, until the database process has finished the background work that follows a bulk insert.
  */
-export async function waitUntilIdle(pid: number | undefined): Promise<void> {
+export async function waitUntilProcessIdle(pid: number | undefined): Promise<void> {
   if (pid === undefined) return
   for (let second = 0; second < 60; second++) {
-    const before = getTotalCpuMs(pid)
+    const before = getProcessTreeCpuMs(pid)
     await sleep(1000)
-    if (getTotalCpuMs(pid) - before <= 20) return
+    if (getProcessTreeCpuMs(pid) - before <= 20) return
   }
 }
 
@@ -58,15 +60,15 @@ export const getProcessName = (pid: number): string | undefined => readStat(pid)
 export const getParentPid = (pid: number): number | undefined => readStat(pid)?.parentPid
 
 /** CPU time in milliseconds of each thread of a process and of its children, by thread id. */
-export type CpuSnapshot = ReadonlyMap<string, number>
+export type ThreadCpuTimes = ReadonlyMap<string, number>
 
-export function takeCpuSnapshot(pid: number): CpuSnapshot {
+export function readThreadCpuTimes(pid: number): ThreadCpuTimes {
   const children = readdirSync('/proc').filter(name => /^\d+$/.test(name) && readStat(Number(name))?.parentPid === pid)
   return new Map([String(pid), ...children].flatMap(readThreadTimes))
 }
 
 /** Returns the CPU time used between two snapshots. Threads and children that exited in between are not counted. */
-export const getCpuMsBetween = (before: CpuSnapshot, after: CpuSnapshot): number =>
+export const getCpuMsBetween = (before: ThreadCpuTimes, after: ThreadCpuTimes): number =>
   [...after].reduce((sum, [thread, ms]) => sum + ms - (before.get(thread) ?? 0), 0)
 
 function readThreadTimes(pid: string): [string, number][] {

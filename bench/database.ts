@@ -1,6 +1,6 @@
 import mysql from 'mysql2/promise'
 import pg from 'pg'
-import { runCli } from './processes.ts'
+import { runCliForBench } from './processes.ts'
 
 interface AdminConnection {
   query(sql: string): Promise<unknown>
@@ -29,7 +29,7 @@ export async function createBenchDatabase(
   const parsedUrl = new URL(server)
   parsedUrl.pathname = `/${name}`
   const url = parsedUrl.href
-  await runCli(['migrate'], { DB_HOST: url }, folder)
+  await runCliForBench(['migrate'], { DB_HOST: url }, folder)
   return {
     url,
     async drop() {

@@ -7,19 +7,19 @@ import { spawn, spawnSync } from 'node:child_process'
 import { pbkdf2Sync } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 import mysql from 'mysql2/promise'
-import { freePort } from '../scripts/ports.mjs'
-import { BENCH_EMAIL, BENCH_PASSWORD } from './fill.ts'
-import { type RunningServer, spawnAndWaitUntilReady } from './processes.ts'
+import { reserveFreePort } from '../scripts/ports.mjs'
+import { BENCH_ACCOUNT_EMAIL, BENCH_PASSWORD } from './fill.ts'
+import { type BenchServerProcess, spawnServerUntilReady } from './processes.ts'
 
 const folder = fileURLToPath(new URL('guide', import.meta.url))
 const PACKAGES =
   'gunicorn python3-flask python3-flask-sqlalchemy python3-flask-login python3-flaskext.wtf python3-pymysql python3-email-validator'
 
 /**
- * Starts the Flask application on a carrinho database, so that it can log in as `BENCH_EMAIL`. Returns undefined if its
- * Python packages are missing.
+ * Starts the Flask application on a carrinho database, so that it can log in as `BENCH_ACCOUNT_EMAIL`. Returns
+ * undefined if its Python packages are missing.
  */
-export async function startFlaskBaseline(databaseUrl: string): Promise<RunningServer | undefined> {
+export async function startFlaskBaseline(databaseUrl: string): Promise<BenchServerProcess | undefined> {
   const env = {
     ...process.env,
     DB_HOST: databaseUrl.replace(/^\w+:/, 'mysql+pymysql:'),
@@ -30,17 +30,20 @@ export async function startFlaskBaseline(databaseUrl: string): Promise<RunningSe
     return undefined
   }
   await storeWerkzeugHash(databaseUrl)
-  const port = await freePort()
+  const port = await reserveFreePort()
   // Gunicorn's default worker closes each connection, which the load generator counts as a lost request. The gthread
   // worker keeps its default of one thread: with more, a page takes up to twice the CPU time.
   const args = ['--bind', `127.0.0.1:${port}`, '--worker-class', 'gthread', 'carrinho:app']
-  return spawnAndWaitUntilReady(port, '/login', () => spawn('gunicorn', args, { cwd: folder, env, stdio: 'ignore' }))
+  return spawnServerUntilReady(port, '/login', () => spawn('gunicorn', args, { cwd: folder, env, stdio: 'ignore' }))
 }
 
 /** Stores the password as a PBKDF2 hash. The Flask application cannot verify argon2 hashes; carrinho verifies both. */
 async function storeWerkzeugHash(databaseUrl: string): Promise<void> {
   const db = await mysql.createConnection(databaseUrl)
   const hash = pbkdf2Sync(BENCH_PASSWORD, 'salt', 1000, 32, 'sha256').toString('hex')
-  await db.execute('update clientes set password = ? where email = ?', [`pbkdf2:sha256:1000$salt$${hash}`, BENCH_EMAIL])
+  await db.execute('update clientes set password = ? where email = ?', [
+    `pbkdf2:sha256:1000$salt$${hash}`,
+    BENCH_ACCOUNT_EMAIL
+  ])
   await db.end()
 }

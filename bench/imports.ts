@@ -5,17 +5,17 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { writeXlsx } from 'hucre/xlsx'
-import { MAX_IMPORT_SIZE } from '../src/lists/import-export/types.ts'
-import { MAX_ITEMS } from '../src/lists/items/schema.ts'
-import { getTotalCpuMs } from './cpu.ts'
+import { MAX_IMPORT_BYTES } from '../src/lists/import-export/types.ts'
+import { MAX_ITEMS_PER_LIST } from '../src/lists/items/schema.ts'
+import { getProcessTreeCpuMs } from './cpu.ts'
 import { BENCH_PASSWORD } from './fill.ts'
-import type { RunningServer } from './processes.ts'
-import { formatNumber, reportResult } from './results.ts'
-import { BenchClient } from './visitor.ts'
+import type { BenchServerProcess } from './processes.ts'
+import { formatBenchNumber, recordBenchResult } from './results.ts'
+import { BenchHttpClient } from './visitor.ts'
 
-const names = Array.from({ length: MAX_ITEMS }, (_, n) => `Produto ${n}.`)
+const names = Array.from({ length: MAX_ITEMS_PER_LIST }, (_, n) => `Produto ${n}.`)
 /** This note on every item brings a file close to the size limit. */
-const note = ''.padEnd(MAX_IMPORT_SIZE / MAX_ITEMS - 64, 'sem sal ')
+const note = ''.padEnd(MAX_IMPORT_BYTES / MAX_ITEMS_PER_LIST - 64, 'sem sal ')
 const buildLines = (formatLine: (name: string) => string) => names.map(formatLine).join('\n')
 
 const files: Record<string, () => string | Promise<Uint8Array>> = {
@@ -32,10 +32,10 @@ const files: Record<string, () => string | Promise<Uint8Array>> = {
  * Reports CPU time, peak memory and event loop blocking for each import format.
  * @param serve starts a web server. Each file gets a new one, because a process records only one memory peak
  */
-export async function measureImports(serve: () => Promise<RunningServer>): Promise<void> {
+export async function benchmarkFileImports(serve: () => Promise<BenchServerProcess>): Promise<void> {
   for (const [format, buildFile] of Object.entries(files)) {
     const app = await serve()
-    const visitor = new BenchClient(app.url)
+    const visitor = new BenchHttpClient(app.url)
     await visitor.signUp('Ana Martins', `${randomUUID()}@example.org`, BENCH_PASSWORD)
     const body = new FormData()
     body.set('csrf_token', visitor.csrfToken)
@@ -46,7 +46,7 @@ export async function measureImports(serve: () => Promise<RunningServer>): Promi
       ['import', 303]
     ] as const) {
       body.set('do', step)
-      const cpuMsBefore = getTotalCpuMs(app.pid)
+      const cpuMsBefore = getProcessTreeCpuMs(app.pid)
       const waitMs = await measureLongestHealthCheck(app, async () => {
         const headers = { cookie: visitor.cookie }
         const response = await fetch(`${app.url}/listas/importar`, {
@@ -58,9 +58,9 @@ export async function measureImports(serve: () => Promise<RunningServer>): Promi
         await response.arrayBuffer()
         if (response.status !== status) throw new Error(`${step} of ${format} returned ${response.status}`)
       })
-      reportResult(
+      recordBenchResult(
         `the largest ${format}, ${step}: CPU time; additional peak memory; longest wait of other requests`,
-        `${formatNumber(getTotalCpuMs(app.pid) - cpuMsBefore)} ms; ${formatNumber(app.peakMb() - residentMbBefore)} MB; ${formatNumber(waitMs)} ms`,
+        `${formatBenchNumber(getProcessTreeCpuMs(app.pid) - cpuMsBefore)} ms; ${formatBenchNumber(app.peakMb() - residentMbBefore)} MB; ${formatBenchNumber(waitMs)} ms`,
         "a wait under 1,100 ms, after which the lab's HAProxy marks a server as down",
         waitMs < 1100
       )
@@ -70,7 +70,7 @@ export async function measureImports(serve: () => Promise<RunningServer>): Promi
 }
 
 /** Returns the duration in milliseconds of the slowest health check while `work` ran. */
-async function measureLongestHealthCheck(app: RunningServer, work: () => Promise<void>): Promise<number> {
+async function measureLongestHealthCheck(app: BenchServerProcess, work: () => Promise<void>): Promise<number> {
   const done = work().then(() => true)
   let longest = 0
   while (!(await Promise.race([done, sleep(20)]))) {

@@ -1,9 +1,9 @@
 /** `npm run bench -- inputs`: the CPU time of worst-case input, relative to ordinary work in the same run. */
 import { hash } from 'node:crypto'
-import { parseLists } from '../src/lists/import-export/parsers/parse.ts'
-import { longValueCalls } from '../test/helper/long-field-values.ts'
-import { forEachLongestInput } from '../test/helper/longest-inputs.ts'
-import { formatNumber, reportResult } from './results.ts'
+import { parseImportText } from '../src/lists/import-export/parsers/parse.ts'
+import { WORST_CASE_FIELD_PARSER_CALLS } from '../test/helper/long-field-values.ts'
+import { forEachWorstCaseInput } from '../test/helper/longest-inputs.ts'
+import { formatBenchNumber, recordBenchResult } from './results.ts'
 
 /** The maximum cost of a request, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
 const MAX_REQUEST_HASHES = 7
@@ -12,7 +12,10 @@ const MAX_REQUEST_HASHES = 7
  * forms' length limits; a quadratic pattern takes several times this.
  */
 const MAX_VALUE_HASHES = 140
-/** The first run includes compilation, and others may include garbage collection. */
+/**
+ * The number of runs, of which the fastest counts. The first run includes compilation, and others may include garbage
+ * collection.
+ */
 const RUNS = 3
 const MAX_RUNS = 10
 
@@ -36,7 +39,7 @@ interface CostliestInput {
 
 async function findCostliestValue(): Promise<CostliestInput> {
   let costliest = { ms: 0, label: '' }
-  for (const { label, run } of longValueCalls) {
+  for (const { label, run } of WORST_CASE_FIELD_PARSER_CALLS) {
     const ms = await measureMinCpuMs(run)
     if (ms > costliest.ms) costliest = { ms, label }
   }
@@ -47,7 +50,7 @@ async function findCostliestRequest(): Promise<CostliestInput> {
   let costliest = { ms: 0, label: '' }
   const cleanups: (() => unknown)[] = []
   try {
-    await forEachLongestInput({ after: cleanup => void cleanups.push(cleanup) }, async (label, prepare) => {
+    await forEachWorstCaseInput({ after: cleanup => void cleanups.push(cleanup) }, async (label, prepare) => {
       // Only a candidate for the maximum is worth measuring again.
       let ms = Number.POSITIVE_INFINITY
       for (let run = 0; run < MAX_RUNS && ms > costliest.ms; run++) {
@@ -61,14 +64,15 @@ async function findCostliestRequest(): Promise<CostliestInput> {
   return costliest
 }
 
-export async function measureInputs(): Promise<void> {
+export async function benchmarkWorstCaseInputs(): Promise<void> {
   const header = 'Artigo;Quantidade\n'
   const rows = Array.from({ length: 9000 }, (_, index) => `${`sal ${index} `.padEnd(440, 'de mesa ')};1\n`)
   const [wide, long] = [header + 'a;'.repeat(2_000_000), header + rows.join('')]
-  const ratio = (await measureMinCpuMs(() => parseLists(wide))) / (await measureMinCpuMs(() => parseLists(long)))
-  reportResult(
+  const ratio =
+    (await measureMinCpuMs(() => parseImportText(wide))) / (await measureMinCpuMs(() => parseImportText(long)))
+  recordBenchResult(
     'a CSV row of two million cells, relative to a file of ordinary rows of that size',
-    formatNumber(ratio),
+    formatBenchNumber(ratio),
     'below 1',
     ratio < 1
   )
@@ -79,9 +83,9 @@ export async function measureInputs(): Promise<void> {
     ['field value', await findCostliestValue(), MAX_VALUE_HASHES],
     ['request', await findCostliestRequest(), MAX_REQUEST_HASHES]
   ] as const) {
-    reportResult(
+    recordBenchResult(
       `the costliest ${inputKind}, relative to a SHA-256 hash of 10 MB`,
-      `${formatNumber(ms / hashMs)} (${formatNumber(ms)} ms, ${label})`,
+      `${formatBenchNumber(ms / hashMs)} (${formatBenchNumber(ms)} ms, ${label})`,
       `at most ${maxHashes}`,
       ms <= maxHashes * hashMs
     )

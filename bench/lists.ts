@@ -13,16 +13,22 @@ import { Agent, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 // @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
-import { startServers } from '../scripts/servers.mjs'
-import { LIST_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
-import { MAX_ITEMS } from '../src/lists/items/schema.ts'
-import { type CpuSnapshot, getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
+import { startTestDependencies } from '../scripts/servers.mjs'
+import { UNTICKED_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
+import { MAX_ITEMS_PER_LIST } from '../src/lists/items/schema.ts'
+import { getCpuMsBetween, readThreadCpuTimes, type ThreadCpuTimes, waitUntilProcessIdle } from './cpu.ts'
 import { BENCH_PASSWORD } from './fill.ts'
-import { type RunningServer, runCli, startBenchServer } from './processes.ts'
-import { formatNumber, median, quantile, reportResult } from './results.ts'
-import { type BenchDatabase, getAccountEmail, openMariadb, openPostgres, openSqlite } from './scale-fill.ts'
-import { openLiveUpdateStreams, STREAM_COUNT } from './streams.ts'
-import { BenchClient } from './visitor.ts'
+import { type BenchServerProcess, runCliForBench, startBenchServer } from './processes.ts'
+import { formatBenchNumber, median, quantile, recordBenchResult } from './results.ts'
+import {
+  type BenchDatabaseSeeder,
+  getSeededAccountEmail,
+  openMariadbSeeder,
+  openPostgresSeeder,
+  openSqliteSeeder
+} from './scale-fill.ts'
+import { BENCH_EVENT_STREAM_COUNT, openBenchEventStreams } from './streams.ts'
+import { BenchHttpClient } from './visitor.ts'
 
 const ACCOUNTS = Number(process.env.LISTS_ACCOUNTS ?? 100_000)
 const ITEMS = Number(process.env.LISTS_ITEMS ?? 1_000_000)
@@ -48,8 +54,8 @@ const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
 /** A web server together with its database. */
 interface Deployment {
-  app: RunningServer
-  db: BenchDatabase
+  app: BenchServerProcess
+  db: BenchDatabaseSeeder
   /** The id of the database's main process, if the engine has one. */
   databasePid: number | undefined
 }
@@ -58,9 +64,9 @@ interface Deployment {
  * Runs the list benchmarks.
  * @param engines the engines to measure; empty for all
  */
-export async function measureLists(engines: string[]): Promise<void> {
+export async function runListBenchmarks(engines: string[]): Promise<void> {
   const wanted = ENGINES.filter(name => engines.length === 0 || engines.includes(name))
-  const servers = await startServers({ wanted: wanted.filter(name => name !== 'sqlite') })
+  const servers = await startTestDependencies({ wanted: wanted.filter(name => name !== 'sqlite') })
   try {
     for (const engine of wanted) await measureEngine(engine, servers.env[`CARRINHO_TEST_${engine.toUpperCase()}`])
   } finally {
@@ -77,7 +83,7 @@ async function measureEngine(engine: Engine, server: string | undefined): Promis
     ]
     await seedLargeSite(largeSite.db)
     for (const { db } of [smallSite, largeSite]) await db.getTableSizes()
-    await waitUntilIdle(largeSite.databasePid)
+    await waitUntilProcessIdle(largeSite.databasePid)
     await compareSiteSizes(engine, smallSite, largeSite)
     await compareHistories(engine, largeSite)
     await measureLongList(engine, largeSite)
@@ -93,15 +99,15 @@ async function startDeployment(
   cleanups: (() => unknown)[]
 ): Promise<Deployment> {
   const env: Record<string, string> = { SESSION_SECRET: 'only for the bench and never elsewhere', DRAIN_MS: '0' }
-  const openDatabase = async (): Promise<BenchDatabase> => {
+  const openDatabase = async (): Promise<BenchDatabaseSeeder> => {
     if (server === undefined) {
       const folder = mkdtempSync(join(tmpdir(), `carrinho-bench-${name}-`))
       cleanups.unshift(() => rmSync(folder, { recursive: true }))
       env.DATA_DIR = folder
-      await runCli(['migrate'], env)
-      return openSqlite(folder)
+      await runCliForBench(['migrate'], env)
+      return openSqliteSeeder(folder)
     }
-    const connect = engine === 'mariadb' ? openMariadb : openPostgres
+    const connect = engine === 'mariadb' ? openMariadbSeeder : openPostgresSeeder
     const admin = await connect(server)
     await admin.run(`drop database if exists bench_${name}`)
     await admin.run(`create database bench_${name}`)
@@ -112,21 +118,21 @@ async function startDeployment(
     const url = new URL(server)
     url.pathname = `/bench_${name}`
     env.DB_HOST = url.href
-    await runCli(['migrate'], env)
+    await runCliForBench(['migrate'], env)
     return connect(url.href)
   }
   const db = await openDatabase()
   cleanups.unshift(() => db.end())
   await db.addAccounts(SHORT_LIST_ACCOUNT, SHORT_HISTORY_ACCOUNT - SHORT_LIST_ACCOUNT + 1)
   await fillList(db, SHORT_LIST_ACCOUNT, 20, 20)
-  await db.addAccounts(FIRST_LISTENER_ACCOUNT, STREAM_COUNT)
+  await db.addAccounts(FIRST_LISTENER_ACCOUNT, BENCH_EVENT_STREAM_COUNT)
   const app = await startBenchServer(env)
   cleanups.unshift(() => app.stop())
   return { app, db, databasePid: await db.findPid() }
 }
 
-async function seedLargeSite(db: BenchDatabase): Promise<void> {
-  await fillList(db, LONG_LIST_ACCOUNT, MAX_ITEMS, MAX_ITEMS)
+async function seedLargeSite(db: BenchDatabaseSeeder): Promise<void> {
+  await fillList(db, LONG_LIST_ACCOUNT, MAX_ITEMS_PER_LIST, MAX_ITEMS_PER_LIST)
   await fillList(db, LONG_HISTORY_ACCOUNT, 30, CHANGES)
   await fillList(db, SHORT_HISTORY_ACCOUNT, 30, 60)
   // The page that moves items needs a second list.
@@ -141,7 +147,7 @@ async function seedLargeSite(db: BenchDatabase): Promise<void> {
  * Inserts `items` items spread over shops and a history of `changes` changes. The changes after the additions tick and
  * untick the items.
  */
-async function fillList(db: BenchDatabase, account: number, items: number, changes: number): Promise<void> {
+async function fillList(db: BenchDatabaseSeeder, account: number, items: number, changes: number): Promise<void> {
   const first = FIRST_ITEM_ID + account * 1_000_000
   const now = Date.now()
   const contents = Array.from({ length: items }, (_, n) => ({
@@ -205,13 +211,16 @@ type Action = () => Promise<unknown>
 async function measureCost({ app, databasePid }: Deployment, action: Action, count: number): Promise<Cost> {
   const pids = databasePid === undefined ? [app.pid] : [app.pid, databasePid]
   const latencies: number[] = []
-  const before = pids.map(takeCpuSnapshot)
+  const before = pids.map(readThreadCpuTimes)
   for (let n = 0; n < count; n++) {
     const startedAt = performance.now()
     await action()
     latencies.push(performance.now() - startedAt)
   }
-  const used = pids.reduce((sum, pid, n) => sum + getCpuMsBetween(before[n] as CpuSnapshot, takeCpuSnapshot(pid)), 0)
+  const used = pids.reduce(
+    (sum, pid, n) => sum + getCpuMsBetween(before[n] as ThreadCpuTimes, readThreadCpuTimes(pid)),
+    0
+  )
   return { cpuMs: used / count, waitMs: median(latencies) }
 }
 
@@ -236,27 +245,27 @@ async function compare(
   const ratios = (metric: keyof Cost) =>
     samples[0].map((cost, n) => (samples[1][n]?.[metric] ?? Number.NaN) / cost[metric])
   const cpu = ratios('cpuMs')
-  const spread = `${formatNumber(quantile(cpu, 0.25))} to ${formatNumber(quantile(cpu, 0.75))}`
+  const spread = `${formatBenchNumber(quantile(cpu, 0.25))} to ${formatBenchNumber(quantile(cpu, 0.75))}`
   const formatMedian = (index: 0 | 1, metric: keyof Cost) =>
-    formatNumber(median(samples[index].map(cost => cost[metric])))
-  reportResult(
+    formatBenchNumber(median(samples[index].map(cost => cost[metric])))
+  recordBenchResult(
     label,
-    `${formatNumber(median(cpu))} (interquartile range: ${spread}; ${formatMedian(0, 'cpuMs')} and ${formatMedian(1, 'cpuMs')} ms; latency: ${formatNumber(median(ratios('waitMs')))}, ${formatMedian(0, 'waitMs')} and ${formatMedian(1, 'waitMs')} ms)`,
+    `${formatBenchNumber(median(cpu))} (interquartile range: ${spread}; ${formatMedian(0, 'cpuMs')} and ${formatMedian(1, 'cpuMs')} ms; latency: ${formatBenchNumber(median(ratios('waitMs')))}, ${formatMedian(0, 'waitMs')} and ${formatMedian(1, 'waitMs')} ms)`,
     'at most 1.10',
     median(cpu) <= 1.1
   )
 }
 
-async function logInAs({ app }: Deployment, account: number): Promise<BenchClient> {
-  const visitor = new BenchClient(app.url)
-  await visitor.logIn(getAccountEmail(account), BENCH_PASSWORD)
+async function logInAs({ app }: Deployment, account: number): Promise<BenchHttpClient> {
+  const visitor = new BenchHttpClient(app.url)
+  await visitor.logIn(getSeededAccountEmail(account), BENCH_PASSWORD)
   return visitor
 }
 
-const openPage = (visitor: BenchClient, path: string): Action => {
+const openPage = (visitor: BenchHttpClient, path: string): Action => {
   return () => send(visitor, path, 'text/html')
 }
-const toggleItem = (visitor: BenchClient, account: number): Action => {
+const toggleItem = (visitor: BenchHttpClient, account: number): Action => {
   let isDone = false
   return () => {
     isDone = !isDone
@@ -266,7 +275,7 @@ const toggleItem = (visitor: BenchClient, account: number): Action => {
   }
 }
 const addItem =
-  (visitor: BenchClient): Action =>
+  (visitor: BenchHttpClient): Action =>
   () =>
     send(visitor, '/carrinho/', 'application/json', visitor.buildNextAddForm())
 
@@ -278,12 +287,12 @@ async function compareSiteSizes(engine: Engine, smallSite: Deployment, largeSite
   ]
   // The listeners log in on both sites, so that both web servers have done the same work.
   const cookies: string[] = []
-  for (let account = FIRST_LISTENER_ACCOUNT; account < FIRST_LISTENER_ACCOUNT + STREAM_COUNT; account++) {
+  for (let account = FIRST_LISTENER_ACCOUNT; account < FIRST_LISTENER_ACCOUNT + BENCH_EVENT_STREAM_COUNT; account++) {
     const [, listener] = await Promise.all([logInAs(smallSite, account), logInAs(largeSite, account)])
     cookies.push(listener.cookie)
   }
-  const close = await openLiveUpdateStreams(largeSite.app.url, cookies)
-  const labelPrefix = `${ENGINE_NAMES[engine]}, beside ${formatNumber(ITEMS)} items, ${formatNumber(ACCOUNTS)} accounts and ${STREAM_COUNT} streams`
+  const close = await openBenchEventStreams(largeSite.app.url, cookies)
+  const labelPrefix = `${ENGINE_NAMES[engine]}, beside ${formatBenchNumber(ITEMS)} items, ${formatBenchNumber(ACCOUNTS)} accounts and ${BENCH_EVENT_STREAM_COUNT} streams`
   const page = '/carrinho/'
   await compare(`${labelPrefix}: the list page`, deployments, [
     openPage(smallVisitor, page),
@@ -296,9 +305,9 @@ async function compareSiteSizes(engine: Engine, smallSite: Deployment, largeSite
   await compare(`${labelPrefix}: an addition`, deployments, [addItem(smallVisitor), addItem(largeVisitor)])
   const [small, grown] = [smallSite.app.residentMb(), largeSite.app.residentMb()]
   close()
-  reportResult(
+  recordBenchResult(
     `${labelPrefix}: the web server's memory`,
-    `${formatNumber(grown / small)} (${formatNumber(small)} and ${formatNumber(grown)} MB)`,
+    `${formatBenchNumber(grown / small)} (${formatBenchNumber(small)} and ${formatBenchNumber(grown)} MB)`,
     'at most 1.10',
     grown / small <= 1.1
   )
@@ -309,7 +318,7 @@ async function compareHistories(engine: Engine, deployment: Deployment): Promise
     await logInAs(deployment, SHORT_HISTORY_ACCOUNT),
     await logInAs(deployment, LONG_HISTORY_ACCOUNT)
   ]
-  const labelPrefix = `${ENGINE_NAMES[engine]}, ${formatNumber(CHANGES)} changes in the history`
+  const labelPrefix = `${ENGINE_NAMES[engine]}, ${formatBenchNumber(CHANGES)} changes in the history`
   const pair = (path: (changes: number) => string): [Action, Action] => [
     openPage(fresh, path(60)),
     openPage(old, path(CHANGES))
@@ -333,9 +342,9 @@ async function compareHistories(engine: Engine, deployment: Deployment): Promise
   for (const ago of [1000, 10_000, CHANGES - 1]) {
     if (ago >= CHANGES) continue
     const { cpuMs, waitMs } = await measureCost(deployment, openPage(old, `/carrinho/historico/${CHANGES - ago}`), 3)
-    reportResult(
-      `${labelPrefix}: as it was ${formatNumber(ago)} changes ago`,
-      `${formatNumber(cpuMs)} ms (latency: ${formatNumber(waitMs)} ms)`,
+    recordBenchResult(
+      `${labelPrefix}: as it was ${formatBenchNumber(ago)} changes ago`,
+      `${formatBenchNumber(cpuMs)} ms (latency: ${formatBenchNumber(waitMs)} ms)`,
       'no target',
       true
     )
@@ -351,7 +360,7 @@ async function measureLongList(engine: Engine, deployment: Deployment): Promise<
   const visitor = await logInAs(deployment, LONG_LIST_ACCOUNT)
   for (const [label, path] of [
     ['the list page', '/carrinho/'],
-    ['its last page', `/carrinho/?pagina=${MAX_ITEMS / LIST_ROWS_PER_PAGE}`],
+    ['its last page', `/carrinho/?pagina=${MAX_ITEMS_PER_LIST / UNTICKED_ROWS_PER_PAGE}`],
     ['as text', '/carrinho/texto'],
     ['to print', '/carrinho/imprimir'],
     ['to move items', '/carrinho/mover'],
@@ -365,9 +374,9 @@ async function measureLongList(engine: Engine, deployment: Deployment): Promise<
     for (let round = 0; round < ROUNDS; round++) costs.push(await measureCost(deployment, action, 1))
     const latencies = costs.map(cost => cost.waitMs)
     const cpuMs = median(costs.map(cost => cost.cpuMs))
-    reportResult(
-      `${ENGINE_NAMES[engine]}, ${formatNumber(MAX_ITEMS)} items: ${label}`,
-      `${formatNumber(cpuMs)} ms (latency: ${formatNumber(median(latencies))}, p90 ${formatNumber(quantile(latencies, 0.9))} ms)`,
+    recordBenchResult(
+      `${ENGINE_NAMES[engine]}, ${formatBenchNumber(MAX_ITEMS_PER_LIST)} items: ${label}`,
+      `${formatBenchNumber(cpuMs)} ms (latency: ${formatBenchNumber(median(latencies))}, p90 ${formatBenchNumber(quantile(latencies, 0.9))} ms)`,
       'under 100 ms',
       cpuMs < 100
     )
@@ -377,7 +386,7 @@ async function measureLongList(engine: Engine, deployment: Deployment): Promise<
 const agent = new Agent({ keepAlive: true, maxSockets: 1 })
 
 /** Sends a request that accepts compression, as a browser does, and discards the response body. */
-function send(visitor: BenchClient, path: string, accept: string, form?: Record<string, string>): Promise<void> {
+function send(visitor: BenchHttpClient, path: string, accept: string, form?: Record<string, string>): Promise<void> {
   const body =
     form && new URLSearchParams({ ...form, operation: randomUUID(), csrf_token: visitor.csrfToken }).toString()
   return new Promise((resolve, reject) => {

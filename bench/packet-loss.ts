@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { formatNumber, quantile } from './results.ts'
+import { formatBenchNumber, quantile } from './results.ts'
 
 const PAGES = 300
 const CONCURRENCY = 10
@@ -44,7 +44,7 @@ async function runClient(url: string, token: string): Promise<void> {
   await Promise.all(Array.from({ length: CONCURRENCY }, worker))
   const count = (outcome: string) => results.filter(result => result.outcome === outcome).length
   const seconds = [0.5, 0.99, 1].map(fraction =>
-    formatNumber(
+    formatBenchNumber(
       quantile(
         results.map(({ ms }) => ms),
         fraction

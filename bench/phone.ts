@@ -4,8 +4,8 @@
  */
 import type { Browser, BrowserContext, CDPSession } from 'playwright-core'
 import { chromium } from 'playwright-core'
-import { formatNumber, median, quantile, reportResult } from './results.ts'
-import type { BenchClient } from './visitor.ts'
+import { formatBenchNumber, median, quantile, recordBenchResult } from './results.ts'
+import type { BenchHttpClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 15)
 const CPU_SLOWDOWN = 4
@@ -16,7 +16,10 @@ const NETWORK_CONDITIONS = {
   offline: false
 }
 
-/** These scripts are strings because they are evaluated in the page. */
+/**
+ * A script that records when the page's last long task ended. This script and the next are strings because they are
+ * evaluated in the page.
+ */
 const OBSERVE_LONG_TASKS_SCRIPT = `
   window.longTaskEnd = 0
   new PerformanceObserver(list => {
@@ -42,7 +45,7 @@ interface VisitMetrics {
   threadMs: number
 }
 
-export async function measurePhone(visitor: BenchClient, executablePath: string): Promise<void> {
+export async function benchmarkPhonePageLoads(visitor: BenchHttpClient, executablePath: string): Promise<void> {
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-background-networking'] })
   const names = ['first', 'second', 'third'] as const
   const visits = names.map((): VisitMetrics[] => [])
@@ -61,36 +64,36 @@ export async function measurePhone(visitor: BenchClient, executablePath: string)
     // Use the lower quartile, because other load on the machine can only make a visit slower.
     const lowerQuartile = (metric: keyof VisitMetrics) => quantile(getValues(metric), 0.25)
     const formatMetric = (metric: keyof VisitMetrics) =>
-      `${formatNumber(lowerQuartile(metric))} ms, the best quarter of ${ROUNDS} (median ${formatNumber(median(getValues(metric)))}, least ${formatNumber(Math.min(...getValues(metric)))})`
+      `${formatBenchNumber(lowerQuartile(metric))} ms, the best quarter of ${ROUNDS} (median ${formatBenchNumber(median(getValues(metric)))}, least ${formatBenchNumber(Math.min(...getValues(metric)))})`
     const [networkMs, thread] = [median(getValues('linkMs')), median(getValues('threadMs'))]
-    reportResult(
+    recordBenchResult(
       `a list of 30 on a slow phone, ${name} visit: bytes transferred`,
-      `${formatNumber(bytes / 1024)} KB`,
+      `${formatBenchNumber(bytes / 1024)} KB`,
       'at most 36 KB',
       bytes <= 36 * 1024
     )
-    reportResult(
+    recordBenchResult(
       'the same: painted, and usable',
       formatMetric('paintedMs'),
       'under 1,000 ms',
       lowerQuartile('paintedMs') < 1000
     )
-    reportResult(
+    recordBenchResult(
       'the same: its scripts have run',
       formatMetric('readyMs'),
       'under 1,000 ms',
       lowerQuartile('readyMs') < 1000
     )
-    reportResult(
+    recordBenchResult(
       'the same, calculated from network and main thread time',
-      `${formatNumber(networkMs + thread)} ms (${formatNumber(networkMs)} and ${formatNumber(thread)})`,
+      `${formatBenchNumber(networkMs + thread)} ms (${formatBenchNumber(networkMs)} and ${formatBenchNumber(thread)})`,
       'under 1,000 ms',
       networkMs + thread < 1000
     )
   }
 }
 
-async function createSignedInContext(browser: Browser, visitor: BenchClient): Promise<BrowserContext> {
+async function createSignedInContext(browser: Browser, visitor: BenchHttpClient): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'pt-PT' })
   const cookies = visitor.cookie.split('; ').map(pair => pair.split('='))
   await context.addCookies(cookies.map(([name = '', ...value]) => ({ name, value: value.join('='), url: visitor.url })))

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { freePort } from '../scripts/ports.mjs'
+import { reserveFreePort } from '../scripts/ports.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const START_TIMEOUT_MS = 60_000
@@ -12,7 +12,10 @@ const MALLOC_ENV = {
   MALLOC_MMAP_THRESHOLD_: '8388608',
   GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1'
 }
-/** The benchmarks write as fast as they can with one account. */
+/**
+ * Environment variables that lift the write and history limits, because the benchmarks write as fast as they can with
+ * one account.
+ */
 const NO_WRITE_LIMIT = { WRITE_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
 const NODE_FLAGS = [
   '--max-semi-space-size=8',
@@ -21,7 +24,7 @@ const NODE_FLAGS = [
   '--single-threaded-gc'
 ]
 
-export interface RunningServer {
+export interface BenchServerProcess {
   pid: number
   url: string
   /** Time from the start of the process to its first successful readiness check. */
@@ -34,9 +37,9 @@ export interface RunningServer {
 }
 
 /** Starts the web server built in `folder` with the Dockerfile's settings, and waits until it is ready. */
-export async function startBenchServer(env: Record<string, string>, folder = root): Promise<RunningServer> {
-  const port = await freePort()
-  return spawnAndWaitUntilReady(port, '/health/ready', () =>
+export async function startBenchServer(env: Record<string, string>, folder = root): Promise<BenchServerProcess> {
+  const port = await reserveFreePort()
+  return spawnServerUntilReady(port, '/health/ready', () =>
     spawn(process.execPath, [...NODE_FLAGS, 'dist/cli.js', 'serve'], {
       cwd: folder,
       env: { ...process.env, ...MALLOC_ENV, ...NO_WRITE_LIMIT, ...env, PORT: String(port), HOST: '127.0.0.1' },
@@ -49,11 +52,11 @@ export async function startBenchServer(env: Record<string, string>, folder = roo
  * Spawns a server and polls it until it is ready. Throws if it exits or is not ready within a minute.
  * @param path a URL path that returns 200 once the server is ready
  */
-export async function spawnAndWaitUntilReady(
+export async function spawnServerUntilReady(
   port: number,
   path: string,
   spawnServer: () => ChildProcess
-): Promise<RunningServer> {
+): Promise<BenchServerProcess> {
   const url = `http://127.0.0.1:${port}`
   const startedAt = performance.now()
   const child = spawnServer()
@@ -82,7 +85,7 @@ export async function spawnAndWaitUntilReady(
   }
 }
 
-export async function runCli(args: string[], env: Record<string, string>, folder = root): Promise<void> {
+export async function runCliForBench(args: string[], env: Record<string, string>, folder = root): Promise<void> {
   const child = spawn(process.execPath, ['dist/cli.js', ...args], {
     cwd: folder,
     env: { ...process.env, ...env },

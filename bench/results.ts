@@ -2,14 +2,14 @@
 
 const rows: { label: string; measured: string; target: string; isMet: boolean }[] = []
 
-export function reportResult(label: string, measured: string, target: string, isMet: boolean): void {
+export function recordBenchResult(label: string, measured: string, target: string, isMet: boolean): void {
   rows.push({ label, measured, target, isMet })
   console.error(`${isMet ? 'holds' : 'MISSED'}: ${label}: ${measured} (target: ${target})`)
 }
 
-export const areAllTargetsMet = (): boolean => rows.every(row => row.isMet)
+export const areAllBenchTargetsMet = (): boolean => rows.every(row => row.isMet)
 
-export function printResults(): void {
+export function printBenchResults(): void {
   console.log('| benchmark | measured | target |\n|---|---|---|')
   for (const { label, measured, target, isMet } of rows)
     console.log(`| ${label} | ${measured}${isMet ? '' : ' **missed**'} | ${target} |`)
@@ -21,4 +21,5 @@ export const quantile = (values: readonly number[], fraction: number): number =>
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5)
 
-export const formatNumber = (n: number): string => n.toLocaleString('en', { maximumFractionDigits: n < 10 ? 2 : 0 })
+export const formatBenchNumber = (n: number): string =>
+  n.toLocaleString('en', { maximumFractionDigits: n < 10 ? 2 : 0 })

@@ -7,26 +7,26 @@ import { brotliDecompressSync } from 'node:zlib'
 import argon2 from 'argon2'
 import autocannon from 'autocannon'
 // @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
-import { startServers } from '../scripts/servers.mjs'
+import { startTestDependencies } from '../scripts/servers.mjs'
 import { PASSWORD_HASH_CONCURRENCY } from '../src/config/config.ts'
-import { getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
+import { getCpuMsBetween, readThreadCpuTimes, waitUntilProcessIdle } from './cpu.ts'
 import { createBenchDatabase } from './database.ts'
 import {
-  BENCH_EMAIL,
+  BENCH_ACCOUNT_EMAIL,
+  BENCH_LOGIN_EMAIL_ADDRESSES,
   BENCH_PASSWORD,
-  CONCURRENT_LOGIN_EMAILS,
-  PHONE_BENCH_EMAIL,
-  seedMariadbAccounts,
-  seedPostgresItems
+  PHONE_BENCH_ACCOUNT_EMAIL,
+  seedMariadbBenchAccounts,
+  seedPostgresBenchItems
 } from './fill.ts'
 import { startFlaskBaseline } from './flask-baseline.ts'
-import { measureImports } from './imports.ts'
-import { measurePhone } from './phone.ts'
-import { type RunningServer, startBenchServer } from './processes.ts'
-import { areAllTargetsMet, formatNumber, median, printResults, reportResult } from './results.ts'
-import { openMariadb } from './scale-fill.ts'
-import { measureSharedLists } from './shared-lists.ts'
-import { BenchClient } from './visitor.ts'
+import { benchmarkFileImports } from './imports.ts'
+import { benchmarkPhonePageLoads } from './phone.ts'
+import { type BenchServerProcess, startBenchServer } from './processes.ts'
+import { areAllBenchTargetsMet, formatBenchNumber, median, printBenchResults, recordBenchResult } from './results.ts'
+import { openMariadbSeeder } from './scale-fill.ts'
+import { benchmarkSharedLists } from './shared-lists.ts'
+import { BenchHttpClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 4)
@@ -39,27 +39,27 @@ const BENCHMARKS = ['list', 'together', 'imports', 'login', 'memory', 'visit', '
 const args = process.argv.slice(2)
 // These benchmarks only run on their own, because they fill databases for minutes.
 if (args[0] === 'scale') {
-  const { measureScale } = await import('./scale.ts')
-  await measureScale(args.slice(1))
+  const { runScaleBenchmarks } = await import('./scale.ts')
+  await runScaleBenchmarks(args.slice(1))
   process.exit()
 }
 if (args[0] === 'lists') {
-  const { measureLists } = await import('./lists.ts')
-  await measureLists(args.slice(1))
-  printResults()
-  process.exit(areAllTargetsMet() ? 0 : 1)
+  const { runListBenchmarks } = await import('./lists.ts')
+  await runListBenchmarks(args.slice(1))
+  printBenchResults()
+  process.exit(areAllBenchTargetsMet() ? 0 : 1)
 }
 if (args[0] === 'inputs') {
-  const { measureInputs } = await import('./inputs.ts')
-  await measureInputs()
-  printResults()
-  process.exit(areAllTargetsMet() ? 0 : 1)
+  const { benchmarkWorstCaseInputs } = await import('./inputs.ts')
+  await benchmarkWorstCaseInputs()
+  printBenchResults()
+  process.exit(areAllBenchTargetsMet() ? 0 : 1)
 }
 if (args[0] === 'before') {
-  const { compareWithOlderBuild } = await import('./compare-builds.ts')
-  await compareWithOlderBuild(args.slice(1))
-  printResults()
-  process.exit(areAllTargetsMet() ? 0 : 1)
+  const { benchmarkAgainstOlderBuild } = await import('./compare-builds.ts')
+  await benchmarkAgainstOlderBuild(args.slice(1))
+  printBenchResults()
+  process.exit(areAllBenchTargetsMet() ? 0 : 1)
 }
 for (const name of args) {
   if (!BENCHMARKS.some(benchmark => benchmark === name))
@@ -80,8 +80,8 @@ async function runLoad(options: autocannon.Options): Promise<LoadResult> {
 }
 
 async function main() {
-  const servers = await startServers({ wanted: ['mariadb', 'postgres', 'chromium'] })
-  const running: RunningServer[] = []
+  const servers = await startTestDependencies({ wanted: ['mariadb', 'postgres', 'chromium'] })
+  const running: BenchServerProcess[] = []
   const cleanups: (() => Promise<unknown>)[] = []
   try {
     const { url: mariadb, drop } = await createBenchDatabase(servers.env.CARRINHO_TEST_MARIADB, 'bench')
@@ -92,18 +92,18 @@ async function main() {
       running.push(app)
       return app
     }
-    await seedMariadbAccounts(mariadb)
+    await seedMariadbBenchAccounts(mariadb)
 
     const app = await serve(mariadb)
-    reportResult(
+    recordBenchResult(
       'start to ready, schema in place',
-      `${formatNumber(app.readyMs)} ms`,
+      `${formatBenchNumber(app.readyMs)} ms`,
       'at most 800 ms',
       app.readyMs <= 800
     )
 
-    const visitor = new BenchClient(app.url)
-    await visitor.logIn(BENCH_EMAIL, BENCH_PASSWORD)
+    const visitor = new BenchHttpClient(app.url)
+    await visitor.logIn(BENCH_ACCOUNT_EMAIL, BENCH_PASSWORD)
     if (isSelected('list')) {
       const baseline = await startFlaskBaseline(mariadb)
       try {
@@ -112,26 +112,26 @@ async function main() {
         await baseline?.stop()
       }
     }
-    if (isSelected('together')) await measureSharedLists(app, await serve(mariadb))
-    if (isSelected('imports')) await measureImports(() => serve(mariadb))
+    if (isSelected('together')) await benchmarkSharedLists(app, await serve(mariadb))
+    if (isSelected('imports')) await benchmarkFileImports(() => serve(mariadb))
     if (isSelected('login')) await measureLogin(app, visitor)
     if (isSelected('memory')) reportMemory(app, 'MariaDB')
     if (isSelected('visit')) await measureFirstVisit(app, visitor)
     if (isSelected('phone')) {
-      const phone = new BenchClient(app.url)
-      await phone.logIn(PHONE_BENCH_EMAIL, BENCH_PASSWORD)
-      await measurePhone(phone, servers.env.CARRINHO_TEST_CHROMIUM)
+      const phone = new BenchHttpClient(app.url)
+      await phone.logIn(PHONE_BENCH_ACCOUNT_EMAIL, BENCH_PASSWORD)
+      await benchmarkPhonePageLoads(phone, servers.env.CARRINHO_TEST_CHROMIUM)
     }
     if (isSelected('others')) await measureWithOtherAccounts(app, visitor, mariadb)
     if (isSelected('postgres')) {
       const postgres = await createBenchDatabase(servers.env.CARRINHO_TEST_POSTGRES, 'bench')
       cleanups.push(postgres.drop)
       const app = await serve(postgres.url)
-      const visitor = new BenchClient(app.url)
-      await visitor.signUp('Ana Martins', BENCH_EMAIL, BENCH_PASSWORD)
-      await seedPostgresItems(postgres.url)
+      const visitor = new BenchHttpClient(app.url)
+      await visitor.signUp('Ana Martins', BENCH_ACCOUNT_EMAIL, BENCH_PASSWORD)
+      await seedPostgresBenchItems(postgres.url)
       const [ms = 0] = await measurePageCpuMs({ visitor, pids: [app.pid] })
-      reportResult(`${LIST_PAGE_LABEL}, on PostgreSQL`, `${formatNumber(ms)} ms`, 'no target', true)
+      recordBenchResult(`${LIST_PAGE_LABEL}, on PostgreSQL`, `${formatBenchNumber(ms)} ms`, 'no target', true)
       reportMemory(app, 'PostgreSQL')
     }
   } finally {
@@ -139,20 +139,25 @@ async function main() {
     for (const cleanup of cleanups) await cleanup()
     await servers.stop()
   }
-  printResults()
-  process.exitCode = areAllTargetsMet() ? 0 : 1
+  printBenchResults()
+  process.exitCode = areAllBenchTargetsMet() ? 0 : 1
 }
 
-function reportMemory(app: RunningServer, engine: string): void {
+function reportMemory(app: BenchServerProcess, engine: string): void {
   const mb = app.residentMb()
-  reportResult(`resident memory after this load, ${engine}`, `${formatNumber(mb)} MB`, 'at most 150 MB', mb <= 150)
+  recordBenchResult(
+    `resident memory after this load, ${engine}`,
+    `${formatBenchNumber(mb)} MB`,
+    'at most 150 MB',
+    mb <= 150
+  )
 }
 
 /**
  * The client that requests the list page, and the processes whose CPU time (including their children's) is measured.
  */
 interface PageTarget {
-  visitor: BenchClient
+  visitor: BenchHttpClient
   pids: number[]
 }
 
@@ -173,7 +178,7 @@ async function measurePageCpuMs(...targets: PageTarget[]): Promise<number[]> {
 }
 
 async function measureRoundCpuMs({ visitor, pids }: PageTarget): Promise<number> {
-  const before = pids.map(takeCpuSnapshot)
+  const before = pids.map(readThreadCpuTimes)
   const result = await autocannon({
     url: `${visitor.url}/carrinho/`,
     headers: { cookie: visitor.cookie },
@@ -181,7 +186,7 @@ async function measureRoundCpuMs({ visitor, pids }: PageTarget): Promise<number>
     amount: PAGES
   })
   if (result['2xx'] !== PAGES) throw new Error('some page requests failed')
-  const used = pids.map((pid, index) => getCpuMsBetween(before[index] ?? new Map(), takeCpuSnapshot(pid)))
+  const used = pids.map((pid, index) => getCpuMsBetween(before[index] ?? new Map(), readThreadCpuTimes(pid)))
   return used.reduce((sum, ms) => sum + ms, 0) / PAGES
 }
 
@@ -190,50 +195,53 @@ async function measureRoundCpuMs({ visitor, pids }: PageTarget): Promise<number>
  * @param baseline the lab guide's Flask application on the same database, if it can run here
  */
 async function measureList(
-  app: RunningServer,
-  visitor: BenchClient,
-  baseline: RunningServer | undefined
+  app: BenchServerProcess,
+  visitor: BenchHttpClient,
+  baseline: BenchServerProcess | undefined
 ): Promise<void> {
   const appTarget = { visitor, pids: [app.pid] }
   if (!baseline) {
     const [ms = 0] = await measurePageCpuMs(appTarget)
-    return reportResult(LIST_PAGE_LABEL, `${formatNumber(ms)} ms`, 'no target', true)
+    return recordBenchResult(LIST_PAGE_LABEL, `${formatBenchNumber(ms)} ms`, 'no target', true)
   }
-  const baselineVisitor = new BenchClient(baseline.url)
-  await baselineVisitor.logIn(BENCH_EMAIL, BENCH_PASSWORD)
+  const baselineVisitor = new BenchHttpClient(baseline.url)
+  await baselineVisitor.logIn(BENCH_ACCOUNT_EMAIL, BENCH_PASSWORD)
   const [ms = 0, baselineMs = 0] = await measurePageCpuMs(appTarget, { visitor: baselineVisitor, pids: [baseline.pid] })
-  reportResult(
+  recordBenchResult(
     LIST_PAGE_LABEL,
-    `${formatNumber(ms)} ms; the guide's Flask application ${formatNumber(baselineMs)} ms: ${formatNumber(ms / baselineMs)}`,
+    `${formatBenchNumber(ms)} ms; the guide's Flask application ${formatBenchNumber(baselineMs)} ms: ${formatBenchNumber(ms / baselineMs)}`,
     "at most a quarter of the guide's Flask application",
     ms <= baselineMs / 4
   )
 }
 
 /** Measures whether the list page costs the web server and the database more when other accounts have many items. */
-async function measureWithOtherAccounts(app: RunningServer, visitor: BenchClient, url: string): Promise<void> {
-  const db = await openMariadb(url)
+async function measureWithOtherAccounts(app: BenchServerProcess, visitor: BenchHttpClient, url: string): Promise<void> {
+  const db = await openMariadbSeeder(url)
   const pid = await db.findPid()
   const pids = [app.pid, ...(pid === undefined ? [] : [pid])]
   const [before = 0] = await measurePageCpuMs({ visitor, pids })
   await db.addAccounts(1000, OTHER_ACCOUNTS_ITEMS / 20)
   await db.addItems(1000, OTHER_ACCOUNTS_ITEMS / 20, OTHER_ACCOUNTS_ITEMS)
   await db.end()
-  if (pid !== undefined) await waitUntilIdle(pid)
+  if (pid !== undefined) await waitUntilProcessIdle(pid)
   const [after = 0] = await measurePageCpuMs({ visitor, pids })
-  reportResult(
+  recordBenchResult(
     'the same page, database included, with a million items in other accounts: CPU time relative to before',
-    `${formatNumber(after / before)} (${formatNumber(after)} to ${formatNumber(before)} ms)`,
+    `${formatBenchNumber(after / before)} (${formatBenchNumber(after)} to ${formatBenchNumber(before)} ms)`,
     'at most 1.1',
     after / before <= 1.1
   )
 }
 
-async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<void> {
+async function measureLogin(app: BenchServerProcess, signedIn: BenchHttpClient): Promise<void> {
   const hash = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
   // Measure throughput, not latency: sequential logins would include the client's round trips. The clients saturate the
   // server's single hashing lane, and the reference also computes one hash at a time.
-  const clients = CONCURRENT_LOGIN_EMAILS.slice(0, 4).map(email => ({ email, visitor: new BenchClient(app.url) }))
+  const clients = BENCH_LOGIN_EMAIL_ADDRESSES.slice(0, 4).map(email => ({
+    email,
+    visitor: new BenchHttpClient(app.url)
+  }))
   const measureRate = async (work: () => Promise<unknown>, lanes: number) => {
     const end = performance.now() + 1000 * SECONDS
     let count = 0
@@ -258,16 +266,16 @@ async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<
     )
   }
   const cost = median(hashes) / median(logins)
-  reportResult(
+  recordBenchResult(
     'cost of a login relative to one argon2 hash',
-    `${formatNumber(cost)} (${formatNumber(median(logins))} logins to ${formatNumber(median(hashes))} hashes/s)`,
+    `${formatBenchNumber(cost)} (${formatBenchNumber(median(logins))} logins to ${formatBenchNumber(median(hashes))} hashes/s)`,
     'at most 1.15',
     cost <= 1.15
   )
 
   let isRunning = true
-  const loginLoops = CONCURRENT_LOGIN_EMAILS.map(async email => {
-    const loginVisitor = new BenchClient(app.url)
+  const loginLoops = BENCH_LOGIN_EMAIL_ADDRESSES.map(async email => {
+    const loginVisitor = new BenchHttpClient(app.url)
     while (isRunning) {
       await loginVisitor.reset()
       await loginVisitor.timeLogin(email, BENCH_PASSWORD)
@@ -283,10 +291,10 @@ async function measureLogin(app: RunningServer, signedIn: BenchClient): Promise<
   })
   isRunning = false
   await Promise.all(loginLoops)
-  reportResult('other requests while 8 logins run at once: p99', `${p99Ms} ms`, 'under 50 ms', p99Ms < 50)
+  recordBenchResult('other requests while 8 logins run at once: p99', `${p99Ms} ms`, 'under 50 ms', p99Ms < 50)
 }
 
-async function measureFirstVisit(app: RunningServer, visitor: BenchClient): Promise<void> {
+async function measureFirstVisit(app: BenchServerProcess, visitor: BenchHttpClient): Promise<void> {
   const headers = { cookie: visitor.cookie, 'accept-encoding': 'br' }
   const transferred = (path: string) => rawFetch(app.url + path, headers)
   const page = await transferred('/carrinho/')
@@ -296,7 +304,12 @@ async function measureFirstVisit(app: RunningServer, visitor: BenchClient): Prom
   let bytes = page.body.length
   for (const asset of assets) bytes += (await transferred(asset)).body.length
   const kb = bytes / 1024
-  reportResult('first visit of the list, all it loads, brotli', `${formatNumber(kb)} KB`, 'under 36 KB', kb < 36)
+  recordBenchResult(
+    'first visit of the list, all it loads, brotli',
+    `${formatBenchNumber(kb)} KB`,
+    'under 36 KB',
+    kb < 36
+  )
 }
 
 function rawFetch(url: string, headers: Record<string, string>): Promise<{ body: Buffer; encoding: string }> {

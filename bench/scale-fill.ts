@@ -7,13 +7,13 @@ import { getParentPid, getProcessName } from './cpu.ts'
 import { BENCH_PASSWORD } from './fill.ts'
 
 /**
- * Items are inserted five per account at a time, so that the accounts' rows are interleaved as real visits would leave
- * them.
+ * The number of items inserted for one account at a time, so that the accounts' rows are interleaved as real visits
+ * would leave them.
  */
 const ITEMS_PER_VISIT = 5
 const BATCH_SIZE = 100_000
 
-export interface BenchDatabase {
+export interface BenchDatabaseSeeder {
   run(sql: string): Promise<unknown>
   /** Returns the column `n` of a query's first row. */
   queryNumber(sql: string): Promise<number>
@@ -30,7 +30,7 @@ export interface BenchDatabase {
   end(): Promise<void>
 }
 
-export const getAccountEmail = (account: number) => `p${account}@example.org`
+export const getSeededAccountEmail = (account: number) => `p${account}@example.org`
 const TABLES = ['clientes', 'compras', 'lists', 'changes', 'sessions']
 
 /**
@@ -76,7 +76,7 @@ const sqlite: SqlDialect = {
 async function createSeeders(
   { series, divide, concat, hash, json, key }: SqlDialect,
   run: (sql: string) => Promise<unknown>
-): Promise<Pick<BenchDatabase, 'addAccounts' | 'addItems'>> {
+): Promise<Pick<BenchDatabaseSeeder, 'addAccounts' | 'addItems'>> {
   const password = await argon2.hash(BENCH_PASSWORD, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
   const now = Date.now()
   return {
@@ -114,7 +114,7 @@ async function createSeeders(
   }
 }
 
-export async function openMariadb(url: string): Promise<BenchDatabase> {
+export async function openMariadbSeeder(url: string): Promise<BenchDatabaseSeeder> {
   const db = await mysql.createConnection(url)
   const run = (sql: string) => db.query(sql)
   return {
@@ -142,7 +142,7 @@ export async function openMariadb(url: string): Promise<BenchDatabase> {
   }
 }
 
-export async function openPostgres(url: string): Promise<BenchDatabase> {
+export async function openPostgresSeeder(url: string): Promise<BenchDatabaseSeeder> {
   const db = new pg.Client({ connectionString: url })
   await db.connect()
   const run = (sql: string) => db.query(sql)
@@ -171,7 +171,7 @@ export async function openPostgres(url: string): Promise<BenchDatabase> {
  * Opens a web server's SQLite database for seeding.
  * @param folder the server's DATA_DIR, already migrated
  */
-export async function openSqlite(folder: string): Promise<BenchDatabase> {
+export async function openSqliteSeeder(folder: string): Promise<BenchDatabaseSeeder> {
   const db = new DatabaseSync(`${folder}/carrinho.db`, { timeout: 60_000 })
   const run = async (sql: string) => db.exec(sql)
   return {

@@ -5,80 +5,83 @@
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type HttpResponse, SimulatedBrowser } from '../lab/workload/browser.ts'
-import { getForm } from '../lab/workload/forms.ts'
-import { FIRST_LIST_PATH, ListPage, type WriteRequest } from '../lab/workload/list-page.ts'
+import { SimulatedBrowser, type SimulatedBrowserResponse } from '../lab/workload/browser.ts'
+import { getHtmlFormByAction } from '../lab/workload/forms.ts'
+import { FIRST_LIST_URL_PATH, type PreparedWorkloadWrite, ScrapedListPage } from '../lab/workload/list-page.ts'
 // @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
-import { startServers } from '../scripts/servers.mjs'
-import { getCpuMsBetween, takeCpuSnapshot, waitUntilIdle } from './cpu.ts'
+import { startTestDependencies } from '../scripts/servers.mjs'
+import { getCpuMsBetween, readThreadCpuTimes, waitUntilProcessIdle } from './cpu.ts'
 import { createBenchDatabase } from './database.ts'
 import { BENCH_PASSWORD } from './fill.ts'
-import { type RunningServer, startBenchServer } from './processes.ts'
+import { type BenchServerProcess, startBenchServer } from './processes.ts'
 import { median } from './results.ts'
-import { type BenchDatabase, getAccountEmail, openMariadb, openPostgres } from './scale-fill.ts'
+import { type BenchDatabaseSeeder, getSeededAccountEmail, openMariadbSeeder, openPostgresSeeder } from './scale-fill.ts'
 import {
-  type Cost,
-  type EngineResult,
-  formatSizingTable,
-  ITEMS_PER_LIST,
-  ITEMS_PER_WEEK,
-  type Operation,
-  type RowSizes
+  ASSUMED_ITEMS_PER_WEEK,
+  BENCH_ITEMS_PER_LIST,
+  type BenchOperationName,
+  type DatabaseSizingResult,
+  type DiskBytesPerRow,
+  formatServerSizingTable,
+  type OperationCpuCost
 } from './scale-model.ts'
-import { openLiveUpdateStreams, STREAM_COUNT } from './streams.ts'
-import { ITEM_NAMES } from './visitor.ts'
+import { BENCH_EVENT_STREAM_COUNT, openBenchEventStreams } from './streams.ts'
+import { BENCH_ITEM_NAMES } from './visitor.ts'
 
 const ACCOUNTS = Number(process.env.SCALE_ACCOUNTS ?? 50_000)
 const ITEMS = Number(process.env.SCALE_ITEMS ?? 1_000_000)
-const STREAMS = Number(process.env.SCALE_STREAMS ?? STREAM_COUNT)
+const STREAMS = Number(process.env.SCALE_STREAMS ?? BENCH_EVENT_STREAM_COUNT)
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 3)
 const WARM_UP_ROUNDS = 2
 
-/** The accounts that send requests. The others only hold a stream open, or fill the database. */
+/** The number of accounts that send requests. The others only hold a stream open, or fill the database. */
 const SHOPPERS = 32
 const SIGNED_IN_ACCOUNTS = Math.max(SHOPPERS, STREAMS)
 const CONCURRENCY = 8
 const READS_PER_SHOPPER = 25
 const LOGINS_PER_ROUND = 4
-/** The streams' heartbeat interval, so that every sample includes one heartbeat per stream. */
+/**
+ * The length of one sample of idle streams. It equals their heartbeat interval, so that every sample includes one
+ * heartbeat per stream.
+ */
 const IDLE_SAMPLE_MS = 3000
 
 const ENGINES = [
-  { key: 'mariadb', name: 'MariaDB', urlVariable: 'CARRINHO_TEST_MARIADB', open: openMariadb },
-  { key: 'postgres', name: 'PostgreSQL', urlVariable: 'CARRINHO_TEST_POSTGRES', open: openPostgres }
+  { key: 'mariadb', name: 'MariaDB', urlVariable: 'CARRINHO_TEST_MARIADB', open: openMariadbSeeder },
+  { key: 'postgres', name: 'PostgreSQL', urlVariable: 'CARRINHO_TEST_POSTGRES', open: openPostgresSeeder }
 ]
 
 interface Deployment {
-  app: RunningServer
+  app: BenchServerProcess
   /** The id of the database's main process; undefined if it runs on another machine. */
   databasePid: number | undefined
 }
 
-type Sample = Partial<Record<Operation, Cost>>
+type Sample = Partial<Record<BenchOperationName, OperationCpuCost>>
 
 /**
  * Runs the scale benchmarks.
  * @param engineKeys `mariadb`, `postgres`; empty for both
  */
-export async function measureScale(engineKeys: string[]): Promise<void> {
+export async function runScaleBenchmarks(engineKeys: string[]): Promise<void> {
   const engines = ENGINES.filter(({ key }) => engineKeys.length === 0 || engineKeys.includes(key))
   if (engines.length === 0) throw new Error(`unknown engine ${engineKeys.join(', ')}: expected mariadb or postgres`)
-  const servers = await startServers({ wanted: engines.map(({ key }) => key) })
-  const results: EngineResult[] = []
+  const servers = await startTestDependencies({ wanted: engines.map(({ key }) => key) })
+  const results: DatabaseSizingResult[] = []
   try {
     for (const { name, urlVariable, open } of engines)
       results.push(await measureEngine(name, servers.env[urlVariable], open))
   } finally {
     await servers.stop()
   }
-  console.log(formatSizingTable(results, { accounts: ACCOUNTS, items: ITEMS, streams: STREAMS }))
+  console.log(formatServerSizingTable(results, { accounts: ACCOUNTS, items: ITEMS, streams: STREAMS }))
 }
 
 async function measureEngine(
   engine: string,
   serverUrl: string,
-  open: (url: string) => Promise<BenchDatabase>
-): Promise<EngineResult> {
+  open: (url: string) => Promise<BenchDatabaseSeeder>
+): Promise<DatabaseSizingResult> {
   const startedAt = performance.now()
   const logProgress = (step: string) =>
     console.error(`${engine}: ${step} after ${Math.round((performance.now() - startedAt) / 1000)} s`)
@@ -89,7 +92,7 @@ async function measureEngine(
     cleanups.unshift(() => db.end())
     const seededSizes = await fillDatabase(db)
     const databasePid = await db.findPid()
-    await waitUntilIdle(databasePid)
+    await waitUntilProcessIdle(databasePid)
     logProgress('filled')
 
     const app = await startBenchServer({
@@ -112,7 +115,7 @@ async function measureEngine(
     }
     logProgress('requests measured')
     // The database's flushing and vacuuming after the writes would outweigh the cost of idle streams.
-    await waitUntilIdle(databasePid)
+    await waitUntilProcessIdle(databasePid)
     for (let round = 0; round < ROUNDS; round++)
       samples.push(await measureStreams(deployment, browsers.slice(0, STREAMS)))
     logProgress('streams measured')
@@ -124,9 +127,9 @@ async function measureEngine(
 }
 
 /** Seeds the accounts that sign in and then all others, and returns the disk space that each row of the latter took. */
-async function fillDatabase(db: BenchDatabase): Promise<RowSizes> {
+async function fillDatabase(db: BenchDatabaseSeeder): Promise<DiskBytesPerRow> {
   await db.addAccounts(1, SIGNED_IN_ACCOUNTS)
-  await db.addItems(1, SHOPPERS, SHOPPERS * ITEMS_PER_LIST)
+  await db.addItems(1, SHOPPERS, SHOPPERS * BENCH_ITEMS_PER_LIST)
   const before = await db.getTableSizes()
   await db.addAccounts(SIGNED_IN_ACCOUNTS + 1, ACCOUNTS)
   await db.addItems(SIGNED_IN_ACCOUNTS + 1, ACCOUNTS, ITEMS)
@@ -140,17 +143,19 @@ async function fillDatabase(db: BenchDatabase): Promise<RowSizes> {
 }
 
 /** Returns by how many bytes the average change that the server wrote is larger than a seeded one. */
-async function measureExtraDetailBytes(db: BenchDatabase): Promise<number> {
+async function measureExtraDetailBytes(db: BenchDatabaseSeeder): Promise<number> {
   const getAverage = (condition: string) =>
     db.queryNumber(`select avg(octet_length(detail)) as n from changes where list_id <= ${SHOPPERS} and ${condition}`)
-  return (await getAverage(`version > ${ITEMS_PER_LIST}`)) - (await getAverage(`version <= ${ITEMS_PER_LIST}`))
+  return (
+    (await getAverage(`version > ${BENCH_ITEMS_PER_LIST}`)) - (await getAverage(`version <= ${BENCH_ITEMS_PER_LIST}`))
+  )
 }
 
-async function logIn(app: RunningServer, accountId: number): Promise<SimulatedBrowser> {
+async function logIn(app: BenchServerProcess, accountId: number): Promise<SimulatedBrowser> {
   const browser = new SimulatedBrowser(app.url)
-  const form = getForm((await browser.get('/login')).body, '/login')
+  const form = getHtmlFormByAction((await browser.get('/login')).body, '/login')
   const response = await browser.post(
-    form.buildSubmission({ email: getAccountEmail(accountId), password: BENCH_PASSWORD })
+    form.buildSubmission({ email: getSeededAccountEmail(accountId), password: BENCH_PASSWORD })
   )
   if (response.status !== 303) throw new Error(`login returned ${response.status}`)
   return browser
@@ -159,10 +164,12 @@ async function logIn(app: RunningServer, accountId: number): Promise<SimulatedBr
 /** Takes every shopper through one week: add items, tick them, clear them. The lists end as they began. */
 async function measureRequests(deployment: Deployment, shoppers: SimulatedBrowser[]): Promise<Sample> {
   /** Prepares each shopper's requests from their current page, outside the measurement, and measures sending them. */
-  const measure = async (prepare: (page: ListPage) => (Pick<WriteRequest, 'send'> | undefined)[]): Promise<Cost> => {
+  const measure = async (
+    prepare: (page: ScrapedListPage) => (Pick<PreparedWorkloadWrite, 'send'> | undefined)[]
+  ): Promise<OperationCpuCost> => {
     const queue: { browser: SimulatedBrowser; requests: ReturnType<typeof prepare> }[] = []
     for (const browser of shoppers) {
-      const page = new ListPage(assertSuccess(await browser.get(FIRST_LIST_PATH)).body, true)
+      const page = new ScrapedListPage(assertSuccess(await browser.get(FIRST_LIST_URL_PATH)).body, true)
       queue.push({ browser, requests: prepare(page) })
     }
     const count = queue.flatMap(({ requests }) => requests).length
@@ -185,9 +192,9 @@ async function measureRequests(deployment: Deployment, shoppers: SimulatedBrowse
       Array(READS_PER_SHOPPER).fill({ send: (browser: SimulatedBrowser) => browser.get(path, options) })
     )
   }
-  const names = ITEM_NAMES.slice(0, ITEMS_PER_WEEK)
+  const names = BENCH_ITEM_NAMES.slice(0, ASSUMED_ITEMS_PER_WEEK)
   return {
-    page: await measureReads(FIRST_LIST_PATH, 'text/html'),
+    page: await measureReads(FIRST_LIST_URL_PATH, 'text/html'),
     add: await measure(page =>
       names.map(name => page.add({ name, quantity: 2, unit: '', shop: 'Mercado' }, true, randomUUID()))
     ),
@@ -212,7 +219,7 @@ async function measureStreams(deployment: Deployment, browsers: SimulatedBrowser
   const cookies = browsers.map(({ cookie }) => cookie)
   let closeStreams = () => {}
   const streamOpen = await measureCost(deployment, browsers.length, async () => {
-    closeStreams = await openLiveUpdateStreams(deployment.app.url, cookies)
+    closeStreams = await openBenchEventStreams(deployment.app.url, cookies)
     // The first events follow the next poll, within a second.
     await sleep(1100)
   })
@@ -232,11 +239,11 @@ async function measureCost(
   { app, databasePid }: Deployment,
   count: number,
   action: () => Promise<unknown>
-): Promise<Cost> {
+): Promise<OperationCpuCost> {
   const startMeter = (pid: number | undefined) => {
     if (pid === undefined) return () => Number.NaN
-    const before = takeCpuSnapshot(pid)
-    return () => getCpuMsBetween(before, takeCpuSnapshot(pid)) / count
+    const before = readThreadCpuTimes(pid)
+    return () => getCpuMsBetween(before, readThreadCpuTimes(pid)) / count
   }
   const [readWebMs, readDatabaseMs] = [startMeter(app.pid), startMeter(databasePid)]
   await action()
@@ -244,20 +251,20 @@ async function measureCost(
 }
 
 /** Waits, for at most 10 s, for the jobs that follow a write: updating suggestions and the order of shops. */
-async function waitForBackgroundJobs(app: RunningServer): Promise<void> {
+async function waitForBackgroundJobs(app: BenchServerProcess): Promise<void> {
   for (let attempt = 0; attempt < 100; attempt++) {
-    const before = takeCpuSnapshot(app.pid)
+    const before = readThreadCpuTimes(app.pid)
     await sleep(100)
-    if (getCpuMsBetween(before, takeCpuSnapshot(app.pid)) < 2) return
+    if (getCpuMsBetween(before, readThreadCpuTimes(app.pid)) < 2) return
   }
 }
 
-function assertSuccess(response: HttpResponse): HttpResponse {
+function assertSuccess(response: SimulatedBrowserResponse): SimulatedBrowserResponse {
   if (response.status >= 300) throw new Error(`a request returned ${response.status}: ${response.body.slice(0, 200)}`)
   return response
 }
 
-function getMedianCost(samples: Sample[], operation: Operation): Cost {
+function getMedianCost(samples: Sample[], operation: BenchOperationName): OperationCpuCost {
   const costs = samples.flatMap(sample => sample[operation] ?? [])
   return { webMs: median(costs.map(cost => cost.webMs)), databaseMs: median(costs.map(cost => cost.databaseMs)) }
 }

@@ -2,13 +2,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import autocannon from 'autocannon'
 import { SimulatedBrowser } from '../lab/workload/browser.ts'
-import { getForm } from '../lab/workload/forms.ts'
-import { FIRST_LIST_PATH, ListPage } from '../lab/workload/list-page.ts'
-import { signUpThroughForm } from '../lab/workload/sign-up.ts'
-import { getCpuMsBetween, takeCpuSnapshot } from './cpu.ts'
-import type { RunningServer } from './processes.ts'
-import { formatNumber, median, reportResult } from './results.ts'
-import { openLiveUpdateStreams, STREAM_COUNT } from './streams.ts'
+import { getHtmlFormByAction } from '../lab/workload/forms.ts'
+import { FIRST_LIST_URL_PATH, ScrapedListPage } from '../lab/workload/list-page.ts'
+import { signUpSimulatedBrowser } from '../lab/workload/sign-up.ts'
+import { getCpuMsBetween, readThreadCpuTimes } from './cpu.ts'
+import type { BenchServerProcess } from './processes.ts'
+import { formatBenchNumber, median, recordBenchResult } from './results.ts'
+import { BENCH_EVENT_STREAM_COUNT, openBenchEventStreams } from './streams.ts'
 
 const MEMBER_COUNT = 10
 const ITEMS = 20
@@ -21,7 +21,7 @@ async function signUpUser(site: string): Promise<SimulatedBrowser> {
   accounts += 1
   const browser = new SimulatedBrowser(site)
   const email = `pessoa${accounts}@example.org`
-  await signUpThroughForm(browser, { name: `Pessoa ${accounts}`, email, password: 'uma palavra-passe longa' })
+  await signUpSimulatedBrowser(browser, { name: `Pessoa ${accounts}`, email, password: 'uma palavra-passe longa' })
   return browser
 }
 
@@ -29,7 +29,7 @@ async function signUpUser(site: string): Promise<SimulatedBrowser> {
 async function signUpUserWithList(site: string): Promise<SimulatedBrowser> {
   const owner = await signUpUser(site)
   for (let n = 0; n < ITEMS; n += 1) {
-    const page = new ListPage((await owner.get(FIRST_LIST_PATH)).body, true)
+    const page = new ScrapedListPage((await owner.get(FIRST_LIST_URL_PATH)).body, true)
     await page.add({ name: `Produto ${n}`, quantity: 1 + n, unit: '', shop: 'Mercado' }, false)?.send(owner)
   }
   return owner
@@ -37,10 +37,10 @@ async function signUpUserWithList(site: string): Promise<SimulatedBrowser> {
 
 async function addMember(owner: SimulatedBrowser, site: string): Promise<{ member: SimulatedBrowser; path: string }> {
   const action = '/carrinho/partilhar'
-  const response = await owner.post(getForm((await owner.get(action)).body, action).buildSubmission({}))
+  const response = await owner.post(getHtmlFormByAction((await owner.get(action)).body, action).buildSubmission({}))
   const link = /\/convite\/[\w-]+/.exec(response.body)?.[0] ?? ''
   const member = await signUpUser(site)
-  const { headers } = await member.post(getForm((await member.get(link)).body, link).buildSubmission())
+  const { headers } = await member.post(getHtmlFormByAction((await member.get(link)).body, link).buildSubmission())
   return { member, path: String(headers.location) }
 }
 
@@ -48,29 +48,29 @@ async function addMember(owner: SimulatedBrowser, site: string): Promise<{ membe
 async function tickHalf(members: readonly { member: SimulatedBrowser; path: string }[]): Promise<void> {
   for (let n = 0; n < ITEMS / 2; n += 1) {
     const { member, path } = members[n % members.length] as (typeof members)[number]
-    const page = new ListPage((await member.get(path)).body, true)
+    const page = new ScrapedListPage((await member.get(path)).body, true)
     const row = page.rows.find(({ done }) => !done)
     if (row) await page.tick(row, true)?.send(member)
   }
 }
 
-async function comparePages(app: RunningServer): Promise<void> {
+async function comparePages(app: BenchServerProcess): Promise<void> {
   const [soleOwner, owner] = [await signUpUserWithList(app.url), await signUpUserWithList(app.url)]
   const members = []
   while (members.length < MEMBER_COUNT - 1) members.push(await addMember(owner, app.url))
-  await tickHalf([{ member: soleOwner, path: FIRST_LIST_PATH }])
+  await tickHalf([{ member: soleOwner, path: FIRST_LIST_URL_PATH }])
   await tickHalf(members)
   const measurePageCpuMs = async (browser: SimulatedBrowser) => {
-    const before = takeCpuSnapshot(app.pid)
+    const before = readThreadCpuTimes(app.pid)
     const headers = { cookie: browser.cookie }
     const { non2xx, errors } = await autocannon({
-      url: app.url + FIRST_LIST_PATH,
+      url: app.url + FIRST_LIST_URL_PATH,
       headers,
       connections: 8,
       amount: PAGES
     })
     if (non2xx + errors > 0) throw new Error('some page requests failed')
-    return getCpuMsBetween(before, takeCpuSnapshot(app.pid)) / PAGES
+    return getCpuMsBetween(before, readThreadCpuTimes(app.pid)) / PAGES
   }
   await measurePageCpuMs(soleOwner)
   const ratios: number[] = []
@@ -79,33 +79,38 @@ async function comparePages(app: RunningServer): Promise<void> {
     ratios.push((await measurePageCpuMs(owner)) / singleUserCost)
   }
   const ratio = median(ratios)
-  reportResult(
+  recordBenchResult(
     `the page of a list that ${MEMBER_COUNT} members use, relative to a list of one user`,
-    formatNumber(ratio),
+    formatBenchNumber(ratio),
     'at most 1.1',
     ratio <= 1.1
   )
 }
 
-async function measureStreams(app: RunningServer): Promise<void> {
+async function measureStreams(app: BenchServerProcess): Promise<void> {
   const users: SimulatedBrowser[] = []
-  while (users.length < STREAM_COUNT) users.push(await signUpUser(app.url))
+  while (users.length < BENCH_EVENT_STREAM_COUNT) users.push(await signUpUser(app.url))
   await sleep(IDLE_MS)
   const before = app.residentMb()
-  const close = await openLiveUpdateStreams(
+  const close = await openBenchEventStreams(
     app.url,
     users.map(({ cookie }) => cookie)
   )
   await sleep(5_000)
-  const snapshot = takeCpuSnapshot(app.pid)
+  const snapshot = readThreadCpuTimes(app.pid)
   await sleep(IDLE_MS)
-  const cpuShare = getCpuMsBetween(snapshot, takeCpuSnapshot(app.pid)) / IDLE_MS
+  const cpuShare = getCpuMsBetween(snapshot, readThreadCpuTimes(app.pid)) / IDLE_MS
   const mb = app.residentMb() - before
   close()
-  reportResult(`${STREAM_COUNT} open streams: additional memory`, `${formatNumber(mb)} MB`, 'at most 40 MB', mb <= 40)
-  reportResult(
-    `${STREAM_COUNT} open streams while idle: share of one CPU`,
-    `${formatNumber(100 * cpuShare)} %`,
+  recordBenchResult(
+    `${BENCH_EVENT_STREAM_COUNT} open streams: additional memory`,
+    `${formatBenchNumber(mb)} MB`,
+    'at most 40 MB',
+    mb <= 40
+  )
+  recordBenchResult(
+    `${BENCH_EVENT_STREAM_COUNT} open streams while idle: share of one CPU`,
+    `${formatBenchNumber(100 * cpuShare)} %`,
     'under 2 %',
     cpuShare < 0.02
   )
@@ -115,7 +120,7 @@ async function measureStreams(app: RunningServer): Promise<void> {
  * Reports the page cost of a shared list and the cost of idle streams.
  * @param idleApp a server that has handled no requests yet, so that its resource use can be attributed to the streams
  */
-export async function measureSharedLists(app: RunningServer, idleApp: RunningServer): Promise<void> {
+export async function benchmarkSharedLists(app: BenchServerProcess, idleApp: BenchServerProcess): Promise<void> {
   await comparePages(app)
   await measureStreams(idleApp)
 }

@@ -1,13 +1,13 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 
-export const STREAM_COUNT = 500
+export const BENCH_EVENT_STREAM_COUNT = 500
 
 /**
  * Opens one live update stream per cookie, as a page does. The returned function closes them all. It throws if a stream
  * ended early, because the measurement would then cover fewer streams than it reports.
  */
-export async function openLiveUpdateStreams(site: string, cookies: readonly string[]): Promise<() => void> {
+export async function openBenchEventStreams(site: string, cookies: readonly string[]): Promise<() => void> {
   const streams: IncomingMessage[] = []
   for (const cookie of cookies) {
     const request = get(`${site}/eventos`, { headers: { cookie, accept: 'text/event-stream' }, agent: false })

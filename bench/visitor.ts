@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto'
-import { type PageForm, parseListPageForms } from '../lab/workload/forms.ts'
+import { type ScrapedHtmlForm, scrapeListPageForms } from '../lab/workload/forms.ts'
 
 /**
  * The items that a user adds in rotation. Repeated names are merged into the existing item, so that no list grows long.
  */
-export const ITEM_NAMES = [
+export const BENCH_ITEM_NAMES = [
   'Leite',
   'Pão',
   'Ovos',
@@ -36,11 +36,11 @@ export const ITEM_NAMES = [
 ]
 
 /** An HTTP client that holds a signed-in user's cookies and CSRF token, for a load generator to send. */
-export class BenchClient {
+export class BenchHttpClient {
   readonly url: string
   readonly #cookies = new Map<string, string>()
   csrfToken = ''
-  #addForm: PageForm | undefined
+  #addForm: ScrapedHtmlForm | undefined
   #addedCount = 0
 
   constructor(url: string) {
@@ -69,7 +69,7 @@ export class BenchClient {
     const response = await this.#fetch(path)
     const html = await response.text()
     this.csrfToken = /name="csrf_token"[^>]* value="([^"]+)"/.exec(html)?.[1] ?? this.csrfToken
-    this.#addForm = parseListPageForms(html, true).find(({ id }) => id === 'add') ?? this.#addForm
+    this.#addForm = scrapeListPageForms(html, true).find(({ id }) => id === 'add') ?? this.#addForm
     return html
   }
 
@@ -97,7 +97,7 @@ export class BenchClient {
 
   /** Returns the fields that add the next item in the rotation. */
   buildNextAddForm(): Record<string, string> {
-    return this.buildAddForm(ITEM_NAMES[this.#addedCount++ % ITEM_NAMES.length] ?? '', 2, 'Mercado')
+    return this.buildAddForm(BENCH_ITEM_NAMES[this.#addedCount++ % BENCH_ITEM_NAMES.length] ?? '', 2, 'Mercado')
   }
 
   async add(name: string, quantity: number, shop: string): Promise<void> {

@@ -1,13 +1,13 @@
 import { relative } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { FAULT_NAMES, parseFault } from './faults/index.ts'
-import { publishMarkdownReport, regenerateReport, writeOverviewPage } from './report/files.ts'
-import { listenForInterrupt } from './runner/interrupt.ts'
-import { Lab, ROOT_DIR } from './runner/lab.ts'
-import { isHost } from './runner/network.ts'
-import { getHttpsInstructions, getPublishedEndpoints } from './runner/published.ts'
+import { createFaultByName, FAULT_NAMES } from './faults/index.ts'
+import { regenerateScenarioReport, writeLabMarkdownReport, writeLabOverviewPage } from './report/files.ts'
+import { listenForInterruptSignal } from './runner/interrupt.ts'
+import { LabCluster, REPO_ROOT_DIR } from './runner/lab.ts'
+import { isLabHostName } from './runner/network.ts'
+import { getLabCertTrustInstructions, getPublishedLabEndpoints } from './runner/published.ts'
 import { runScenario } from './runner/run.ts'
-import { getScenario, scenarios } from './scenarios/index.ts'
+import { getLabScenario, LAB_SCENARIOS } from './scenarios/index.ts'
 
 const USAGE = `npm run lab -- COMMAND
 
@@ -50,8 +50,8 @@ function takeFlag(args: string[], name: string): boolean {
 }
 
 /**
- * A broken guarantee has its own exit code, so that a caller that retries failures on a busy machine does not retry
- * this one.
+ * The exit code for each outcome of a run. A broken guarantee has its own, so that a caller that retries failures on a
+ * busy machine does not retry this one.
  */
 const EXIT_CODES = { passed: 0, failed: 1, 'promise broken': 3 } as const
 
@@ -61,16 +61,19 @@ async function runBreakCommand(args: string[]): Promise<void> {
   const seconds = Number(takeOption(args, '--for') ?? 10)
   const scenarioName = takeOption(args, '--in')
   const lab = scenarioName
-    ? new Lab(getScenario(scenarioName).number)
-    : await Lab.findRunning(scenarios.map(({ number }) => number))
+    ? new LabCluster(getLabScenario(scenarioName).number)
+    : await LabCluster.findRunning(LAB_SCENARIOS.map(({ number }) => number))
   if (!lab) throw new Error('no lab is up: `npm run lab -- up 04` starts one')
   if (!(seconds >= 0 && seconds <= 600)) throw new Error('--for: expects seconds, at most 600')
   const [kind = '', ...hosts] = args
-  const fault = parseFault(kind, hosts)
-  const absent = hosts.filter(host => isHost(host) && !lab.hosts.includes(host))
+  const fault = createFaultByName(kind, hosts)
+  const absent = hosts.filter(host => isLabHostName(host) && !lab.hosts.includes(host))
   if (absent.length > 0) throw new Error(`scenario ${lab.scenario} has no ${absent.join(', ')}`)
   console.log(`${fault.name}, for ${seconds} s (Ctrl-C heals at once)`)
-  const interrupt = listenForInterrupt({ first: 'healing', second: 'not healed: run `down` and `up` to reset the lab' })
+  const interrupt = listenForInterruptSignal({
+    first: 'healing',
+    second: 'not healed: run `down` and `up` to reset the lab'
+  })
   try {
     await fault.inject(lab)
     await sleep(seconds * 1000, undefined, { signal: interrupt.signal }).catch(() => undefined)
@@ -84,8 +87,8 @@ async function runBreakCommand(args: string[]): Promise<void> {
   console.log('healed')
 }
 
-async function runUpCommand(lab: Lab): Promise<number> {
-  const interrupt = listenForInterrupt({ first: 'taking down what was started', second: 'exiting immediately' })
+async function runUpCommand(lab: LabCluster): Promise<number> {
+  const interrupt = listenForInterruptSignal({ first: 'taking down what was started', second: 'exiting immediately' })
   try {
     await lab.up(print, interrupt.signal)
   } catch (error) {
@@ -96,10 +99,10 @@ async function runUpCommand(lab: Lab): Promise<number> {
     return 130
   }
   if (!lab.hosts.includes('door')) return 0
-  const { site, statistics } = getPublishedEndpoints()
+  const { site, statistics } = getPublishedLabEndpoints()
   print(`the site: ${site}`)
   if (lab.hosts.includes('haproxy01')) print(`statistics: ${statistics} (haproxy, haproxy)`)
-  if (lab.hasHttps) for (const line of getHttpsInstructions(lab.scenario)) print(line)
+  if (lab.hasHttps) for (const line of getLabCertTrustInstructions(lab.scenario)) print(line)
   return 0
 }
 
@@ -117,24 +120,24 @@ async function main([command = '', ...args]: string[]): Promise<number> {
   }
   switch (command) {
     case 'list':
-      for (const { number, title, source } of scenarios) console.log(`${number}  ${title}\n    ${source}`)
+      for (const { number, title, source } of LAB_SCENARIOS) console.log(`${number}  ${title}\n    ${source}`)
       return 0
     case 'up':
-      return runUpCommand(new Lab(getScenario(args[0]).number))
+      return runUpCommand(new LabCluster(getLabScenario(args[0]).number))
     case 'run':
-      return EXIT_CODES[await runScenario(getScenario(args[0]), keep, settings)]
+      return EXIT_CODES[await runScenario(getLabScenario(args[0]), keep, settings)]
     case 'down':
-      await new Lab('04').down(withData)
+      await new LabCluster('04').down(withData)
       return 0
     case 'report':
       print(
         relative(
-          ROOT_DIR,
+          REPO_ROOT_DIR,
           folder
-            ? publishMarkdownReport(folder)
+            ? writeLabMarkdownReport(folder)
             : args[0]
-              ? regenerateReport(getScenario(args[0]).number)
-              : writeOverviewPage()
+              ? regenerateScenarioReport(getLabScenario(args[0]).number)
+              : writeLabOverviewPage()
         )
       )
       return 0

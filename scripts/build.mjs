@@ -122,12 +122,12 @@ function publish(stagingDir) {
 }
 
 async function build() {
-  const { bundle, bundlePrograms } = await import('./bundle.mjs')
+  const { bundleBrowserAssets, bundleServerCode } = await import('./bundle.mjs')
   const stagingDir = join(dist, `.next-${process.pid}`)
   try {
-    await bundlePrograms(root, stagingDir)
+    await bundleServerCode(root, stagingDir)
     chmodSync(join(stagingDir, 'cli.js'), 0o755)
-    await bundle(root, join(stagingDir, 'static'))
+    await bundleBrowserAssets(root, join(stagingDir, 'static'))
     publish(stagingDir)
   } finally {
     rmSync(stagingDir, { recursive: true, force: true })

@@ -70,7 +70,7 @@ const ENTRY_POINTS = [
  * Bundles the server code in src/ and its dependencies into `toDir`. Resolving and reading a thousand separate files
  * would make start-up 50% slower.
  */
-export const bundlePrograms = (root, toDir) =>
+export const bundleServerCode = (root, toDir) =>
   build({
     absWorkingDir: root,
     entryPoints: ENTRY_POINTS.map(name => `src/${name}.ts`),
@@ -91,11 +91,11 @@ export const bundlePrograms = (root, toDir) =>
   })
 
 /**
- * Empties `toDir` and builds the browser assets into it: one bundle per script directly in web/, and each file in
- * static/. Each gets a content hash in its name, and compressed copies. `manifest.json` maps plain names to hashed
- * names.
+ * Empties `toDir` and builds the browser assets into it: one bundle per script in web/entries/, the service worker, and
+ * each file in static/. Each gets a content hash in its name, and compressed copies. `manifest.json` maps plain names
+ * to hashed names.
  */
-export async function bundle(root, toDir) {
+export async function bundleBrowserAssets(root, toDir) {
   await rm(toDir, { recursive: true, force: true })
   const sources = [...(await listFiles(join(root, 'web/entries'))), join(root, 'web/service-worker.ts')]
   const scripts = sources.map(file => ({ in: file, out: getAssetName(file) }))

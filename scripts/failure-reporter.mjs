@@ -8,7 +8,7 @@ import { stripVTControlCharacters } from 'node:util'
 setMaxListeners(20)
 
 const MAX_REASON_LENGTH = 300
-/** These only repeat a failure that is reported for a subtest or for a hook. */
+/** The failure types that only repeat a failure that is reported for a subtest or for a hook. */
 const FOLLOW_UP_FAILURES = ['subtestsFailed', 'cancelledByParent']
 
 /**

@@ -40,7 +40,7 @@ function readOsRelease() {
 }
 
 /** Returns those of the missing servers that apt-get can install on this machine. */
-export function filterInstallable(missing) {
+export function filterAptInstallableServers(missing) {
   const release = readOsRelease()
   if (process.getuid?.() !== 0 || !/^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(release)) return []
   // Ubuntu has Chromium only as a snap, which does not run in most places tests run.
@@ -71,8 +71,11 @@ function withoutServiceStarts(work) {
   }
 }
 
-/** Installs the servers that `filterInstallable` returned. A failure is reported and leaves the server missing. */
-export function install(names) {
+/**
+ * Installs the servers that `filterAptInstallableServers` returned. A failure is reported and leaves the server
+ * missing.
+ */
+export function installServersWithApt(names) {
   const packageNames = names.flatMap(name => packages[name].split(' '))
   console.error(`Installing with apt-get, for the tests: ${packageNames.join(', ')}`)
   const options = ['install', '--yes', '--no-install-recommends', '-o', 'Dpkg::Options::=--force-confdef']

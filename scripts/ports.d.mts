@@ -1,1 +1,1 @@
-export function freePort(): Promise<number>
+export function reserveFreePort(): Promise<number>

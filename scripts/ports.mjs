@@ -2,11 +2,15 @@
 
 import { createServer } from 'node:net'
 
-/** The range lies below the ephemeral ports that systems use for outgoing connections. */
+/**
+ * The first port of the range that tests use. The range lies below the ephemeral ports that systems use for outgoing
+ * connections.
+ */
 const FIRST_PORT = 20_000
 const LAST_PORT = 32_000
 /**
- * A process reserves a block by listening on its first port. The system releases that port however the process ends.
+ * The number of ports in a block. A process reserves a block by listening on its first port. The system releases that
+ * port however the process ends.
  */
 const BLOCK_SIZE = 100
 
@@ -50,7 +54,7 @@ async function findFreePort() {
 }
 
 /** Returns an unused port on 127.0.0.1, which no other test process receives while this process is running. */
-export function freePort() {
+export function reserveFreePort() {
   queue = queue.then(findFreePort)
   return queue
 }

@@ -11,8 +11,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import sharp from 'sharp'
-import { freePort } from './ports.mjs'
-import { startServers } from './servers.mjs'
+import { reserveFreePort } from './ports.mjs'
+import { startTestDependencies } from './servers.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const docs = join(root, 'docs')
@@ -217,7 +217,7 @@ async function captureAll(url: string, balancer: string, second: ChildProcess): 
 }
 
 // This starts nothing: for Chromium and HAProxy it only looks up the paths.
-const programs = await startServers({ wanted: ['chromium', 'haproxy'], installs: false })
+const programs = await startTestDependencies({ wanted: ['chromium', 'haproxy'], installs: false })
 await programs.stop()
 for (const { name, reason } of programs.missing) throw new Error(`${name}: ${reason}`)
 
@@ -268,7 +268,7 @@ ${ports.map((port, index) => `  server web0${index + 1} 127.0.0.1:${port}`).join
   return spawn(programs.env.CARRINHO_TEST_HAPROXY, ['-db', '-q', '-f', file], { stdio: 'ignore' })
 }
 
-const [port, secondPort, balancerPort] = [await freePort(), await freePort(), await freePort()]
+const [port, secondPort, balancerPort] = [await reserveFreePort(), await reserveFreePort(), await reserveFreePort()]
 const server = startServer('web01', port)
 const second = startServer('web02', secondPort)
 const balancer = startBalancer(balancerPort, [port, secondPort])

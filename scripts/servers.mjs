@@ -19,10 +19,10 @@ import {
 } from 'node:fs'
 import { freemem, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { filterInstallable, install } from './install.mjs'
-import { freePort } from './ports.mjs'
+import { filterAptInstallableServers, installServersWithApt } from './install.mjs'
+import { reserveFreePort } from './ports.mjs'
 
-export const ALL_SERVERS = ['mariadb', 'postgres', 'haproxy', 'nginx', 'apache', 'caddy', 'chromium', 'tools']
+export const TEST_DEPENDENCY_NAMES = ['mariadb', 'postgres', 'haproxy', 'nginx', 'apache', 'caddy', 'chromium', 'tools']
 
 const ENV_VARIABLES = {
   mariadb: 'CARRINHO_TEST_MARIADB',
@@ -213,7 +213,7 @@ async function startMariadb(folder, { server, installer }, password, options = [
       .map(line => `${line};\n`)
       .join('')
   )
-  const port = await freePort()
+  const port = await reserveFreePort()
   const child = spawnServer(
     server,
     [
@@ -258,7 +258,7 @@ async function startPostgres(folder, { initdb, server }, password, options = [])
     ...owner,
     cwd: folder
   })
-  const port = await freePort()
+  const port = await reserveFreePort()
   const settings = ['max_connections=200', 'unix_socket_directories=', 'listen_addresses=127.0.0.1']
   const args = ['-D', data, '-p', String(port), ...settings.flatMap(pair => ['-c', pair]), ...options]
   const child = spawnServer(server, args, { ...owner, cwd: folder, logFile })
@@ -353,7 +353,7 @@ const startNatively = {
  * Starts an extra server for one test, with its data in `folder`. Returns undefined if the server is not installed.
  * `options` are additional command-line arguments.
  */
-export async function startDedicatedServer(
+export async function startDedicatedTestDatabase(
   name,
   folder,
   { options = [], password = randomBytes(12).toString('hex') } = {}
@@ -373,7 +373,7 @@ async function startServer(name, base, mayDownload) {
   throw new Error(startInDocker[name] ? 'not installed, and Docker is unavailable' : 'not installed')
 }
 
-/** Enough space for the data of a full test run, with a margin. */
+/** The free memory needed to store the databases in memory: enough for the data of a full test run, with a margin. */
 const MIN_MEMORY_BYTES = 4 * 1024 ** 3
 
 const SHARED_MEMORY_DIR = '/dev/shm'
@@ -404,9 +404,9 @@ const getConfiguredServer = name => process.env[ENV_VARIABLES[name]]
  * Installs the wanted servers that are missing, where apt-get can.
  * @param {string[]} wanted
  */
-export function installMissing(wanted) {
-  const names = filterInstallable(wanted.filter(name => !getConfiguredServer(name) && !binaryFinders[name]()))
-  if (names.length > 0) install(names)
+export function installMissingTestServers(wanted) {
+  const names = filterAptInstallableServers(wanted.filter(name => !getConfiguredServer(name) && !binaryFinders[name]()))
+  if (names.length > 0) installServersWithApt(names)
 }
 
 /**
@@ -417,13 +417,17 @@ export function installMissing(wanted) {
  * In the result, `memory` is that folder if there is one, `missing` lists the unavailable servers with a reason, and
  * `stop` stops every server and deletes its files.
  */
-export async function startServers({ wanted = ALL_SERVERS, inMemory = false, installs = true } = {}) {
+export async function startTestDependencies({
+  wanted = TEST_DEPENDENCY_NAMES,
+  inMemory = false,
+  installs = true
+} = {}) {
   const env = {}
   const started = []
   const missing = []
   const base = createReadableFolder(join(tmpdir(), 'carrinho-test-'))
   const memory = inMemory ? createMemoryFolder() : undefined
-  if (installs) installMissing(wanted)
+  if (installs) installMissingTestServers(wanted)
   await Promise.all(
     wanted.map(async name => {
       if (getConfiguredServer(name)) {

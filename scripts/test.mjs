@@ -13,7 +13,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:
 import { availableParallelism, constants, tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { ALL_SERVERS, installMissing, startServers } from './servers.mjs'
+import { installMissingTestServers, startTestDependencies, TEST_DEPENDENCY_NAMES } from './servers.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const cliArgs = process.argv.slice(2)
@@ -26,12 +26,15 @@ const isOnlyServers = options.includes('--servers')
 const isQuick = isFast || !(isAll || isOnlyServers || paths.length > 0)
 /** Folders that only `test:all` runs. Slow tests belong in one of them. */
 const SLOW_FOLDERS = ['test/browser', 'test/cluster', 'test/limits', 'test/release']
-/** The exception to SLOW_FOLDERS, so that every run opens the pages in a browser. */
+/** The one browser test that runs despite SLOW_FOLDERS, so that every run opens the pages in a browser. */
 const BROWSER_SMOKE_TEST = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']
 const mustHaveAll = isAll && Boolean(process.env.CI)
 
-/** A process that runs for a second or two ends before V8's optimising compiler pays off. */
+/**
+ * The Node.js flags for a quick run. A process that runs for a second or two ends before V8's optimising compiler pays
+ * off.
+ */
 const QUICK_NODE_FLAGS = ['--no-opt']
 
 /** The file from which .ci/stages.sh takes the failures for its summary. */
@@ -63,7 +66,10 @@ const selectTestFiles = searchPaths =>
     .map(path => relative(root, path))
     .filter(path => !isQuick || !isSlowFile(path))
 
-/** Files in one folder share a process, because loading their common modules takes longer than most files' tests. */
+/**
+ * The number of test files from one folder that share a process, because loading their common modules takes longer than
+ * most files' tests.
+ */
 const FILES_PER_PROCESS = 8
 
 /** Groups the test files by folder, and writes one temporary entry file per group that imports its files. */
@@ -84,8 +90,8 @@ function groupTestFiles(files) {
 }
 
 /**
- * A second signal within this time is a duplicate: npm forwards the signal that the terminal already sent to the whole
- * process group.
+ * The time within which a second signal counts as a duplicate: npm forwards the signal that the terminal already sent
+ * to the whole process group.
  */
 const DUPLICATE_SIGNAL_MS = 1000
 
@@ -137,7 +143,7 @@ function reportMissing(missing) {
 
 async function main() {
   if (options.includes('--install')) {
-    installMissing(ALL_SERVERS)
+    installMissingTestServers(TEST_DEPENDENCY_NAMES)
     return 0
   }
   const files = selectTestFiles(paths.length > 0 ? paths : [join(root, 'test')])
@@ -153,8 +159,8 @@ async function main() {
     if (built.status !== 0) return built.status ?? 1
   }
   const startedAt = Date.now()
-  const wanted = isFast ? [] : isQuick ? QUICK_SERVERS : ALL_SERVERS
-  const { env, missing, memory, stop } = await startServers({ wanted, inMemory: true, installs: isAll })
+  const wanted = isFast ? [] : isQuick ? QUICK_SERVERS : TEST_DEPENDENCY_NAMES
+  const { env, missing, memory, stop } = await startTestDependencies({ wanted, inMemory: true, installs: isAll })
   try {
     console.error(`The servers are up after ${((Date.now() - startedAt) / 1000).toFixed(1)} s`)
     reportMissing(missing)

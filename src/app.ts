@@ -5,29 +5,34 @@ import { isApiUrl, registerApi, sendProblem } from './http/api/plugin.ts'
 import { lazySerializerController } from './http/api/validation.ts'
 import { registerCsrf } from './http/auth/csrf.ts'
 import { registerDeviceCookie } from './http/auth/device-cookie.ts'
-import { registerLastListCookie } from './http/auth/list-access.ts'
+import { registerLastViewedListCookie } from './http/auth/list-access.ts'
 import { requireLogin } from './http/auth/require-login.ts'
 import { registerSessions } from './http/auth/session.ts'
 import { createLogThrottle } from './http/logging/log-throttle.ts'
-import { type Metrics, registerMetrics } from './http/logging/metrics.ts'
-import { MAX_BODY_BYTES, registerBodyParsers } from './http/request/body-parser.ts'
+import { type PrometheusMetrics, registerMetrics } from './http/logging/metrics.ts'
+import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body-parser.ts'
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
 import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
-import { registerHistoryQueue } from './http/request/history-concurrency.ts'
-import { registerWriteLimit } from './http/request/write-limit.ts'
-import { type AssetNames, readAssetNames, registerStaticAssets } from './http/response/assets.ts'
-import { createFailureLogger, registerErrorPages, sendPlainError } from './http/response/error-handler.ts'
+import { registerHistoryReadLimit } from './http/request/history-concurrency.ts'
+import { registerWriteRateLimit } from './http/request/write-limit.ts'
+import { type AssetManifest, readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
+import { createRequestErrorLogger, registerErrorPages, sendPlainError } from './http/response/error-handler.ts'
 import { registerInterimResponses } from './http/response/interim-responses.ts'
 import { registerFlashMessages } from './http/response/respond.ts'
 import { SECURITY_HEADERS } from './http/response/security-headers.ts'
-import { handleSocketError } from './http/response/socket-errors.ts'
+import { handleClientSocketError } from './http/response/socket-errors.ts'
 import { registerViews } from './http/response/views.ts'
-import { registerApiRoutes, registerAuthenticatedRoutes, registerPublicRoutes, registerStatusRoutes } from './routes.ts'
+import {
+  registerApiRoutes,
+  registerAuthenticatedPageRoutes,
+  registerHealthAndWhoamiRoutes,
+  registerPublicPageRoutes
+} from './routes.ts'
 import { createServices, type ServiceDeps, type Services } from './services.ts'
 import { badRequestError, databaseUnavailableError } from './shared/errors.ts'
 
 interface AppDeps extends ServiceDeps {
-  metrics: Metrics
+  metrics: PrometheusMetrics
   logger: FastifyServerOptions['logger']
 }
 
@@ -36,12 +41,12 @@ const MAX_HEADER_BYTES = 32 * 1024
 /** Builds the Fastify application with all its plugins and routes. It does not listen yet. */
 export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   const app = createFastify(deps)
-  const assetNames = readAssetNames()
+  const assetNames = readAssetManifest()
   registerRequestPlugins(app, deps)
   const services = await createServices(app, deps)
 
   // Health, metrics, assets and the API are registered outside the session scope: no session, cookies or pages.
-  registerStatusRoutes(app, services)
+  registerHealthAndWhoamiRoutes(app, services)
   registerMetrics(app, deps)
   await registerStaticAssets(app, assetNames)
   const getOpenApiDocument = await registerApi(app, {
@@ -51,12 +56,12 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
 
   await app.register(async pageScope => {
     await registerPagePlugins(pageScope, services, assetNames)
-    await registerPublicRoutes(pageScope, { ...services, getOpenApiDocument })
+    await registerPublicPageRoutes(pageScope, { ...services, getOpenApiDocument })
     await pageScope.register(async authenticatedScope => {
       requireLogin(authenticatedScope)
-      registerWriteLimit(authenticatedScope, services.countWrite)
-      registerLastListCookie(authenticatedScope)
-      await registerAuthenticatedRoutes(authenticatedScope, services)
+      registerWriteRateLimit(authenticatedScope, services.countWrite)
+      registerLastViewedListCookie(authenticatedScope)
+      await registerAuthenticatedPageRoutes(authenticatedScope, services)
     })
   })
   return app
@@ -69,7 +74,7 @@ function createFastify({ config, serverState, logger }: AppDeps): FastifyInstanc
     logController: new LogController({ disableRequestLogging: true }), // context.ts logs one line per request
     trustProxy: config.trustProxy.length > 0 ? config.trustProxy : false,
     genReqId: createRequestIdGenerator(config.trustProxy),
-    bodyLimit: MAX_BODY_BYTES,
+    bodyLimit: MAX_REQUEST_BODY_BYTES,
     schemaController: lazySerializerController,
     // No limit: after a power cut everything on a machine starts at once, and a slow start is no reason to exit.
     pluginTimeout: 0,
@@ -82,7 +87,7 @@ function createFastify({ config, serverState, logger }: AppDeps): FastifyInstanc
       // Browsers send the cookies of every application on a host, whatever its port.
       maxHeaderSize: MAX_HEADER_BYTES
     },
-    clientErrorHandler: (error, socket) => handleSocketError(error, socket, socketErrorDeps),
+    clientErrorHandler: (error, socket) => handleClientSocketError(error, socket, socketErrorDeps),
     // Users who type a URL, and clients that build one, cannot know which of our paths end with a slash.
     routerOptions: { ignoreTrailingSlash: true },
     // While closing, requests on open connections are still served.
@@ -107,9 +112,9 @@ function registerRequestPlugins(app: FastifyInstance, { config, serverState, sto
   const { logThrottled } = app
   registerForwardedHeaders(app, { config })
   registerRequestContext(app, { config, serverState, store, logThrottled })
-  registerHistoryQueue(app)
+  registerHistoryReadLimit(app)
   registerInterimResponses(app, { config, serverState })
-  const logFailure = createFailureLogger(logThrottled)
+  const logFailure = createRequestErrorLogger(logThrottled)
   app.setErrorHandler(async (thrown, request, reply) => {
     const error = logFailure(thrown, request)
     return reply.status(error.statusCode).headers(error.headers).send({ error: error.code, requestId: request.id })
@@ -120,7 +125,7 @@ function registerRequestPlugins(app: FastifyInstance, { config, serverState, sto
 async function registerPagePlugins(
   pageScope: FastifyInstance,
   { config, serverState, store, logThrottled }: Services,
-  assetNames: AssetNames
+  assetNames: AssetManifest
 ): Promise<void> {
   // Request decompression is off: browsers do not need it, and it would allow decompression bombs.
   await pageScope.register(compress, { threshold: 1024, encodings: ['br', 'gzip'], globalDecompression: false })

@@ -38,12 +38,12 @@ program
   .command('migrate')
   .description('migrate the database schema, adopting the tables of the lab guide if present')
   .option('--after-restore', 'also skip the ids and versions that were issued after the restored backup')
-  .action(async (options: { afterRestore?: boolean }) => (await loadCommands()).migrateSchema(options))
+  .action(async (options: { afterRestore?: boolean }) => (await loadCommands()).handleMigrateCommand(options))
 
 program
   .command('backup <file>')
   .description('copy the embedded database to a new file; safe while it is in use')
-  .action(async (file: string) => (await loadCommands()).backUpDatabase(file))
+  .action(async (file: string) => (await loadCommands()).handleBackupCommand(file))
 
 const user = program.command('user').description('manage accounts')
 
@@ -53,7 +53,7 @@ user
   .requiredOption('--name <name>', "the account's name")
   .option('--password-stdin', 'read the password from standard input')
   .action(async (email: string, options: { name: string; passwordStdin?: boolean }) =>
-    (await loadCommands()).createUserAccount(email, options.name, await readPassword(options.passwordStdin))
+    (await loadCommands()).handleCreateUserCommand(email, options.name, await readPassword(options.passwordStdin))
   )
 
 user
@@ -61,13 +61,13 @@ user
   .description("set an account's password and end its sessions")
   .option('--password-stdin', 'read the password from standard input')
   .action(async (email: string, options: { passwordStdin?: boolean }) =>
-    (await loadCommands()).setUserPassword(email, await readPassword(options.passwordStdin))
+    (await loadCommands()).handleSetPasswordCommand(email, await readPassword(options.passwordStdin))
   )
 
 user
   .command('reset-link <email>')
   .description('print a single-use password reset link, valid for an hour')
-  .action(async (email: string) => (await loadCommands()).printResetLink(email))
+  .action(async (email: string) => (await loadCommands()).printPasswordResetLink(email))
 
 const token = program.command('token').description('manage personal API tokens')
 
@@ -78,27 +78,27 @@ token
   .option('--name <name>', 'token name', 'carrinho token add')
   .option('--days <days>', 'days until it expires (0: never)', '0')
   .action(async (email: string, options: { scope: string; name: string; days: string }) =>
-    (await loadCommands()).createApiToken(email, options)
+    (await loadCommands()).handleCreateTokenCommand(email, options)
   )
 
 token
   .command('revoke <email>')
   .description('revoke all tokens of an account')
-  .action(async (email: string) => (await loadCommands()).revokeApiTokens(email))
+  .action(async (email: string) => (await loadCommands()).handleRevokeTokensCommand(email))
 
 program
   .command('healthcheck')
   .description('check the local server and exit 0 or 1; for container health checks')
   .option('--ready', 'check readiness instead of liveness')
   .action(async (options: { ready?: boolean }) => {
-    const { checkHealth } = await import('./commands/healthcheck.ts')
-    await checkHealth(`${readLocalServerUrl()}/health/${options.ready ? 'ready' : 'live'}`)
+    const { handleHealthcheckCommand } = await import('./commands/healthcheck.ts')
+    await handleHealthcheckCommand(`${readLocalServerUrl()}/health/${options.ready ? 'ready' : 'live'}`)
   })
 
 program
   .command('status')
   .description('show database and cluster status; exit 1 if the database is unusable')
-  .action(async () => (await loadCommands()).showStatus())
+  .action(async () => (await loadCommands()).printDeploymentStatus())
 
 /** Reads the first line of standard input, or prompts twice on the terminal without echo. */
 async function readPassword(fromStdin = false): Promise<string> {

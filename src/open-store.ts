@@ -1,11 +1,11 @@
 import { createAccountQueries } from './accounts/store.ts'
-import { serverQueries } from './cluster/queries.ts'
+import { webServerQueries } from './cluster/queries.ts'
 import type { Config } from './config/config.ts'
-import { createListQueries } from './lists/store.ts'
-import { mailQueries } from './mail/queries.ts'
+import { createListDomainQueries } from './lists/store.ts'
+import { mailQueueQueries } from './mail/queries.ts'
 import { createDatabase, openDialect } from './store/database.ts'
-import type { Dialect } from './store/dialect.ts'
-import type { StoreEvents } from './store/events.ts'
+import type { DatabaseDialect } from './store/dialect.ts'
+import type { StoreEventListener } from './store/events.ts'
 
 /** The database with the queries of every layer. A lower layer declares the part that it needs, such as `ListStore`. */
 export type Store = ReturnType<typeof createStore>
@@ -14,20 +14,20 @@ export type Store = ReturnType<typeof createStore>
  * Creates the store for the configured database.
  * @throws ConfigError if the embedded database cannot be opened
  */
-export const openStore = async (config: Config, events: StoreEvents): Promise<Store> =>
+export const openStore = async (config: Config, events: StoreEventListener): Promise<Store> =>
   createStore(await openDialect(config, events), config, events)
 
 /** Creates the store on a dialect that is already open. */
 export function createStore(
-  dialect: Dialect,
+  dialect: DatabaseDialect,
   { limits, historyLimitBytes }: Pick<Config, 'limits' | 'historyLimitBytes'>,
-  events: StoreEvents
+  events: StoreEventListener
 ) {
   return {
     ...createDatabase(dialect, limits, events),
-    ...createListQueries(historyLimitBytes),
+    ...createListDomainQueries(historyLimitBytes),
     ...createAccountQueries(),
-    servers: serverQueries,
-    mails: mailQueries
+    servers: webServerQueries,
+    mails: mailQueueQueries
   }
 }

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { resumeAccountPurges } from './accounts/data/purge.ts'
+import { finishInterruptedAccountPurges } from './accounts/data/purge.ts'
 import { LOGIN_FAILURE_WINDOW_MS } from './accounts/login/throttle.ts'
 import type { FileStore } from './files/files.ts'
-import { HISTORY_USAGE_WINDOW_MS } from './lists/changes/history-limit.ts'
-import { sweepPictures } from './lists/pictures/sweep.ts'
+import { HISTORY_QUOTA_WINDOW_MS } from './lists/changes/history-limit.ts'
+import { sweepUnusedPictures } from './lists/pictures/sweep.ts'
 import type { Store } from './open-store.ts'
-import { deleteExpiredRows, type PrunableTable } from './store/delete-expired.ts'
+import { deleteExpiredRows, type PrunableTableName } from './store/delete-expired.ts'
 
 const PRUNE_INTERVAL_MS = 10 * 60_000
 const BATCH_SIZE = 200
@@ -23,14 +23,14 @@ const SERVER_RETENTION_MS = 60 * 60_000
 
 /** How long an expired link is reported as expired rather than as unknown. */
 const RESET_LINK_RETENTION_MS = 30 * 24 * 60 * 60_000
-/** A mail is overdue for this long only if the site has stopped sending mail. */
+/** How long an overdue mail is kept. A mail is overdue for this long only if the site has stopped sending mail. */
 const MAIL_RETENTION_MS = 2 * 24 * 60 * 60_000
 
 /** Returns, for each table, the time before which its rows are deleted, in milliseconds since 1970. */
-export const getPruneCutoffs = (now: number): Record<PrunableTable, number> => ({
+export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> => ({
   sessions: now,
   changes: now - CHANGE_RETENTION_MS,
-  historyUsage: now - HISTORY_USAGE_WINDOW_MS,
+  historyUsage: now - HISTORY_QUOTA_WINDOW_MS,
   lists: now - CHANGE_RETENTION_MS,
   invitations: now - CHANGE_RETENTION_MS,
   loginFailures: now - LOGIN_FAILURE_WINDOW_MS,
@@ -52,7 +52,7 @@ export async function pruneExpiredData(
   files?: FileStore
 ): Promise<number> {
   let pruned = 0
-  for (const [table, cutoff] of Object.entries(getPruneCutoffs(now)) as [PrunableTable, number][]) {
+  for (const [table, cutoff] of Object.entries(getPruneCutoffs(now)) as [PrunableTableName, number][]) {
     for (let batch = 0; batch < MAX_BATCHES && !signal?.aborted; batch++) {
       const db = store.createJobSession('pruning')
       const { count, hasMore } = await db.withRetry(() => deleteExpiredRows(db, table, cutoff, BATCH_SIZE))
@@ -61,8 +61,8 @@ export async function pruneExpiredData(
       await sleep(BATCH_PAUSE_MS)
     }
   }
-  if (!signal?.aborted) await resumeAccountPurges(store)
-  if (!signal?.aborted && files) pruned += await sweepPictures(store, files, { now })
+  if (!signal?.aborted) await finishInterruptedAccountPurges(store)
+  if (!signal?.aborted && files) pruned += await sweepUnusedPictures(store, files, { now })
   return pruned
 }
 
@@ -70,7 +70,7 @@ export async function pruneExpiredData(
  * Deletes expired data periodically, at random intervals so that servers do not coincide. Returns a function that stops
  * it.
  */
-export function startPruning(
+export function startExpiredDataPruning(
   store: Store,
   files: FileStore,
   onRound: (error: unknown, pruned: number) => void

@@ -1,13 +1,13 @@
 import type { FastifyInstance } from 'fastify'
-import { registerAccountDataRoutes } from './features/account-data/pages.ts'
-import { registerAccountRoutes } from './features/accounts/account-page.ts'
+import { registerAccountExportDeleteRoutes } from './features/account-data/pages.ts'
+import { registerAccountSettingsRoutes } from './features/accounts/account-page.ts'
 import { registerLoginRoutes } from './features/accounts/login-page.ts'
 import { registerLogoutRoutes } from './features/accounts/logout-page.ts'
 import { registerSignupRoutes } from './features/accounts/signup-page.ts'
 import { registerApiDocsRoute } from './features/api-docs/pages.ts'
 import { registerHealthRoutes } from './features/cluster/health.ts'
-import { registerClusterRoute } from './features/cluster/pages.ts'
-import { registerServerInfoRoute, registerWhoamiRoute } from './features/cluster/server-page.ts'
+import { registerClusterDemoPage } from './features/cluster/pages.ts'
+import { registerServerInfoPage, registerWhoamiRoute } from './features/cluster/server-page.ts'
 import { registerHistoryApiRoutes } from './features/history/api.ts'
 import { registerHistoryRoutes } from './features/history/pages.ts'
 import { registerHomeRoutes } from './features/home/pages.ts'
@@ -16,20 +16,20 @@ import { registerAllListsExportRoute, registerListExportRoute } from './features
 import { registerImportRoutes, registerImportUndoRoute } from './features/import-export/import-page.ts'
 import { registerItemApiRoutes } from './features/items/api.ts'
 import { registerBulkItemApiRoutes } from './features/items/api-bulk.ts'
-import { registerListActionRoutes } from './features/items/pages/actions.ts'
+import { registerItemButtonRoutes } from './features/items/pages/actions.ts'
 import { registerEditItemRoutes } from './features/items/pages/edit.ts'
-import { registerGuestRoutes } from './features/items/pages/guest.ts'
-import { registerLegacyNavigationRoutes } from './features/items/pages/legacy-navigation.ts'
-import { registerLegacyRemoveRoute } from './features/items/pages/legacy-remove.ts'
+import { registerGuestLinkRoutes } from './features/items/pages/guest.ts'
+import { registerLegacyLanguageLogoutRoutes } from './features/items/pages/legacy-navigation.ts'
+import { registerLegacyRemoveItemRoute } from './features/items/pages/legacy-remove.ts'
 import { registerListPageRoutes } from './features/items/pages/list.ts'
-import { registerPendingTicksRoute } from './features/items/pages/pending-ticks.ts'
+import { registerPreLoginTicksPage } from './features/items/pages/pending-ticks.ts'
 import { registerListApiRoutes } from './features/lists/api.ts'
 import { registerListOverviewRoutes } from './features/lists/lists-page.ts'
 import { registerMoveItemsRoutes } from './features/lists/move-page.ts'
 import { registerListOptionsRoutes, registerListRestoreRoute } from './features/lists/options-page.ts'
 import { registerPrintRoutes } from './features/lists/print-page.ts'
 import { registerLiveUpdateRoute } from './features/live/stream.ts'
-import { registerOpenIdAccountRoutes } from './features/openid/account-page.ts'
+import { registerOpenIdSettingsRoutes } from './features/openid/account-page.ts'
 import { registerOpenIdLoginRoutes } from './features/openid/login-pages.ts'
 import { registerPasswordResetRoutes } from './features/password-reset/pages.ts'
 import { registerPictureApiRoutes } from './features/pictures/api.ts'
@@ -39,25 +39,25 @@ import { registerSharingApiRoutes } from './features/sharing/api.ts'
 import { registerInvitationRoutes } from './features/sharing/invitation-page.ts'
 import { registerSharingRoutes } from './features/sharing/pages.ts'
 import { registerShopApiRoutes } from './features/shops/api.ts'
-import { registerShopRoutes } from './features/shops/pages.ts'
+import { registerShopSortOrderRoutes } from './features/shops/pages.ts'
 import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
 import { registerSuggestionRoutes } from './features/suggestions/pages.ts'
 import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
-import { registerAccountApiRoute } from './features/tokens/api.ts'
-import { registerTokenRoutes } from './features/tokens/pages.ts'
+import { registerCurrentAccountApiRoute } from './features/tokens/api.ts'
+import { registerApiTokenPages } from './features/tokens/pages.ts'
 import { registerListPageScopes, requireListAccess } from './http/auth/list-access.ts'
-import { registerLanguageRoute } from './http/request/language-choice.ts'
+import { registerSetLanguageRoute } from './http/request/language-choice.ts'
 import type { Services } from './services.ts'
 
 /** Registers the routes for balancers and monitoring, which need no session. */
-export function registerStatusRoutes(scope: FastifyInstance, services: Services): void {
+export function registerHealthAndWhoamiRoutes(scope: FastifyInstance, services: Services): void {
   registerHealthRoutes(scope, services)
   registerWhoamiRoute(scope, services)
 }
 
 /** Registers the routes below `/api/v1`. The scope requires a bearer token. */
 export function registerApiRoutes(scope: FastifyInstance, services: Services): void {
-  registerAccountApiRoute(scope)
+  registerCurrentAccountApiRoute(scope)
   registerItemApiRoutes(scope, services)
   registerBulkItemApiRoutes(scope, services)
   registerPictureApiRoutes(scope, services)
@@ -70,7 +70,7 @@ export function registerApiRoutes(scope: FastifyInstance, services: Services): v
 }
 
 /** Registers the pages that need no login. The scope has sessions and checks CSRF tokens. */
-export async function registerPublicRoutes(
+export async function registerPublicPageRoutes(
   scope: FastifyInstance,
   services: Services & { getOpenApiDocument: () => object }
 ): Promise<void> {
@@ -81,21 +81,21 @@ export async function registerPublicRoutes(
   await registerOpenIdLoginRoutes(scope, services)
   await registerPasswordResetRoutes(scope, services)
   await registerInvitationRoutes(scope, services)
-  await registerGuestRoutes(scope, services)
-  registerLanguageRoute(scope)
+  await registerGuestLinkRoutes(scope, services)
+  registerSetLanguageRoute(scope)
   registerLiveUpdateRoute(scope, services)
   registerApiDocsRoute(scope, services)
-  registerServerInfoRoute(scope, services)
-  if (services.config.clusterPage) registerClusterRoute(scope, services)
+  registerServerInfoPage(scope, services)
+  if (services.config.clusterPage) registerClusterDemoPage(scope, services)
 }
 
 /** Registers the pages of a signed-in user. The scope requires a login. */
-export async function registerAuthenticatedRoutes(scope: FastifyInstance, services: Services): Promise<void> {
+export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, services: Services): Promise<void> {
   await registerListPageScopes(scope, listScope => registerListRoutes(listScope, services))
   // These routes also act on one list, but have paths of their own.
   await scope.register(async listScope => {
     requireListAccess(listScope)
-    registerLegacyRemoveRoute(listScope, services)
+    registerLegacyRemoveItemRoute(listScope, services)
     registerListRestoreRoute(listScope, services)
     registerImportUndoRoute(listScope, services)
   })
@@ -104,20 +104,20 @@ export async function registerAuthenticatedRoutes(scope: FastifyInstance, servic
   registerAllListsExportRoute(scope, services)
   registerPictureExportRoute(scope, services)
   registerSuggestionRoutes(scope, services)
-  registerShopRoutes(scope, services)
-  registerAccountRoutes(scope, services)
-  registerOpenIdAccountRoutes(scope, services)
-  registerTokenRoutes(scope, services)
+  registerShopSortOrderRoutes(scope, services)
+  registerAccountSettingsRoutes(scope, services)
+  registerOpenIdSettingsRoutes(scope, services)
+  registerApiTokenPages(scope, services)
   registerSearchRoute(scope, services)
-  registerAccountDataRoutes(scope, services)
+  registerAccountExportDeleteRoutes(scope, services)
 }
 
 /** Registers the pages of one list. Called for `/carrinho` and for `/listas/:list`, in a scope that checks access. */
 async function registerListRoutes(scope: FastifyInstance, services: Services): Promise<void> {
   registerListPageRoutes(scope, services)
-  registerListActionRoutes(scope, services)
-  registerLegacyNavigationRoutes(scope, services)
-  registerPendingTicksRoute(scope, services)
+  registerItemButtonRoutes(scope, services)
+  registerLegacyLanguageLogoutRoutes(scope, services)
+  registerPreLoginTicksPage(scope, services)
   registerEditItemRoutes(scope, services)
   await registerPictureRoutes(scope, services)
   registerListOptionsRoutes(scope, services)

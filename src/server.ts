@@ -4,27 +4,30 @@ import type { FastifyBaseLogger, FastifyInstance } from 'fastify'
 import pino, { type DestinationStream } from 'pino'
 import { buildApp } from './app.ts'
 import { startDatabaseMonitor } from './cluster/database-monitor.ts'
-import { startPeerRegistry } from './cluster/peers.ts'
+import { startPeerDiscovery } from './cluster/peers.ts'
 import { ServerState } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
 import { loadOrCreateSessionSecret } from './config/session-secret.ts'
 import { openFileStore } from './files/files.ts'
 import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
 import { withStoreLogging } from './http/logging/database-log.ts'
-import { createMetrics } from './http/logging/metrics.ts'
-import { watchPictureFolder } from './lists/pictures/folder-watch.ts'
+import { createPrometheusMetrics } from './http/logging/metrics.ts'
+import { monitorSharedPictureFolder } from './lists/pictures/folder-watch.ts'
 import { openStore, type Store } from './open-store.ts'
-import { startPruning } from './pruning.ts'
+import { startExpiredDataPruning } from './pruning.ts'
 import { ConfigError } from './shared/errors.ts'
-import type { StoreEvents } from './store/events.ts'
+import type { StoreEventListener } from './store/events.ts'
 import { migrate } from './store/migrations/migrate.ts'
 
-/** Requests in flight get this long after the listener has closed. Then the process exits regardless. */
+/** How long requests in flight may take after the listener has closed. Then the process exits regardless. */
 const SHUTDOWN_TIMEOUT_MS = 30_000
 const POOL_CLOSE_TIMEOUT_MS = 2000
-/** A second signal within this time is ignored: a terminal and systemd signal every process of a service, and npm forwards its own. */
+/**
+ * The time within which a second signal is ignored: a terminal and systemd signal every process of a service, and npm
+ * forwards its own.
+ */
 const DUPLICATE_SIGNAL_MS = 1000
-/** While the log cannot be written, this many bytes are buffered. Further lines are dropped. */
+/** The number of bytes that are buffered while the log cannot be written. Further lines are dropped. */
 const MAX_LOG_BUFFER_BYTES = 1 << 20
 
 interface WebServer {
@@ -44,10 +47,10 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     config = { ...config, sessionSecrets: [loadSessionSecret(config.dataDir)] }
   }
   const serverState = new ServerState(config.serverName, config.readyGraceMs)
-  const metrics = createMetrics(config.serverName)
+  const metrics = createPrometheusMetrics(config.serverName)
   let log: FastifyBaseLogger | undefined
   const loggingEvents = withStoreLogging(metrics.events, () => log)
-  const events: StoreEvents = {
+  const events: StoreEventListener = {
     ...loggingEvents,
     storageFull(cause, origin) {
       loggingEvents.storageFull(cause, origin)
@@ -82,7 +85,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
   })
   log = app.log
   if (!config.files) app.log.info('FILES_DIR is not set, pictures are disabled')
-  const folderWatch = await watchPictureFolder({
+  const folderWatch = await monitorSharedPictureFolder({
     store,
     files,
     serverState,
@@ -93,7 +96,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     }
   })
 
-  const peers = startPeerRegistry(store, serverState, createBackgroundFailureLogger(app, 'failed to write heartbeat'))
+  const peers = startPeerDiscovery(store, serverState, createBackgroundFailureLogger(app, 'failed to write heartbeat'))
   const stopMonitor = startDatabaseMonitor(
     store,
     serverState,
@@ -110,7 +113,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
       else app.log.error({ failure, reason }, 'database unreachable')
     }
   )
-  const stopPruning = startPruning(store, files, (error, pruned) => {
+  const stopPruning = startExpiredDataPruning(store, files, (error, pruned) => {
     if (error) app.log.warn({ err: error }, 'pruning failed')
     else if (pruned > 0) app.log.info({ pruned }, 'pruned')
     metrics.pruned.inc(pruned)

@@ -6,15 +6,15 @@ import { createAccountService } from './accounts/service.ts'
 import { createTokenService } from './accounts/tokens/service.ts'
 import type { ServerState } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
-import { createLegacyListJson } from './features/items/presenters/list-json.ts'
+import { createLegacyListJsonPresenter } from './features/items/presenters/list-json.ts'
 import { createOpenIdDeps } from './features/openid/flow.ts'
 import type { FileStore } from './files/files.ts'
 import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
 import { createUploadLimiter } from './http/request/uploads.ts'
-import { createWriteCounter } from './http/request/write-limit.ts'
+import { createWriteRateLimiter } from './http/request/write-limit.ts'
 import { createHistoryService } from './lists/history/service.ts'
 import { createImportService } from './lists/import-export/service.ts'
-import { MAX_IMPORT_SIZE } from './lists/import-export/types.ts'
+import { MAX_IMPORT_BYTES } from './lists/import-export/types.ts'
 import { createItemService } from './lists/items/service.ts'
 import { MAX_UPLOAD_MB } from './lists/pictures/hashes.ts'
 import { createPictureService } from './lists/pictures/service.ts'
@@ -23,7 +23,7 @@ import { createListService } from './lists/service.ts'
 import { createSharingService } from './lists/sharing/service.ts'
 import { createShopService } from './lists/shops/service.ts'
 import { createSuggestionService } from './lists/suggestions/service.ts'
-import { createListWatcher } from './lists/watcher.ts'
+import { createListVersionWatcher } from './lists/watcher.ts'
 import type { Store } from './open-store.ts'
 
 const MEGABYTE = 1024 * 1024
@@ -74,12 +74,12 @@ export async function createServices(app: FastifyInstance, { config, serverState
     pictureService: createPictureService(store, files),
     searchService: createSearchService(store),
     sharingService: createSharingService(store, config.sessionSecrets),
-    watcher: createListWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions')),
-    legacyListJson: createLegacyListJson({ itemService, serverName: serverState.serverName }),
-    countWrite: await createWriteCounter(app, config.writeLimit),
+    watcher: createListVersionWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions')),
+    legacyListJson: createLegacyListJsonPresenter({ itemService, serverName: serverState.serverName }),
+    countWrite: await createWriteRateLimiter(app, config.writeLimit),
     importUploadLimiter: createUploadLimiter({
-      maxFileBytes: MAX_IMPORT_SIZE,
-      maxTotalBytes: 6 * MAX_IMPORT_SIZE,
+      maxFileBytes: MAX_IMPORT_BYTES,
+      maxTotalBytes: 6 * MAX_IMPORT_BYTES,
       maxPerAccount: 2
     }),
     pictureUploadLimiter: createUploadLimiter({

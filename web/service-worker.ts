@@ -1,14 +1,14 @@
 // The service worker. It caches lists with their styles and scripts, and serves them when the site is unavailable. It also
 // sends the outbox when the connection returns, even if no page is open.
 
-import { cacheAsset, findCachedAsset, loadAsset } from './offline/asset-cache.ts'
-import { clearPageCaches, findCachedPage, updatePageCache } from './offline/page-cache.ts'
-import { isPendingEntry } from './outbox/entry.ts'
-import { Outbox } from './outbox/outbox.ts'
-import { isStuckEntry } from './outbox/schedule.ts'
+import { cacheAsset, fetchAssetCacheFirst, findCachedAsset } from './offline/asset-cache.ts'
+import { clearPageCaches, findCachedPage, updateOfflinePageCache } from './offline/page-cache.ts'
+import { isPendingOutboxEntry } from './outbox/entry.ts'
+import { OfflineOutbox } from './outbox/outbox.ts'
+import { isStuckOutboxEntry } from './outbox/schedule.ts'
 import { OutboxStore } from './outbox/storage.ts'
 import { isSessionEndingPath } from './shared/account.ts'
-import { isAppPage, isOutageResponse, readResponse, sleep } from './shared/request.ts'
+import { bufferHttpResponse, isOutageResponse, isOwnAppHtmlResponse, sleep } from './shared/request.ts'
 
 interface ExtendableEvent extends Event {
   waitUntil(done: Promise<unknown>): void
@@ -34,7 +34,7 @@ const ignoreFailure = <T>(operation: Promise<T>): Promise<T | undefined> => oper
 async function fetchPage(event: ExtendableEvent, request: Request): Promise<Response | undefined> {
   const requestedAt = Date.now()
   const response = await ignoreFailure(fetch(request))
-  if (response) event.waitUntil(ignoreFailure(updatePageCache(request.url, response.clone(), requestedAt)))
+  if (response) event.waitUntil(ignoreFailure(updateOfflinePageCache(request.url, response.clone(), requestedAt)))
   return response
 }
 
@@ -44,7 +44,7 @@ async function fetchPage(event: ExtendableEvent, request: Request): Promise<Resp
  */
 async function isUsable(response: Response | undefined): Promise<boolean> {
   if (!response) return false
-  const error = response.status >= 400 && (await ignoreFailure(readResponse(response.clone())))
+  const error = response.status >= 400 && (await ignoreFailure(bufferHttpResponse(response.clone())))
   return error === false || (error !== undefined && !isOutageResponse(error))
 }
 
@@ -63,17 +63,18 @@ async function navigate(event: FetchEvent): Promise<Response> {
 
 /** Caches the first page and its assets, which loaded before the worker was installed. */
 async function cacheFirstPage(event: ExtendableEvent, page: string, assets: readonly string[]): Promise<void> {
-  for (const url of assets) await loadAsset(new Request(url))
+  for (const url of assets) await fetchAssetCacheFirst(new Request(url))
   for (const url of [page, '/listas/']) await fetchPage(event, new Request(url))
   // Without cookies, as all accounts on this device share this page.
   const response = await fetch(OFFLINE_PAGE, { credentials: 'omit' })
-  if (response.ok && isAppPage(await readResponse(response.clone()))) await cacheAsset(OFFLINE_PAGE, response)
+  if (response.ok && isOwnAppHtmlResponse(await bufferHttpResponse(response.clone())))
+    await cacheAsset(OFFLINE_PAGE, response)
 }
 
-const outboxes = new Map<string, Outbox>()
+const outboxes = new Map<string, OfflineOutbox>()
 const store = new OutboxStore()
 
-function getOutbox(account: string): Outbox {
+function getOutbox(account: string): OfflineOutbox {
   let token = ''
   const host = {
     getToken: () => token,
@@ -83,7 +84,7 @@ function getOutbox(account: string): Outbox {
     onSignedOut() {},
     onChange() {}
   }
-  const outbox = outboxes.get(account) ?? new Outbox(account, store, host)
+  const outbox = outboxes.get(account) ?? new OfflineOutbox(account, store, host)
   outboxes.set(account, outbox)
   return outbox
 }
@@ -93,9 +94,12 @@ function getOutbox(account: string): Outbox {
  */
 async function sendAll(): Promise<void> {
   await store.read()
-  const senders = Array.from(new Set(store.entries.filter(isPendingEntry).map(({ account }) => account)), getOutbox)
+  const senders = Array.from(
+    new Set(store.entries.filter(isPendingOutboxEntry).map(({ account }) => account)),
+    getOutbox
+  )
   for (const outbox of senders) await outbox.send()
-  if (store.needsRetry || senders.some(({ isOffline, pending }) => isOffline || pending.some(isStuckEntry)))
+  if (store.needsRetry || senders.some(({ isOffline, pending }) => isOffline || pending.some(isStuckOutboxEntry)))
     throw new Error('the outbox was not sent')
 }
 
@@ -115,7 +119,7 @@ worker.addEventListener<FetchEvent>('fetch', event => {
   if (origin !== location.origin) return
   if (request.method === 'POST' && isSessionEndingPath(pathname)) event.waitUntil(clearPageCaches())
   if (request.method !== 'GET') return
-  if (pathname.startsWith('/static/')) event.respondWith(loadAsset(request))
+  if (pathname.startsWith('/static/')) event.respondWith(fetchAssetCacheFirst(request))
   else if (request.mode === 'navigate') event.respondWith(navigate(event))
   // A list that refreshes itself updates the cache, and is never served from it.
   else if (request.headers.get('accept') === 'text/html') {

@@ -1,45 +1,45 @@
 import type { RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { computeItemMoments, type ItemMoment, type ItemState } from './linearisations.ts'
-import { collectWrites, type LogicalWrite } from './writes.ts'
+import { computePossibleItemStates, type ModelledItemState, type PossibleItemStatesAtTime } from './linearisations.ts'
+import { groupAttemptsIntoWrites, type WriteWithRetries } from './writes.ts'
 
 /** All writes to one item, and the states that the item may have at each point in time. */
-export interface ItemTimeline {
-  writes: readonly LogicalWrite[]
-  moments: readonly ItemMoment[]
+export interface ItemStateTimeline {
+  writes: readonly WriteWithRetries[]
+  moments: readonly PossibleItemStatesAtTime[]
 }
 
 /** The timelines of one list's items, by item name. */
-export type ListTimelines = ReadonlyMap<string, ItemTimeline>
+export type TimelinesByItemName = ReadonlyMap<string, ItemStateTimeline>
 
 /** Builds the timeline of every item in a history, grouped by list name. */
-export function buildListTimelines(history: readonly RequestRecord[]): Map<string, ListTimelines> {
-  const lists = new Map<string, ListTimelines>()
-  for (const [list, writes] of groupBy(collectWrites(history), write => write.list)) {
+export function buildItemTimelinesByList(history: readonly RequestRecord[]): Map<string, TimelinesByItemName> {
+  const lists = new Map<string, TimelinesByItemName>()
+  for (const [list, writes] of groupBy(groupAttemptsIntoWrites(history), write => write.list)) {
     const byItem = groupBy(
       writes.flatMap(write => write.items.map(item => ({ item, write }))),
       ({ item }) => item
     )
-    const timelines = Array.from(byItem, ([item, entries]): [string, ItemTimeline] => {
+    const timelines = Array.from(byItem, ([item, entries]): [string, ItemStateTimeline] => {
       const itemWrites = entries.map(({ write }) => write)
-      return [item, { writes: itemWrites, moments: computeItemMoments(item, itemWrites) }]
+      return [item, { writes: itemWrites, moments: computePossibleItemStates(item, itemWrites) }]
     })
     lists.set(list, new Map(timelines))
   }
   return lists
 }
 
-export type AnomalyKind = 'lost' | 'twice' | 'back' | 'altered'
+export type ItemAnomalyKind = 'lost' | 'twice' | 'back' | 'altered'
 
 /** An observed item state that no valid order of the item's writes can produce. */
 export interface Anomaly {
-  kind: AnomalyKind
+  kind: ItemAnomalyKind
   item: string
   /** A readable description of the anomaly. */
   text: string
 }
 
-type PresentState = Exclude<ItemState, null>
+type PresentState = Exclude<ModelledItemState, null>
 /** An item's state as a read showed it. A field is null if the read did not show it. */
 type ObservedState = { [Part in keyof PresentState]: PresentState[Part] | null }
 
@@ -50,7 +50,7 @@ type ObservedState = { [Part in keyof PresentState]: PresentState[Part] | null }
  */
 export function findReadAnomalies(
   read: RequestRecord,
-  timelines: ListTimelines,
+  timelines: TimelinesByItemName,
   expected: Iterable<string> = timelines.keys()
 ): Anomaly[] {
   const observed = readRows(read)
@@ -78,10 +78,10 @@ export function findReadAnomalies(
  * it never had that state.
  * @param anomalies the result of `findReadAnomalies` for this read
  */
-export function findStalenessMs(
+export function findReadStalenessMs(
   read: RequestRecord,
   anomalies: readonly Anomaly[],
-  timelines: ListTimelines
+  timelines: TimelinesByItemName
 ): number | undefined {
   const observed = readRows(read)
   let validAt = read.at
@@ -111,18 +111,22 @@ function readRows({ items = [], ticked, quantities }: RequestRecord): Map<string
 }
 
 /** Returns every state that an item may have had between two times. */
-function getStatesBetween(moments: readonly ItemMoment[], fromMs: number, toMs: number): readonly ItemState[] {
+function getStatesBetween(
+  moments: readonly PossibleItemStatesAtTime[],
+  fromMs: number,
+  toMs: number
+): readonly ModelledItemState[] {
   let last = moments.length - 1
-  while ((moments[last] as ItemMoment).fromMs > toMs) last -= 1
+  while ((moments[last] as PossibleItemStatesAtTime).fromMs > toMs) last -= 1
   let first = last
   // Clocks are coarse, so include a moment that ends exactly when the read begins.
-  while (first > 0 && (moments[first] as ItemMoment).fromMs >= fromMs) first -= 1
+  while (first > 0 && (moments[first] as PossibleItemStatesAtTime).fromMs >= fromMs) first -= 1
   return first === last
-    ? (moments[last] as ItemMoment).states
+    ? (moments[last] as PossibleItemStatesAtTime).states
     : moments.slice(first, last + 1).flatMap(moment => moment.states)
 }
 
-const matchesAnyState = (states: readonly ItemState[], row: ObservedState | undefined): boolean =>
+const matchesAnyState = (states: readonly ModelledItemState[], row: ObservedState | undefined): boolean =>
   states.some(state =>
     state === null || row === undefined
       ? state === null && row === undefined
@@ -132,8 +136,8 @@ const matchesAnyState = (states: readonly ItemState[], row: ObservedState | unde
 function classifyAnomaly(
   item: string,
   row: ObservedState | undefined,
-  states: readonly ItemState[],
-  writes: readonly LogicalWrite[]
+  states: readonly ModelledItemState[],
+  writes: readonly WriteWithRetries[]
 ): Anomaly {
   const presentStates = states.filter(state => state !== null)
   if (!row) return { kind: 'lost', item, text: `lost: ${item}` }
@@ -145,7 +149,11 @@ function classifyAnomaly(
 }
 
 /** Describes how an item differs from all of its possible states. */
-function describeAltered(row: ObservedState, states: readonly PresentState[], writes: readonly LogicalWrite[]): string {
+function describeAltered(
+  row: ObservedState,
+  states: readonly PresentState[],
+  writes: readonly WriteWithRetries[]
+): string {
   if (row.done !== null && states.every(({ done }) => done !== row.done)) {
     return row.done ? 'ticked but should be unticked' : 'unticked but should be ticked'
   }

@@ -1,15 +1,15 @@
 import type { RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { collectWrites, type LogicalWrite } from './writes.ts'
+import { groupAttemptsIntoWrites, type WriteWithRetries } from './writes.ts'
 
 /**
  * The kinds of write for which each acknowledgement corresponds to exactly one change, however often the write was
  * retried.
  */
-export const COUNTED_CHANGE_KINDS = ['add', 'tick', 'adjust', 'clear', 'undo'] as const
+export const EXACTLY_ONCE_WRITE_KINDS = ['add', 'tick', 'adjust', 'clear', 'undo'] as const
 
 /** A list's version and a summary of its rows in the `changes` table, as read from one database node. */
-export interface ListChangeSummary {
+export interface ListChangeLogStats {
   /** The owner's e-mail address. */
   owner: string
   version: number
@@ -20,7 +20,7 @@ export interface ListChangeSummary {
   first: number
   last: number
   /** The number of changes that had an effect, by kind. */
-  kinds: Record<(typeof COUNTED_CHANGE_KINDS)[number], number>
+  kinds: Record<(typeof EXACTLY_ONCE_WRITE_KINDS)[number], number>
   /** The number of items that changes of any kind added or restored; `went` is the number that they removed. */
   came: number
   went: number
@@ -28,7 +28,7 @@ export interface ListChangeSummary {
   items: number
 }
 
-export interface ChangeVersionReport {
+export interface ChangeLogCheckResult {
   lists: number
   changes: number
   /** The number of lists that belong to this run's customers. */
@@ -42,12 +42,12 @@ export interface ChangeVersionReport {
  * this run, also checks that they start at 1, add up to the current items, and match the acknowledged writes one to
  * one.
  */
-export function checkChangeVersions(
-  lists: readonly ListChangeSummary[],
+export function checkChangeLogConsistency(
+  lists: readonly ListChangeLogStats[],
   history: readonly RequestRecord[],
   runId: string
-): ChangeVersionReport {
-  const writesByList = groupBy(collectWrites(history), ({ list }) => list)
+): ChangeLogCheckResult {
+  const writesByList = groupBy(groupAttemptsIntoWrites(history), ({ list }) => list)
   const problems: string[] = []
   const runLists = new Set<string>()
   for (const list of lists) {
@@ -62,7 +62,7 @@ export function checkChangeVersions(
     runLists.add(listName)
     if (changes > 0 && first !== 1) addProblem(`its first change is ${first}`)
     if (came - went !== items) addProblem(`${came} added, ${went} removed, ${items} present`)
-    for (const kind of COUNTED_CHANGE_KINDS) {
+    for (const kind of EXACTLY_ONCE_WRITE_KINDS) {
       const writes = (writesByList.get(listName) ?? []).filter(write => write.what === kind && !wasNoOp(write))
       const acknowledged = writes.filter(({ outcome }) => outcome === 'ok').length
       const undecided = writes.filter(({ outcome }) => outcome === 'unknown').length
@@ -84,7 +84,7 @@ export function checkChangeVersions(
  * Returns whether an acknowledged write recorded no change, because another tab had already cleared or changed the
  * ticked items, removed the item, or added it.
  */
-const wasNoOp = ({ what, outcome, request }: LogicalWrite) =>
+const wasNoOp = ({ what, outcome, request }: WriteWithRetries) =>
   outcome === 'ok' &&
   (request.cleared?.length === 0 || ((what === 'adjust' || what === 'add') && request.missing === true))
 

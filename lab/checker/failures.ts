@@ -1,6 +1,6 @@
 import type { RequestRecord } from '../workload/history.ts'
 
-/** The web servers' DB_REQUEST_MS. */
+/** The time for which a request may wait for the database: the web servers' DB_REQUEST_MS. */
 const REQUEST_DEADLINE_MS = 8_000
 
 /**
@@ -11,7 +11,7 @@ const REQUEST_DEADLINE_MS = 8_000
  * - `a page that retries`: requests that waited for the database until their deadline, or that followed such a request,
  * provided that each got the application's own 503.
  */
-export type FailureAllowance = number | 'in flight' | 'a page that retries'
+export type FailedRequestAllowance = number | 'in flight' | 'a page that retries'
 
 type Failure = Pick<RequestRecord, 'at' | 'ms' | 'server' | 'status' | 'operation' | 'attempt'>
 
@@ -30,8 +30,8 @@ function countInterruptions(failures: readonly Failure[]): number {
  * @param failures the customers' failed requests in all rounds
  * @param perRound the failed requests that overlap each round
  */
-export function areFailuresAllowed(
-  allowance: FailureAllowance | undefined,
+export function areFailuresWithinAllowance(
+  allowance: FailedRequestAllowance | undefined,
   failures: readonly Failure[],
   perRound: readonly (readonly Failure[])[],
   customerCount: number
@@ -55,7 +55,7 @@ export function areFailuresAllowed(
   return failures.every(request => request.status === 503 && isExcused(request))
 }
 
-export function describeFailures(failures: readonly RequestRecord[]): string {
+export function describeFailedRequests(failures: readonly RequestRecord[]): string {
   const counts = new Map<string, number>()
   for (const { what, status, error } of failures) {
     const name = `${what} ${status ?? error ?? '?'}`

@@ -1,8 +1,8 @@
 import type { FileOperationRecord } from '../workload/storage.ts'
-import { findGaps, type ServiceGap } from './gaps.ts'
+import { type AvailabilityGap, findGapsBetweenTimes } from './gaps.ts'
 
 /** The file operations of one writer or reader through one host. Gaps are measured per track. */
-export interface FileTrack {
+export interface FileOperationSeries {
   name: string
   operations: FileOperationRecord[]
 }
@@ -11,7 +11,7 @@ export interface FileTrack {
  * Groups file operations by storage, host and kind. Asset requests form one track and picture uploads another,
  * whichever server handled them.
  */
-export function groupFileTracks(operations: readonly FileOperationRecord[]): FileTrack[] {
+export function groupFileOperations(operations: readonly FileOperationRecord[]): FileOperationSeries[] {
   const tracks = new Map<string, FileOperationRecord[]>()
   for (const operation of operations.filter(({ what }) => what !== 'final')) {
     const name = getTrackName(operation)
@@ -34,24 +34,24 @@ function getTrackName({ storage, host, what }: FileOperationRecord): string {
  * Returns the longest interval without a successful operation that overlaps the window, or undefined if there is no
  * such interval.
  */
-export function findLongestFileGap(
+export function findLongestStorageOutage(
   operations: readonly FileOperationRecord[],
   fromMs: number,
   toMs: number
-): ServiceGap | undefined {
+): AvailabilityGap | undefined {
   const successTimes = operations
     .filter(operation => operation.outcome === 'ok')
     .map(operation => operation.at + operation.ms)
   const lastStartedAt = operations.reduce((latest, { at }) => Math.max(latest, at), 0)
-  return findGaps(successTimes, lastStartedAt)
+  return findGapsBetweenTimes(successTimes, lastStartedAt)
     .filter(gap => gap.toMs >= fromMs && gap.fromMs <= toMs)
-    .reduce<ServiceGap | undefined>((longest, gap) => (longest && longest.ms >= gap.ms ? longest : gap), undefined)
+    .reduce<AvailabilityGap | undefined>((longest, gap) => (longest && longest.ms >= gap.ms ? longest : gap), undefined)
 }
 
 /** The content hash of each file in a folder, by file name, as one host reads it at the end of a run. */
-export type FileHashes = ReadonlyMap<string, string>
+export type HashesByFileName = ReadonlyMap<string, string>
 
-export interface FileLedger {
+export interface FileDurabilityReport {
   /** The number of acknowledged writes. All of these files must exist. */
   acknowledged: number
   /** The number of writes that ended with an error. These files may or may not exist. */
@@ -68,10 +68,10 @@ export interface FileLedger {
 }
 
 /** Compares the files that each host found at the end with the acknowledged writes. */
-export function checkFileLedger(
+export function checkFileDurability(
   operations: readonly FileOperationRecord[],
-  hashesByHost: ReadonlyMap<string, FileHashes>
-): FileLedger {
+  hashesByHost: ReadonlyMap<string, HashesByFileName>
+): FileDurabilityReport {
   const written = operations.filter(operation => operation.what === 'write')
   const acknowledged = written.filter(operation => operation.outcome === 'ok')
   const reads = operations.filter(operation => operation.what === 'read')

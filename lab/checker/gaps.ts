@@ -1,6 +1,6 @@
 import type { RequestRecord } from '../workload/history.ts'
 
-export interface ServiceGap {
+export interface AvailabilityGap {
   /** Unix time of the last successful response before the gap. */
   fromMs: number
   toMs: number
@@ -8,27 +8,30 @@ export interface ServiceGap {
 }
 
 /** Returns whether the response names a database node, which shows that the web server reached the database. */
-export const hasDatabaseNode = (request: RequestRecord) => request.node !== undefined
+export const didRequestReachDatabase = (request: RequestRecord) => request.node !== undefined
 
 /** An interval in Unix time, in milliseconds. */
-export interface TimeSpan {
+export interface TimeInterval {
   fromMs: number
   toMs: number
 }
 
-export const doSpansOverlap = (a: TimeSpan, b: TimeSpan) => a.toMs >= b.fromMs && a.fromMs <= b.toMs
+export const doIntervalsOverlap = (a: TimeInterval, b: TimeInterval) => a.toMs >= b.fromMs && a.fromMs <= b.toMs
 
 /**
  * Lists the intervals between the arrivals of successful probe responses, plus the interval after the last one if more
  * probes were sent.
  */
-function listGaps(history: readonly RequestRecord[], isAccepted: (request: RequestRecord) => boolean): ServiceGap[] {
+function listGaps(
+  history: readonly RequestRecord[],
+  isAccepted: (request: RequestRecord) => boolean
+): AvailabilityGap[] {
   const probes = history.filter(request => request.what === 'probe')
   const responseTimes = probes
     .filter(request => request.outcome === 'ok' && isAccepted(request))
     .map(request => request.at + request.ms)
   // An outage that lasts until the end of the history has no response after it.
-  return findGaps(
+  return findGapsBetweenTimes(
     responseTimes,
     probes.reduce((latest, { at }) => Math.max(latest, at), 0)
   )
@@ -38,7 +41,7 @@ function listGaps(history: readonly RequestRecord[], isAccepted: (request: Reque
  * Returns the intervals between consecutive `times`, plus the interval from the last one to the start of the last
  * attempt.
  */
-export function findGaps(times: readonly number[], lastAttempt: number): ServiceGap[] {
+export function findGapsBetweenTimes(times: readonly number[], lastAttempt: number): AvailabilityGap[] {
   const sorted = [...times].sort((a, b) => a - b)
   const last = sorted.at(-1)
   if (last === undefined) return []
@@ -57,17 +60,17 @@ const findLongest = <T extends { ms: number }>(spans: readonly T[]): T | undefin
  * in or around it.
  * @param isAccepted an additional condition that a successful probe must meet
  */
-export function findLongestGap(
+export function findLongestAvailabilityGap(
   history: readonly RequestRecord[],
   windowFromMs: number,
   windowToMs: number,
   isAccepted: (request: RequestRecord) => boolean = () => true
-): ServiceGap | undefined {
+): AvailabilityGap | undefined {
   const window = { fromMs: windowFromMs, toMs: windowToMs }
-  return findLongest(listGaps(history, isAccepted).filter(gap => doSpansOverlap(gap, window)))
+  return findLongest(listGaps(history, isAccepted).filter(gap => doIntervalsOverlap(gap, window)))
 }
 
-interface Pause extends TimeSpan {
+interface Pause extends TimeInterval {
   ms: number
   who: string
   what: RequestRecord['what']
@@ -94,9 +97,9 @@ function listPauses(history: readonly RequestRecord[]): Pause[] {
 /**
  * Returns the longest wait of a customer for one action, including retries, among the actions that overlap the window.
  */
-export function findLongestPause(history: readonly RequestRecord[], windowFromMs: number, windowToMs: number) {
+export function findLongestCustomerWait(history: readonly RequestRecord[], windowFromMs: number, windowToMs: number) {
   const window = { fromMs: windowFromMs, toMs: windowToMs }
-  const longest = findLongest(listPauses(history).filter(pause => doSpansOverlap(pause, window)))
+  const longest = findLongest(listPauses(history).filter(pause => doIntervalsOverlap(pause, window)))
   return longest && { fromMs: longest.fromMs, ms: longest.ms, who: longest.who, what: longest.what }
 }
 
@@ -120,10 +123,10 @@ export interface SteadyStateStats {
  */
 export function findGapsOutsideFaults(
   history: readonly RequestRecord[],
-  workloadSpans: readonly TimeSpan[],
-  faults: readonly TimeSpan[]
+  workloadSpans: readonly TimeInterval[],
+  faults: readonly TimeInterval[]
 ): SteadyStateStats {
-  const isOutsideFaults = (span: TimeSpan) => !faults.some(fault => doSpansOverlap(span, fault))
+  const isOutsideFaults = (span: TimeInterval) => !faults.some(fault => doIntervalsOverlap(span, fault))
   const findLongestSteadyGap = (isAccepted: (request: RequestRecord) => boolean) =>
     findLongest(
       workloadSpans.flatMap(span =>
@@ -136,7 +139,7 @@ export function findGapsOutsideFaults(
   const pauses = listPauses(history).filter(isOutsideFaults)
   const longest = [
     findLongestSteadyGap(() => true),
-    findLongestSteadyGap(hasDatabaseNode),
+    findLongestSteadyGap(didRequestReachDatabase),
     findLongest(pauses)
   ] as const
   return {

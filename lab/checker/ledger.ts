@@ -1,9 +1,9 @@
-import { getListName, type RequestRecord } from '../workload/history.ts'
+import { getWorkloadListOwner, type RequestRecord } from '../workload/history.ts'
 import { MAX_WORKLOAD_LIST_ITEMS } from '../workload/shopping.ts'
-import { buildListTimelines, findReadAnomalies } from './anomalies.ts'
-import { collectWrites } from './writes.ts'
+import { buildItemTimelinesByList, findReadAnomalies } from './anomalies.ts'
+import { groupAttemptsIntoWrites } from './writes.ts'
 
-export interface WriteLedger {
+export interface WriteDurabilityCounts {
   /** The number of items whose addition was acknowledged. */
   acknowledged: number
   /** The number of items that must be on a final list and are. */
@@ -23,8 +23,8 @@ export interface WriteLedger {
   unknown: number
 }
 
-export interface LedgerVerdict {
-  ledger: WriteLedger
+export interface WriteDurabilityVerdict {
+  ledger: WriteDurabilityCounts
   verdict: 'good' | 'bad' | 'nothing proved'
   /** The items or reasons behind the verdict, at most ten. */
   evidence: string[]
@@ -34,22 +34,22 @@ export interface LedgerVerdict {
  * Returns whether enough items remain for "nothing was lost" to be meaningful: at least half of the acknowledged items,
  * or half a full list per list. Customers who remove nearly everything leave little to check.
  */
-export const hasEnoughCoverage = ({ acknowledged, present }: WriteLedger, listCount: number): boolean =>
+export const hasEnoughItemsToVerify = ({ acknowledged, present }: WriteDurabilityCounts, listCount: number): boolean =>
   present > 0 && present >= Math.min(acknowledged / 2, (listCount * MAX_WORKLOAD_LIST_ITEMS) / 2)
 
 /**
  * Compares the acknowledged writes with the final read of each list. If a list has no final read, the verdict is at
  * best "nothing proved".
  */
-export function checkLedger(history: readonly RequestRecord[]): LedgerVerdict {
+export function checkWriteDurability(history: readonly RequestRecord[]): WriteDurabilityVerdict {
   const finalReads = new Map<string, RequestRecord>()
   for (const request of history)
-    if (request.what === 'final' && request.items) finalReads.set(getListName(request), request)
-  const unknown = collectWrites(history).filter(({ outcome }) => outcome === 'unknown').length
-  const ledger: WriteLedger = { acknowledged: 0, present: 0, lost: 0, twice: 0, back: 0, altered: 0, unknown }
+    if (request.what === 'final' && request.items) finalReads.set(getWorkloadListOwner(request), request)
+  const unknown = groupAttemptsIntoWrites(history).filter(({ outcome }) => outcome === 'unknown').length
+  const ledger: WriteDurabilityCounts = { acknowledged: 0, present: 0, lost: 0, twice: 0, back: 0, altered: 0, unknown }
   const violations: string[] = []
   const unreadLists = new Set<string>()
-  const lists = buildListTimelines(history)
+  const lists = buildItemTimelinesByList(history)
   for (const [list, timelines] of lists) {
     const final = finalReads.get(list)
     if (!final) unreadLists.add(list)

@@ -1,19 +1,19 @@
-import type { LogicalWrite } from './writes.ts'
+import type { WriteWithRetries } from './writes.ts'
 
 /** The state of an item on a list. Null means that the item is not on the list. */
-export type ItemState = Readonly<{ quantity: number; done: boolean }> | null
+export type ModelledItemState = Readonly<{ quantity: number; done: boolean }> | null
 
 /** An item's state before and after a write. */
 interface Effect {
-  before: ItemState
-  after: ItemState
+  before: ModelledItemState
+  after: ModelledItemState
 }
 
-const isSameState = (a: ItemState, b: ItemState): boolean =>
+const isSameState = (a: ModelledItemState, b: ModelledItemState): boolean =>
   a === b || (a !== null && b !== null && a.quantity === b.quantity && a.done === b.done)
 
 /** Returns the state after undoing a write, or undefined if the fields that the write touched have changed since. */
-function applyUndo(state: ItemState, { before, after }: Effect): ItemState | undefined {
+function applyUndo(state: ModelledItemState, { before, after }: Effect): ModelledItemState | undefined {
   if (before === null || after === null) return isSameState(state, after) ? before : undefined
   if (state === null) return undefined
   let reverted = state
@@ -33,11 +33,11 @@ function applyUndo(state: ItemState, { before, after }: Effect): ItemState | und
  * out.
  */
 function applyWrite(
-  write: LogicalWrite,
+  write: WriteWithRetries,
   item: string,
-  state: ItemState,
+  state: ModelledItemState,
   effects: ReadonlyMap<string, Effect>
-): ItemState[] {
+): ModelledItemState[] {
   const { what, request, outcome } = write
   if (what === 'add') {
     const { quantity = 1_000 } = request
@@ -73,17 +73,17 @@ function applyWrite(
 }
 
 /** The states that an item may have from `fromMs` until the next moment starts. */
-export interface ItemMoment {
+export interface PossibleItemStatesAtTime {
   fromMs: number
   /** Each state results from some valid order of the writes. Empty if no order explains the responses so far. */
-  states: readonly ItemState[]
+  states: readonly ModelledItemState[]
 }
 
 /** One possible order of the writes so far, reduced to what affects later writes. */
 interface Linearisation {
-  state: ItemState
+  state: ModelledItemState
   /** The in-flight writes that have already taken effect in this order. */
-  applied: ReadonlySet<LogicalWrite>
+  applied: ReadonlySet<WriteWithRetries>
   /** The effects of the writes that are undone later, by idempotency key. */
   effects: ReadonlyMap<string, Effect>
 }
@@ -95,7 +95,10 @@ const EMPTY_LINEARISATION: Linearisation = { state: null, applied: new Set(), ef
  * and its first acknowledgement, and must agree with its response. A write without a response takes effect at any later
  * time, or never.
  */
-export function computeItemMoments(item: string, writes: readonly LogicalWrite[]): ItemMoment[] {
+export function computePossibleItemStates(
+  item: string,
+  writes: readonly WriteWithRetries[]
+): PossibleItemStatesAtTime[] {
   const possible = writes.filter(({ outcome }) => outcome !== 'fail')
   const undone = new Set(possible.map(({ request }) => request.undoes))
   // Starts sort before ends, so that writes that start and end at the same instant overlap.
@@ -106,8 +109,8 @@ export function computeItemMoments(item: string, writes: readonly LogicalWrite[]
     ])
     .filter(({ at }) => at !== Number.POSITIVE_INFINITY)
     .sort((a, b) => a.at - b.at || Number(a.isEnd) - Number(b.isEnd))
-  const moments: ItemMoment[] = [{ fromMs: Number.NEGATIVE_INFINITY, states: [null] }]
-  const inFlight = new Set<LogicalWrite>()
+  const moments: PossibleItemStatesAtTime[] = [{ fromMs: Number.NEGATIVE_INFINITY, states: [null] }]
+  const inFlight = new Set<WriteWithRetries>()
   let linearisations = [EMPTY_LINEARISATION]
   for (const { write, at, isEnd } of events) {
     if (isEnd) {
@@ -131,7 +134,7 @@ export function computeItemMoments(item: string, writes: readonly LogicalWrite[]
 function extendLinearisations(
   linearisations: readonly Linearisation[],
   item: string,
-  inFlight: ReadonlySet<LogicalWrite>,
+  inFlight: ReadonlySet<WriteWithRetries>,
   undone: ReadonlySet<string | undefined>
 ): Linearisation[] {
   const found = new Map<string, Linearisation>()
@@ -153,6 +156,6 @@ function extendLinearisations(
   return [...found.values()]
 }
 
-const uniqueStates = (states: readonly ItemState[]): ItemState[] => [
+const uniqueStates = (states: readonly ModelledItemState[]): ModelledItemState[] => [
   ...new Map(states.map(state => [JSON.stringify(state), state])).values()
 ]

@@ -1,5 +1,10 @@
-import { getListName, isWriteAction, type LiveUpdateRecord, type RequestRecord } from '../workload/history.ts'
-import type { TimeSpan } from './gaps.ts'
+import {
+  getWorkloadListOwner,
+  isWorkloadWriteKind,
+  type LiveUpdateRecord,
+  type RequestRecord
+} from '../workload/history.ts'
+import type { TimeInterval } from './gaps.ts'
 import { groupBy } from './group.ts'
 
 export interface LiveUpdateDelays {
@@ -20,16 +25,16 @@ export function measureLiveUpdateDelays(
   history: readonly RequestRecord[],
   updates: readonly LiveUpdateRecord[],
   withinMs: number,
-  isCounted: (span: TimeSpan) => boolean
+  isCounted: (span: TimeInterval) => boolean
 ): LiveUpdateDelays {
   const updatesByCustomer = groupBy(updates, ({ who }) => who)
-  const customersByList = groupBy([...updatesByCustomer.keys()], customer => getListName({ who: customer }))
+  const customersByList = groupBy([...updatesByCustomer.keys()], customer => getWorkloadListOwner({ who: customer }))
   const ms: number[] = []
   const countedChanges = new Set<string>()
   for (const request of history) {
     const { who, what, outcome, version, at } = request
-    if (!isWriteAction(what) || outcome !== 'ok' || version === undefined) continue
-    const list = getListName(request)
+    if (!isWorkloadWriteKind(what) || outcome !== 'ok' || version === undefined) continue
+    const list = getWorkloadListOwner(request)
     const acknowledgedAt = at + request.ms
     // A retry returns the same change, which must count only once.
     if (countedChanges.has(`${list} ${version}`)) continue

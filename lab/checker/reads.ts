@@ -1,20 +1,20 @@
-import { getListName, type RequestRecord } from '../workload/history.ts'
+import { getWorkloadListOwner, type RequestRecord } from '../workload/history.ts'
 import {
-  type AnomalyKind,
-  buildListTimelines,
+  buildItemTimelinesByList,
   findReadAnomalies,
-  findStalenessMs,
-  type ItemTimeline,
-  type ListTimelines
+  findReadStalenessMs,
+  type ItemAnomalyKind,
+  type ItemStateTimeline,
+  type TimelinesByItemName
 } from './anomalies.ts'
 import { groupBy } from './group.ts'
-import type { ItemMoment } from './linearisations.ts'
-import { collectWrites } from './writes.ts'
+import type { PossibleItemStatesAtTime } from './linearisations.ts'
+import { groupAttemptsIntoWrites } from './writes.ts'
 
 /** The kind of an incorrect read. `stale` means that the whole list had the observed state at an earlier time. */
-type ReadAnomalyKind = AnomalyKind | 'stale'
+type ReadAnomalyKind = ItemAnomalyKind | 'stale'
 
-export interface ReadReport {
+export interface ReadConsistencyReport {
   /** The number of reads that followed a write to the same list. */
   checked: number
   /** The number of reads that no order of the writes explains. `kinds` breaks it down by anomaly. */
@@ -28,18 +28,18 @@ export interface ReadReport {
 }
 
 /** Checks every successful read of a list, as JSON or HTML, against the writes of all its members. */
-export function checkReads(history: readonly RequestRecord[]): ReadReport {
-  const result: ReadReport = { checked: 0, wrong: 0, kinds: {}, elsewhere: 0, otherServer: 0, examples: [] }
+export function checkReadConsistency(history: readonly RequestRecord[]): ReadConsistencyReport {
+  const result: ReadConsistencyReport = { checked: 0, wrong: 0, kinds: {}, elsewhere: 0, otherServer: 0, examples: [] }
   const reads = history.filter(request => request.items && request.outcome === 'ok').sort((a, b) => a.at - b.at)
-  const lists = buildListTimelines(history)
+  const lists = buildItemTimelinesByList(history)
   const acknowledged = groupBy(
-    collectWrites(history)
+    groupAttemptsIntoWrites(history)
       .filter(({ outcome }) => outcome === 'ok')
       .sort((a, b) => a.endMs - b.endMs),
     ({ list }) => list
   )
-  for (const [list, listReads] of groupBy(reads, getListName)) {
-    const timelines: ListTimelines = lists.get(list) ?? new Map()
+  for (const [list, listReads] of groupBy(reads, getWorkloadListOwner)) {
+    const timelines: TimelinesByItemName = lists.get(list) ?? new Map()
     const getExpectedItems = createExpectedItemsTracker(timelines)
     const writes = acknowledged.get(list) ?? []
     let writeCount = 0
@@ -54,7 +54,7 @@ export function checkReads(history: readonly RequestRecord[]): ReadReport {
       const anomalies = findReadAnomalies(read, timelines, getExpectedItems(read.at))
       const [first] = anomalies
       if (!first) continue
-      const ageMs = findStalenessMs(read, anomalies, timelines)
+      const ageMs = findReadStalenessMs(read, anomalies, timelines)
       const kind = ageMs === undefined ? first.kind : 'stale'
       result.wrong += 1
       result.kinds[kind] = (result.kinds[kind] ?? 0) + 1
@@ -72,17 +72,17 @@ export function checkReads(history: readonly RequestRecord[]): ReadReport {
  * Returns a function that lists the items that might have to be on a list at a given time. Call it with increasing
  * times. This avoids checking every item: after an hour a list has had thousands, of which few remain.
  */
-function createExpectedItemsTracker(timelines: ListTimelines): (atMs: number) => Iterable<string> {
-  const getFirstWriteTime = ({ moments }: ItemTimeline) => moments[1]?.fromMs ?? Number.POSITIVE_INFINITY
+function createExpectedItemsTracker(timelines: TimelinesByItemName): (atMs: number) => Iterable<string> {
+  const getFirstWriteTime = ({ moments }: ItemStateTimeline) => moments[1]?.fromMs ?? Number.POSITIVE_INFINITY
   const upcoming = [...timelines].sort(([, a], [, b]) => getFirstWriteTime(b) - getFirstWriteTime(a))
-  const candidates = new Map<string, ItemTimeline>()
+  const candidates = new Map<string, ItemStateTimeline>()
   return atMs => {
     for (let next = upcoming.at(-1); next && getFirstWriteTime(next[1]) <= atMs; next = upcoming.at(-1)) {
       candidates.set(...next)
       upcoming.pop()
     }
     for (const [item, { moments }] of candidates) {
-      const last = moments.at(-1) as ItemMoment
+      const last = moments.at(-1) as PossibleItemStatesAtTime
       if (last.fromMs < atMs && last.states.every(state => state === null)) candidates.delete(item)
     }
     return candidates.keys()
@@ -90,7 +90,7 @@ function createExpectedItemsTracker(timelines: ListTimelines): (atMs: number) =>
 }
 
 /** Formats a read report, for example `3 wrong of 120 reads (2 altered, 1 stale)`. */
-export function describeReads({ checked, wrong, kinds }: ReadReport): string {
+export function describeReadConsistency({ checked, wrong, kinds }: ReadConsistencyReport): string {
   const counts = Object.entries(kinds).map(([kind, count]) => `${count} ${kind}`)
   return `${wrong} wrong of ${checked} reads${wrong > 0 ? ` (${counts.join(', ')})` : ''}`
 }

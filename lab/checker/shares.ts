@@ -1,4 +1,4 @@
-export interface RequestShareVerdict {
+export interface LoadDistributionVerdict {
   holds: boolean
   /** The observed and expected count for each server, for example "web01 150 of 150 ± 34". */
   evidence: string
@@ -8,10 +8,10 @@ export interface RequestShareVerdict {
  * Checks that each server's request count matches its weight, within four standard deviations of a random choice. That
  * is wide enough that a correct balancer practically never fails, and narrow enough to detect a wrong weight.
  */
-export function checkRequestShares(
+export function checkLoadDistribution(
   counts: Readonly<Record<string, number>>,
   weights: Readonly<Record<string, number>>
-): RequestShareVerdict {
+): LoadDistributionVerdict {
   const total = Object.values(counts).reduce((sum, count) => sum + count, 0)
   const weightSum = Object.values(weights).reduce((sum, weight) => sum + weight, 0)
   let holds = total > 0 && Object.keys(counts).every(name => Object.hasOwn(weights, name))

@@ -1,4 +1,4 @@
-export interface Point {
+export interface RegressionPoint {
   x: number
   y: number
 }
@@ -7,7 +7,7 @@ export interface Point {
  * Returns the slope of the least-squares line through the points.
  * @throws Error if there are fewer than two distinct x values
  */
-export function fitSlope(points: readonly Point[]): number {
+export function computeRegressionSlope(points: readonly RegressionPoint[]): number {
   const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length
   const meanX = mean(points.map(point => point.x))
   const meanY = mean(points.map(point => point.y))

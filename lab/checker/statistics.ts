@@ -1,21 +1,21 @@
-import { getListName, isWriteAction, type RequestRecord } from '../workload/history.ts'
+import { getWorkloadListOwner, isWorkloadWriteKind, type RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { collectWrites } from './writes.ts'
+import { groupAttemptsIntoWrites } from './writes.ts'
 
-export interface RequestCounts {
+export interface RequestOutcomeCounts {
   total: number
   ok: number
   failed: number
   unknown: number
 }
 
-export function countRequests(history: readonly RequestRecord[]): RequestCounts {
+export function countRequestsByOutcome(history: readonly RequestRecord[]): RequestOutcomeCounts {
   const count = (outcome: RequestRecord['outcome']) => history.filter(request => request.outcome === outcome).length
   return { total: history.length, ok: count('ok'), failed: count('fail'), unknown: count('unknown') }
 }
 
 /** Counts the successful responses per web server, database node or balancer, sorted by name. */
-export function countSuccessesBy(
+export function countSuccessesPerHost(
   history: readonly RequestRecord[],
   field: 'server' | 'node' | 'balancer'
 ): Record<string, number> {
@@ -27,7 +27,7 @@ export function countSuccessesBy(
   return Object.fromEntries([...counts].sort(([a], [b]) => a.localeCompare(b)))
 }
 
-export interface SessionCounts {
+export interface SessionContinuityStats {
   /** The number of sessions started by signing up or logging in. */
   logins: number
   /** The number of times that a signed-in customer was sent to the login page. */
@@ -36,7 +36,7 @@ export interface SessionCounts {
   movedBetweenServers: number
 }
 
-export function countSessions(history: readonly RequestRecord[]): SessionCounts {
+export function measureSessionContinuity(history: readonly RequestRecord[]): SessionContinuityStats {
   const logins = history.filter(
     request => (request.what === 'login' || request.what === 'signup') && request.outcome === 'ok'
   ).length
@@ -59,13 +59,13 @@ export function countSessions(history: readonly RequestRecord[]): SessionCounts 
 }
 
 const getAcknowledgedWrites = (history: readonly RequestRecord[]) =>
-  collectWrites(history).filter(({ outcome }) => outcome === 'ok')
+  groupAttemptsIntoWrites(history).filter(({ outcome }) => outcome === 'ok')
 
 export const countAcknowledgedWrites = (history: readonly RequestRecord[]): number =>
   getAcknowledgedWrites(history).length
 
 /** Formats the acknowledged writes by kind, for example `120 add, 60 tick`. */
-export function describeWrites(history: readonly RequestRecord[]): string {
+export function describeWriteCountsByKind(history: readonly RequestRecord[]): string {
   const counts = [...groupBy(getAcknowledgedWrites(history), ({ what }) => what)].map(
     ([what, writes]) => `${writes.length} ${what}`
   )
@@ -78,7 +78,7 @@ export function countUnconfirmedWrites(history: readonly RequestRecord[]): numbe
   return new Set(
     history
       .filter(request => request.outcome === 'unknown')
-      .map(request => `${getListName(request)} ${request.operation ?? request.item ?? ''}`)
+      .map(request => `${getWorkloadListOwner(request)} ${request.operation ?? request.item ?? ''}`)
   ).size
 }
 
@@ -87,15 +87,19 @@ export function countUnconfirmedWrites(history: readonly RequestRecord[]): numbe
  * and at least `minNodes` database nodes.
  * @param minNodes the number of nodes that accept writes: 1 for PostgreSQL
  */
-export function countListsWithSpreadWrites(
+export function countListsWrittenViaManyHosts(
   history: readonly RequestRecord[],
   minNodes = 2
 ): { lists: number; spread: number } {
   const lists = new Map<string, { writers: Set<string>; servers: Set<string>; nodes: Set<string> }>()
   for (const request of history) {
-    if (!isWriteAction(request.what) || request.outcome !== 'ok') continue
-    const list = lists.get(getListName(request)) ?? { writers: new Set(), servers: new Set(), nodes: new Set() }
-    lists.set(getListName(request), list)
+    if (!isWorkloadWriteKind(request.what) || request.outcome !== 'ok') continue
+    const list = lists.get(getWorkloadListOwner(request)) ?? {
+      writers: new Set(),
+      servers: new Set(),
+      nodes: new Set()
+    }
+    lists.set(getWorkloadListOwner(request), list)
     list.writers.add(request.who)
     if (request.server) list.servers.add(request.server)
     if (request.node) list.nodes.add(request.node)

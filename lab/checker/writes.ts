@@ -1,9 +1,14 @@
-import { getListName, isWriteAction, type RequestRecord, type WriteAction } from '../workload/history.ts'
+import {
+  getWorkloadListOwner,
+  isWorkloadWriteKind,
+  type RequestRecord,
+  type WorkloadWriteKind
+} from '../workload/history.ts'
 
 /** One write, combined from all the attempts that share its idempotency key. */
-export interface LogicalWrite {
+export interface WriteWithRetries {
   list: string
-  what: WriteAction
+  what: WorkloadWriteKind
   operation: string
   /**
    * The affected items: the item written, all items that a clear requested, or the items of the write that an undo
@@ -23,8 +28,8 @@ export interface LogicalWrite {
  * Combines a history's write attempts into writes, ordered by start time. A write with an unknown attempt stays unknown
  * even if a later attempt is rejected. A write that the server explicitly rejected counts as failed.
  */
-export function collectWrites(history: readonly RequestRecord[]): LogicalWrite[] {
-  const writes = new Map<string, LogicalWrite>()
+export function groupAttemptsIntoWrites(history: readonly RequestRecord[]): WriteWithRetries[] {
+  const writes = new Map<string, WriteWithRetries>()
   const sorted = history.toSorted((a, b) => a.at - b.at)
   for (const attempt of sorted) if (!attempt.noted) addAttempt(writes, attempt)
   // A write queued offline counts as acknowledged: it must take effect before the final reads, whether or not it got a
@@ -37,13 +42,13 @@ export function collectWrites(history: readonly RequestRecord[]): LogicalWrite[]
   return [...writes.values()]
 }
 
-const getWriteKey = (attempt: RequestRecord): string => `${getListName(attempt)} ${getOperationId(attempt)}`
+const getWriteKey = (attempt: RequestRecord): string => `${getWorkloadListOwner(attempt)} ${getOperationId(attempt)}`
 const getOperationId = ({ operation, what, item }: RequestRecord): string => operation ?? `${what} ${item}`
 
-function addAttempt(writes: Map<string, LogicalWrite>, attempt: RequestRecord): void {
+function addAttempt(writes: Map<string, WriteWithRetries>, attempt: RequestRecord): void {
   const { what, item, asked, at, ms } = attempt
-  if (!isWriteAction(what)) return
-  const list = getListName(attempt)
+  if (!isWorkloadWriteKind(what)) return
+  const list = getWorkloadListOwner(attempt)
   const outcome = attempt.refused === undefined ? attempt.outcome : 'fail'
   const existing = writes.get(getWriteKey(attempt))
   if (!existing) {
@@ -66,7 +71,7 @@ function addAttempt(writes: Map<string, LogicalWrite>, attempt: RequestRecord): 
 }
 
 /** Returns whether a write succeeded, or was rejected because its item had been removed. */
-function isSettled(writes: ReadonlyMap<string, LogicalWrite>, write: LogicalWrite | undefined): boolean {
+function isSettled(writes: ReadonlyMap<string, WriteWithRetries>, write: WriteWithRetries | undefined): boolean {
   if (write?.outcome !== 'fail') return write?.outcome === 'ok'
   return [...writes.values()].some(
     ({ list, what, items, outcome }) =>

@@ -1,16 +1,16 @@
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-const readHaproxyPid = async (lab: Lab, host: Host) =>
+const readHaproxyPid = async (lab: LabCluster, host: LabHostName) =>
   (await lab.exec(host, ['cat', '/run/haproxy.pid']).catch(() => '')).trim()
 
 /**
- * Kills only the HAProxy processes with SIGKILL. Healing does nothing, because the hosts restart a crashed HAProxy
- * themselves.
+ * Creates a fault that kills only the HAProxy processes with SIGKILL. Healing does nothing, because the hosts restart a
+ * crashed HAProxy themselves.
  */
-export const crashHaproxy = (...hosts: [Host, ...Host[]]): Fault => {
-  const crashedPids = new Map<Host, string>()
+export const createHaproxyCrashFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => {
+  const crashedPids = new Map<LabHostName, string>()
   return {
     name: `crash of HAProxy on ${hosts.join(' and ')}`,
     inject: async lab => {

@@ -2,9 +2,9 @@ import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
 /**
- * Renames a reconnected host's interface to eth0. Docker creates a new one each time (eth1, then eth2), but Keepalived
- * and pgpool expect their address on eth0, as after plugging a cable back in. Web servers lack the permission to rename
- * it, and do not need to.
+ * A shell script that renames a reconnected host's interface to eth0. Docker creates a new one each time (eth1, then
+ * eth2), but Keepalived and pgpool expect their address on eth0, as after plugging a cable back in. Web servers lack
+ * the permission to rename it, and do not need to.
  */
 const RENAME_TO_ETH0_SCRIPT = `
   command -v ip >/dev/null || exit 0
@@ -17,8 +17,8 @@ const RENAME_TO_ETH0_SCRIPT = `
   [ -z "$route" ] || ip route replace $route`
 
 /**
- * Restores the interface name that Docker assigned. Docker would not remove a renamed interface, so the host would stay
- * connected.
+ * A shell script that restores the interface name that Docker assigned. Docker would not remove a renamed interface, so
+ * the host would stay connected.
  */
 const RESTORE_INTERFACE_NAME_SCRIPT = `
   read -r name index 2>/dev/null </run/engine-name || exit 0
@@ -26,8 +26,11 @@ const RESTORE_INTERFACE_NAME_SCRIPT = `
   [ "$index" = "$(cat /sys/class/net/eth0/ifindex)" ] || exit 0
   ip link set eth0 down && ip link set eth0 name "$name"`
 
-/** Disconnects the hosts from the network, like a pulled cable: no packets pass, and no peer is notified. */
-export const cutNetwork: FaultFactory = (...hosts) => ({
+/**
+ * Creates a fault that disconnects the hosts from the network, like a pulled cable: no packets pass, and no peer is
+ * notified.
+ */
+export const createNetworkCutFault: FaultFactory = (...hosts) => ({
   name: `network cut of ${hosts.join(' and ')}`,
   inject: async lab => {
     for (const host of hosts) {

@@ -1,8 +1,8 @@
 import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
-/** Pauses the hosts' processes. Their connections stay open but are unresponsive. */
-export const freezeHosts: FaultFactory = (...hosts) => ({
+/** Creates a fault that pauses the hosts' processes. Their connections stay open but are unresponsive. */
+export const createHostFreezeFault: FaultFactory = (...hosts) => ({
   name: `freeze of ${hosts.join(' and ')}`,
   inject: async lab => void (await runDocker(['pause', ...hosts.map(host => lab.container(host))])),
   heal: async lab => {

@@ -1,18 +1,18 @@
 import type { ChildProcess } from 'node:child_process'
 import { text } from 'node:stream/consumers'
-import { isPostgresHost, queryPostgres, terminatePostgresSessions } from '../probes/postgres-query.ts'
+import { isPostgresHost, queryLabPostgresHost, terminatePostgresSessions } from '../probes/postgres-query.ts'
 import { runDocker } from '../runner/docker.ts'
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
-import { HEAL_TIMEOUT_MS, STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS, HOST_RECOVERY_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { pollUntil } from '../runner/waiting.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 /** The connection slots of one database node. */
 interface ConnectionTable {
-  fill(lab: Lab): Promise<void>
+  fill(lab: LabCluster): Promise<void>
   /** Frees the slots and returns how many connections were refused because none was free. */
-  empty(lab: Lab): Promise<number>
+  empty(lab: LabCluster): Promise<number>
 }
 
 /** The value of max_connections in lab/config/mariadb. */
@@ -23,7 +23,7 @@ const NORMAL_MAX_CONNECTIONS = 300
  */
 const FAULT_MAX_CONNECTIONS = 10
 
-function createMariadbTable(host: Host): ConnectionTable {
+function createMariadbTable(host: LabHostName): ConnectionTable {
   const countRefusedSql =
     "select variable_value from information_schema.global_status where variable_name = 'Aborted_connects';"
   // This session stays open, because with no free slot even an administrator could not connect to raise the limit.
@@ -37,7 +37,7 @@ function createMariadbTable(host: Host): ConnectionTable {
       const idle = '{ sleep 900 | mariadb --user=sst --password=sst; } >/dev/null 2>&1 &'
       await lab.exec(host, ['sh', '-c', `for n in $(seq ${FAULT_MAX_CONNECTIONS - 1}); do ${idle} done`])
       const countSql = "select count(*) from information_schema.processlist where user = 'sst'"
-      await pollUntil(`idle connections on ${host}`, STATE_TIMEOUT_MS, async () => {
+      await pollUntil(`idle connections on ${host}`, CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
         const connected = await lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', countSql])
         return Number(connected) === FAULT_MAX_CONNECTIONS - 1
       })
@@ -58,16 +58,16 @@ function createMariadbTable(host: Host): ConnectionTable {
   }
 }
 
-function createPostgresTable(host: Host): ConnectionTable {
+function createPostgresTable(host: LabHostName): ConnectionTable {
   let since = new Date()
   return {
     fill: async lab => {
       since = new Date()
       // This starts two hundred processes, which takes half a minute on a busy machine.
       lab.spawnOnHost(host, ['fill-connections']).on('error', () => undefined)
-      await pollUntil(`a full connection table on ${host}`, HEAL_TIMEOUT_MS, async () => {
+      await pollUntil(`a full connection table on ${host}`, HOST_RECOVERY_TIMEOUT_MS, async () => {
         // Monitoring connections use slots too. Ordinary users are refused once only the reserved slots are free.
-        const freeSlots = await queryPostgres(
+        const freeSlots = await queryLabPostgresHost(
           lab,
           host,
           `select current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(*)
@@ -76,7 +76,7 @@ function createPostgresTable(host: Host): ConnectionTable {
         return Number(freeSlots) <= 0
       })
       // The freed slots go to the first client that connects, which is rarely the application.
-      await pollUntil(`the end of the sessions on ${host}`, STATE_TIMEOUT_MS, () =>
+      await pollUntil(`the end of the sessions on ${host}`, CLUSTER_STATE_WAIT_TIMEOUT_MS, () =>
         terminatePostgresSessions(lab, host).then(
           () => true,
           () => false
@@ -92,12 +92,12 @@ function createPostgresTable(host: Host): ConnectionTable {
 }
 
 /**
- * Fills the nodes' connection slots with idle connections. The application's connections are terminated, and new ones
- * are refused (MariaDB error 1040, PostgreSQL 53300). Health checks still get through: MariaDB's agent keeps its
- * existing connection, so the balancers consider the node healthy. PostgreSQL reserves a few slots for superusers;
- * pgpools whose health checks find none free may vote the host out.
+ * Creates a fault that fills the nodes' connection slots with idle connections. The application's connections are
+ * terminated, and new ones are refused (MariaDB error 1040, PostgreSQL 53300). Health checks still get through:
+ * MariaDB's agent keeps its existing connection, so the balancers consider the node healthy. PostgreSQL reserves a few
+ * slots for superusers; pgpools whose health checks find none free may vote the host out.
  */
-export const exhaustConnections = (...hosts: [Host, ...Host[]]): Fault => {
+export const createDbConnectionLimitFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => {
   const tables = hosts.map(host => (isPostgresHost(host) ? createPostgresTable(host) : createMariadbTable(host)))
   let refusedCounts: number[] = []
   return {

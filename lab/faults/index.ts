@@ -1,83 +1,87 @@
-import { type Host, isHost } from '../runner/network.ts'
-import { crashHaproxy } from './crash-haproxy.ts'
-import { cutNetwork } from './cut.ts'
+import { isLabHostName, type LabHostName } from '../runner/network.ts'
+import { createHaproxyCrashFault } from './crash-haproxy.ts'
+import { createNetworkCutFault } from './cut.ts'
 import type { Fault } from './fault.ts'
-import { freezeHosts } from './freeze.ts'
-import { exhaustConnections } from './full-connections.ts'
-import { jumpClock } from './jump-clock.ts'
-import { killHosts } from './kill.ts'
-import { cutOffFromDatabase } from './lose-database.ts'
-import { loseQuorum } from './lose-quorum.ts'
-import { dropPacketsToPeers } from './mute.ts'
-import { rollOutNextRelease, rollOutNextReleaseServerFirst } from './next-release.ts'
-import { leaveStaleSurvivor } from './old-survivor.ts'
-import { cutPower } from './power-cut.ts'
-import { reloadHaproxy } from './reload-haproxy.ts'
-import { restartHostsInTurn } from './rolling.ts'
-import { runOutOfMemory } from './run-out-of-memory.ts'
-import { delayDatabaseStatements } from './slow-database.ts'
-import { throttleCpu } from './starve.ts'
-import { stopHosts } from './stop.ts'
-import { stopHaproxy } from './stop-haproxy.ts'
-import { stopKeepalived } from './stop-keepalived.ts'
-import { switchRelease } from './switch-release.ts'
+import { createHostFreezeFault } from './freeze.ts'
+import { createDbConnectionLimitFault } from './full-connections.ts'
+import { createClockJumpFault } from './jump-clock.ts'
+import { createHostKillFault } from './kill.ts'
+import { createDatabaseUnreachableFault } from './lose-database.ts'
+import { createQuorumLossFault } from './lose-quorum.ts'
+import { createOneWayPartitionFault } from './mute.ts'
+import { createMigrateFirstRolloutFault, createServerFirstRolloutFault } from './next-release.ts'
+import { createStaleSurvivorNodeFault } from './old-survivor.ts'
+import { createClusterPowerCutFault } from './power-cut.ts'
+import { createHaproxyReloadFault } from './reload-haproxy.ts'
+import { createRollingRestartFault } from './rolling.ts'
+import { createOomKillFault } from './run-out-of-memory.ts'
+import { createSlowDatabaseFault } from './slow-database.ts'
+import { createCpuThrottleFault } from './starve.ts'
+import { createHostShutdownFault } from './stop.ts'
+import { createHaproxyStopFault } from './stop-haproxy.ts'
+import { createKeepalivedStopFault } from './stop-keepalived.ts'
+import { createReleaseSwitchFault } from './switch-release.ts'
 
 export type { Fault } from './fault.ts'
 export {
-  crashHaproxy,
-  cutNetwork,
-  cutOffFromDatabase,
-  cutPower,
-  delayDatabaseStatements,
-  dropPacketsToPeers,
-  exhaustConnections,
-  freezeHosts,
-  jumpClock,
-  killHosts,
-  leaveStaleSurvivor,
-  loseQuorum,
-  reloadHaproxy,
-  restartHostsInTurn,
-  rollOutNextRelease,
-  rollOutNextReleaseServerFirst,
-  runOutOfMemory,
-  stopHaproxy,
-  stopHosts,
-  stopKeepalived,
-  switchRelease,
-  throttleCpu
+  createClockJumpFault,
+  createClusterPowerCutFault,
+  createCpuThrottleFault,
+  createDatabaseUnreachableFault,
+  createDbConnectionLimitFault,
+  createHaproxyCrashFault,
+  createHaproxyReloadFault,
+  createHaproxyStopFault,
+  createHostFreezeFault,
+  createHostKillFault,
+  createHostShutdownFault,
+  createKeepalivedStopFault,
+  createMigrateFirstRolloutFault,
+  createNetworkCutFault,
+  createOneWayPartitionFault,
+  createOomKillFault,
+  createQuorumLossFault,
+  createReleaseSwitchFault,
+  createRollingRestartFault,
+  createServerFirstRolloutFault,
+  createSlowDatabaseFault,
+  createStaleSurvivorNodeFault
 }
 
 interface FaultDefinition {
   hosts: 'none' | 'one' | 'some'
   /** Restricts the fault to hosts whose name matches. */
   hostPattern?: RegExp
-  create(...hosts: [Host, ...Host[]]): Fault
+  create(...hosts: [LabHostName, ...LabHostName[]]): Fault
 }
 
 const FAULT_DEFINITIONS: Readonly<Record<string, FaultDefinition>> = {
-  kill: { hosts: 'some', create: killHosts },
-  stop: { hosts: 'some', create: stopHosts },
-  freeze: { hosts: 'some', create: freezeHosts },
-  cut: { hosts: 'some', create: cutNetwork },
-  rolling: { hosts: 'some', create: restartHostsInTurn },
-  'crash-haproxy': { hosts: 'some', hostPattern: /^haproxy/, create: crashHaproxy },
-  'stop-haproxy': { hosts: 'one', hostPattern: /^haproxy/, create: stopHaproxy },
-  'stop-keepalived': { hosts: 'one', hostPattern: /^(haproxy|apache)/, create: stopKeepalived },
-  'slow-database': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: delayDatabaseStatements },
-  'full-connections': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: exhaustConnections },
-  mute: { hosts: 'one', hostPattern: /^(mariadb|pg0)/, create: dropPacketsToPeers },
-  starve: { hosts: 'some', create: throttleCpu },
-  'run-out-of-memory': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: runOutOfMemory },
-  'jump-clock': { hosts: 'some', hostPattern: /^web/, create: jumpClock },
-  'reload-haproxy': { hosts: 'some', hostPattern: /^haproxy/, create: reloadHaproxy },
-  'lose-database': { hosts: 'some', hostPattern: /^web/, create: cutOffFromDatabase },
-  'lose-quorum': { hosts: 'one', hostPattern: /^mariadb/, create: loseQuorum },
-  'old-survivor': { hosts: 'one', hostPattern: /^mariadb/, create: leaveStaleSurvivor },
-  'next-release': { hosts: 'some', hostPattern: /^web/, create: rollOutNextRelease },
-  'next-release-server-first': { hosts: 'some', hostPattern: /^web/, create: rollOutNextReleaseServerFirst },
-  'switch-release': { hosts: 'some', hostPattern: /^web/, create: (...hosts) => switchRelease('99.0.0', ...hosts) },
-  'power-cut': { hosts: 'none', create: cutPower }
+  kill: { hosts: 'some', create: createHostKillFault },
+  stop: { hosts: 'some', create: createHostShutdownFault },
+  freeze: { hosts: 'some', create: createHostFreezeFault },
+  cut: { hosts: 'some', create: createNetworkCutFault },
+  rolling: { hosts: 'some', create: createRollingRestartFault },
+  'crash-haproxy': { hosts: 'some', hostPattern: /^haproxy/, create: createHaproxyCrashFault },
+  'stop-haproxy': { hosts: 'one', hostPattern: /^haproxy/, create: createHaproxyStopFault },
+  'stop-keepalived': { hosts: 'one', hostPattern: /^(haproxy|apache)/, create: createKeepalivedStopFault },
+  'slow-database': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: createSlowDatabaseFault },
+  'full-connections': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: createDbConnectionLimitFault },
+  mute: { hosts: 'one', hostPattern: /^(mariadb|pg0)/, create: createOneWayPartitionFault },
+  starve: { hosts: 'some', create: createCpuThrottleFault },
+  'run-out-of-memory': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: createOomKillFault },
+  'jump-clock': { hosts: 'some', hostPattern: /^web/, create: createClockJumpFault },
+  'reload-haproxy': { hosts: 'some', hostPattern: /^haproxy/, create: createHaproxyReloadFault },
+  'lose-database': { hosts: 'some', hostPattern: /^web/, create: createDatabaseUnreachableFault },
+  'lose-quorum': { hosts: 'one', hostPattern: /^mariadb/, create: createQuorumLossFault },
+  'old-survivor': { hosts: 'one', hostPattern: /^mariadb/, create: createStaleSurvivorNodeFault },
+  'next-release': { hosts: 'some', hostPattern: /^web/, create: createMigrateFirstRolloutFault },
+  'next-release-server-first': { hosts: 'some', hostPattern: /^web/, create: createServerFirstRolloutFault },
+  'switch-release': {
+    hosts: 'some',
+    hostPattern: /^web/,
+    create: (...hosts) => createReleaseSwitchFault('99.0.0', ...hosts)
+  },
+  'power-cut': { hosts: 'none', create: createClusterPowerCutFault }
 }
 
 export const FAULT_NAMES = Object.keys(FAULT_DEFINITIONS)
@@ -86,10 +90,10 @@ export const FAULT_NAMES = Object.keys(FAULT_DEFINITIONS)
  * Creates a fault from its command-line name and hosts.
  * @throws Error that lists the valid choices
  */
-export function parseFault(name: string, hosts: string[]): Fault {
+export function createFaultByName(name: string, hosts: string[]): Fault {
   const definition = Object.hasOwn(FAULT_DEFINITIONS, name) ? FAULT_DEFINITIONS[name] : undefined
   if (!definition) throw new Error(`unknown fault "${name}"; expected one of ${FAULT_NAMES.join(', ')}`)
-  const validHosts = hosts.filter(isHost)
+  const validHosts = hosts.filter(isLabHostName)
   const hasValidHostCount = { none: hosts.length === 0, one: validHosts.length === 1, some: validHosts.length > 0 }[
     definition.hosts
   ]
@@ -99,5 +103,5 @@ export function parseFault(name: string, hosts: string[]): Fault {
   }
   const unsupportedHost = validHosts.find(host => definition.hostPattern?.test(host) === false)
   if (unsupportedHost) throw new Error(`${name} does not apply to ${unsupportedHost}`)
-  return definition.create(...(validHosts as [Host, ...Host[]]))
+  return definition.create(...(validHosts as [LabHostName, ...LabHostName[]]))
 }

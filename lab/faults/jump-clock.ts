@@ -1,24 +1,24 @@
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-/** Simulates a machine that interprets its UTC hardware clock as local time. */
+/** How far the clocks are set ahead, as on a machine that interprets its UTC hardware clock as local time. */
 const CLOCK_OFFSET_MS = 2 * 60 * 60_000
 
-const setClock = (lab: Lab, host: Host, aheadMs: number) =>
+const setClock = (lab: LabCluster, host: LabHostName, aheadMs: number) =>
   lab.exec(host, ['node', '/lab/workload/set-clock.ts', String(aheadMs)])
 
 /** Returns how far the web server's clock is ahead of this computer's, which is the lab's reference. */
-async function readClockOffsetMs(lab: Lab, host: Host): Promise<number> {
+async function readClockOffsetMs(lab: LabCluster, host: LabHostName): Promise<number> {
   const { body } = await lab.get('/whoami', { host: `${lab.address(host)}:5000` })
   return Date.parse((JSON.parse(body) as { time: string }).time) - Date.now()
 }
 
 /**
- * Sets the clocks of these running web servers ahead; healing resets them. The other servers and the database keep the
- * correct time.
+ * Creates a fault that sets the clocks of these running web servers ahead; healing resets them. The other servers and
+ * the database keep the correct time.
  */
-export const jumpClock = (...hosts: [Host, ...Host[]]): Fault => {
+export const createClockJumpFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => {
   let aheadMs: number[] = []
   return {
     name: `clock of ${hosts.join(' and ')} ${CLOCK_OFFSET_MS / 3_600_000} h ahead`,

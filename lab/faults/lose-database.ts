@@ -1,13 +1,13 @@
 import { runDocker } from '../runner/docker.ts'
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
 /** The hosts that can hold the database's virtual IP address. */
-const DATABASE_BALANCERS: readonly Host[] = ['haproxy03', 'haproxy04', 'pgpool01', 'pgpool02', 'pgpool03']
-const getDatabaseBalancers = (lab: Lab) => DATABASE_BALANCERS.filter(host => lab.hosts.includes(host))
+const DATABASE_BALANCERS: readonly LabHostName[] = ['haproxy03', 'haproxy04', 'pgpool01', 'pgpool02', 'pgpool03']
+const getDatabaseBalancers = (lab: LabCluster) => DATABASE_BALANCERS.filter(host => lab.hosts.includes(host))
 
-const setBlackholeRoutes = (lab: Lab, action: 'replace' | 'del', hosts: readonly Host[]) =>
+const setBlackholeRoutes = (lab: LabCluster, action: 'replace' | 'del', hosts: readonly LabHostName[]) =>
   Promise.all(
     getDatabaseBalancers(lab).flatMap(balancer =>
       hosts.map(host => lab.exec(balancer, ['ip', 'route', action, 'blackhole', `${lab.address(host)}/32`]))
@@ -15,10 +15,10 @@ const setBlackholeRoutes = (lab: Lab, action: 'replace' | 'del', hosts: readonly
   )
 
 /**
- * Drops all packets from the database's address to these web servers. The other web servers and the web balancers are
- * unaffected.
+ * Creates a fault that drops all packets from the database's address to these web servers. The other web servers and
+ * the web balancers are unaffected.
  */
-export const cutOffFromDatabase: FaultFactory = (...hosts) => {
+export const createDatabaseUnreachableFault: FaultFactory = (...hosts) => {
   let since = new Date()
   return {
     name: `loss of the database on ${hosts.join(' and ')} alone`,

@@ -1,22 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
-import { freezeHosts } from './freeze.ts'
-import { killHosts } from './kill.ts'
+import { createHostFreezeFault } from './freeze.ts'
+import { createHostKillFault } from './kill.ts'
 
 /**
- * Longer than evs.suspect_timeout plus evs.inactive_timeout in lab.options, so that the surviving node evicts the
- * arbitrator.
+ * The time for which the arbitrator is frozen: longer than evs.suspect_timeout plus evs.inactive_timeout in
+ * lab.options, so that the surviving node evicts it.
  */
 const ARBITRATOR_FREEZE_MS = 3_500
 
 /**
- * Removes two of the cluster's three votes at once: the hosts crash while the arbitrator is frozen. The arbitrator
- * resumes after a few seconds, but each side is then a minority of the last Primary component, and Galera forms a new
- * one only when all its members are back.
+ * Creates a fault that removes two of the cluster's three votes at once: the hosts crash while the arbitrator is
+ * frozen. The arbitrator resumes after a few seconds, but each side is then a minority of the last Primary component,
+ * and Galera forms a new one only when all its members are back.
  */
-export const loseQuorum: FaultFactory = (...hosts) => {
-  const arbitratorFreeze = freezeHosts('arbitrator')
-  const crash = killHosts(...hosts)
+export const createQuorumLossFault: FaultFactory = (...hosts) => {
+  const arbitratorFreeze = createHostFreezeFault('arbitrator')
+  const crash = createHostKillFault(...hosts)
   return {
     name: `${crash.name} while the arbitrator is silent`,
     inject: async lab => {

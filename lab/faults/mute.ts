@@ -1,21 +1,21 @@
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 const DATABASE_HOSTS = /^(mariadb|arbitrator|pg\d)/
 const UNUSED_MAC_ADDRESS = '02:00:00:00:00:01'
 
-const getPeerAddresses = (lab: Lab, host: Host) =>
+const getPeerAddresses = (lab: LabCluster, host: LabHostName) =>
   lab.hosts.filter(other => other !== host && DATABASE_HOSTS.test(other)).map(other => lab.address(other))
 
-const execForEachPeer = (lab: Lab, host: Host, command: string) =>
+const execForEachPeer = (lab: LabCluster, host: LabHostName, command: string) =>
   lab.exec(host, ['sh', '-c', `for ip; do ${command} || exit 1; done`, 'sh', ...getPeerAddresses(lab, host)])
 
 /**
  * Creates a one-way partition: the host's packets to the other database hosts go to an unused MAC address, as with a
  * stale ARP entry. The host still receives their packets, and balancers and web servers still receive its own.
  */
-export const dropPacketsToPeers = (host: Host): Fault => {
+export const createOneWayPartitionFault = (host: LabHostName): Fault => {
   let unacknowledgedBytes = 0
   return {
     name: `${host} unheard by the other database hosts`,

@@ -1,22 +1,22 @@
 import { runDocker } from '../runner/docker.ts'
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { pollUntil } from '../runner/waiting.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 const NEXT_RELEASE_IMAGE = 'carrinho-web-next'
 
 /** Runs a command in the next release's image against the lab's database. */
-const runInNextRelease = (lab: Lab, ...command: string[]) =>
+const runInNextRelease = (lab: LabCluster, ...command: string[]) =>
   lab.compose(['run', '--rm', '--no-deps', '--no-TTY', 'next', 'node', ...command])
-const migrate = (lab: Lab) => runInNextRelease(lab, 'dist/cli.js', 'migrate')
+const migrate = (lab: LabCluster) => runInNextRelease(lab, 'dist/cli.js', 'migrate')
 
-const runsNextRelease = async (lab: Lab, host: Host) =>
+const runsNextRelease = async (lab: LabCluster, host: LabHostName) =>
   (await runDocker(['inspect', '--format', '{{.Config.Image}}', lab.container(host)])).trim() === NEXT_RELEASE_IMAGE
 
 /** Returns the distinct releases of the servers that `carrinho status` lists, for example `0.2.0 and 99.0.0`. */
-async function describeRunningReleases(lab: Lab): Promise<string> {
+async function describeRunningReleases(lab: LabCluster): Promise<string> {
   const status = await runInNextRelease(lab, 'dist/cli.js', 'status')
   const versions = [...status.matchAll(/^server: .*, release ([^,]+),/gm)].map(([, release]) => release)
   return [...new Set(versions)].sort().join(' and ')
@@ -28,17 +28,17 @@ async function describeRunningReleases(lab: Lab): Promise<string> {
  * contract the schema. With `serverFirst`, one new server starts before the migration and waits for it.
  * @throws Error if `migrate` contracts while an old server is running, or fails to contract when none is
  */
-function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[]): Fault {
+function createRollout(name: string, serverFirst: boolean, hosts: readonly LabHostName[]): Fault {
   let evidence: string | undefined
   return {
     name: `${name} on ${hosts.join(' and ')}`,
 
     inject: async lab => {
       evidence = undefined
-      const [first] = hosts as [Host]
+      const [first] = hosts as [LabHostName]
       if (serverFirst) {
         await lab.recreate({ WEB_IMAGE: NEXT_RELEASE_IMAGE }, first)
-        await pollUntil(`${first} to report the pending migration`, STATE_TIMEOUT_MS, async () =>
+        await pollUntil(`${first} to report the pending migration`, CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
           (await readReadiness(lab, first)).includes('9001-next-mark: run carrinho migrate')
         )
       }
@@ -47,7 +47,7 @@ function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[
       if (serverFirst) await lab.waitUntilHealthy(first)
       else await lab.reconfigure({ WEB_IMAGE: NEXT_RELEASE_IMAGE }, [first])
       let releases = ''
-      await pollUntil('servers of both releases', STATE_TIMEOUT_MS, async () => {
+      await pollUntil('servers of both releases', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
         releases = await describeRunningReleases(lab)
         return releases.includes(' and ')
       })
@@ -59,7 +59,7 @@ function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[
     },
 
     heal: async lab => {
-      const changed: Host[] = []
+      const changed: LabHostName[] = []
       for (const host of hosts) if (await runsNextRelease(lab, host)) changed.push(host)
       await runInNextRelease(lab, 'undo.mjs', 'contract')
       await lab.reconfigure({}, changed)
@@ -71,12 +71,12 @@ function createRollout(name: string, serverFirst: boolean, hosts: readonly Host[
   }
 }
 
-async function readReadiness(lab: Lab, host: Host): Promise<string> {
+async function readReadiness(lab: LabCluster, host: LabHostName): Promise<string> {
   const response = await lab.get('/health/ready', { host: `${lab.address(host)}:5000` }).catch(() => undefined)
   return response?.body ?? ''
 }
 
-export const rollOutNextRelease = (...hosts: [Host, ...Host[]]): Fault =>
+export const createMigrateFirstRolloutFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault =>
   createRollout('a release with a migration', false, hosts)
-export const rollOutNextReleaseServerFirst = (...hosts: [Host, ...Host[]]): Fault =>
+export const createServerFirstRolloutFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault =>
   createRollout('a release with a migration, a server first,', true, hosts)

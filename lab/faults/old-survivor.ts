@@ -1,21 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Host } from '../runner/network.ts'
-import { cutNetwork } from './cut.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { createNetworkCutFault } from './cut.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
-import { killHosts } from './kill.ts'
+import { createHostKillFault } from './kill.ts'
 
 /** The time for which the node is cut off, while the other node and the arbitrator acknowledge writes without it. */
 const PARTITION_MS = 6_000
 
 /**
- * Leaves only a Galera node with stale data: the node is cut off, and the up-to-date node crashes just as it
- * reconnects. The writes acknowledged in between exist only on the dead node, so no node may serve until that one
- * returns.
+ * Creates a fault that leaves only a Galera node with stale data: the node is cut off, and the up-to-date node crashes
+ * just as it reconnects. The writes acknowledged in between exist only on the dead node, so no node may serve until
+ * that one returns.
  */
-export const leaveStaleSurvivor: FaultFactory = (staleNode = 'mariadb02') => {
-  const currentNode: Host = staleNode === 'mariadb01' ? 'mariadb02' : 'mariadb01'
-  const partition = cutNetwork(staleNode)
-  const crash = killHosts(currentNode)
+export const createStaleSurvivorNodeFault: FaultFactory = (staleNode = 'mariadb02') => {
+  const currentNode: LabHostName = staleNode === 'mariadb01' ? 'mariadb02' : 'mariadb01'
+  const partition = createNetworkCutFault(staleNode)
+  const crash = createHostKillFault(currentNode)
   return {
     name: `kill -9 of ${currentNode} as ${staleNode} comes back with an old copy`,
     inject: async lab => {

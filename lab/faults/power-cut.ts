@@ -1,19 +1,19 @@
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
-import { killHosts } from './kill.ts'
+import { createHostKillFault } from './kill.ts'
 
 /**
  * Returns all hosts except `client`, which runs the workload, and `door`, which forwards this computer's ports to the
  * lab.
  */
-const getServerHosts = (lab: Lab): [Host, ...Host[]] =>
-  lab.hosts.filter(host => host !== 'client' && host !== 'door') as [Host, ...Host[]]
+const getServerHosts = (lab: LabCluster): [LabHostName, ...LabHostName[]] =>
+  lab.hosts.filter(host => host !== 'client' && host !== 'door') as [LabHostName, ...LabHostName[]]
 
-/** Kills all server hosts at once with SIGKILL. Their disks are preserved. */
-export const cutPower = (): Fault => ({
+/** Creates a fault that kills all server hosts at once with SIGKILL. Their disks are preserved. */
+export const createClusterPowerCutFault = (): Fault => ({
   name: 'power cut of everything',
-  inject: lab => killHosts(...getServerHosts(lab)).inject(lab),
-  heal: lab => killHosts(...getServerHosts(lab)).heal(lab),
+  inject: lab => createHostKillFault(...getServerHosts(lab)).inject(lab),
+  heal: lab => createHostKillFault(...getServerHosts(lab)).heal(lab),
   isHealed: lab => areHostsHealthy(lab, getServerHosts(lab))
 })

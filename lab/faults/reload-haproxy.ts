@@ -1,9 +1,9 @@
-import type { Host } from '../runner/network.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 const RELOAD_COUNT = 10
 
-/** Reloads HAProxy repeatedly, and prints a line each time a new process has taken over. */
+/** A shell script that reloads HAProxy repeatedly, and prints a line each time a new process has taken over. */
 const RELOAD_SCRIPT = `
   for time in $(seq ${RELOAD_COUNT}); do
     old=$(cat /run/haproxy.pid)
@@ -12,8 +12,11 @@ const RELOAD_SCRIPT = `
     sleep 0.3
   done`
 
-/** Reloads HAProxy's configuration ten times in a row, as when certificates or servers are changed one by one. */
-export const reloadHaproxy = (...hosts: [Host, ...Host[]]): Fault => {
+/**
+ * Creates a fault that reloads HAProxy's configuration ten times in a row, as when certificates or servers are changed
+ * one by one.
+ */
+export const createHaproxyReloadFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => {
   let counts: number[] = []
   return {
     name: `HAProxy reloaded ${RELOAD_COUNT} times on ${hosts.join(' and ')}`,

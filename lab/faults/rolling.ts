@@ -2,10 +2,10 @@ import { runDocker } from '../runner/docker.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
 
 /**
- * Performs a rolling restart, as in a deployment or upgrade: each host is stopped gracefully, started, and healthy
- * again before the next one stops.
+ * Creates a fault that performs a rolling restart, as in a deployment or upgrade: each host is stopped gracefully,
+ * started, and healthy again before the next one stops.
  */
-export const restartHostsInTurn: FaultFactory = (...hosts) => ({
+export const createRollingRestartFault: FaultFactory = (...hosts) => ({
   name: `rolling restart of ${hosts.join(' and ')}`,
   inject: async lab => {
     for (const host of hosts) {

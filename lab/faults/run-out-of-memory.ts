@@ -1,12 +1,12 @@
-import type { Host } from '../runner/network.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 /**
- * Simulates the kernel's OOM killer by killing the process that uses the most memory: the MariaDB server, or a
- * PostgreSQL process, after which PostgreSQL ends all sessions and recovers. Healing does nothing, because the hosts
- * recover by themselves.
+ * Creates a fault that simulates the kernel's OOM killer by killing the process that uses the most memory: the MariaDB
+ * server, or a PostgreSQL process, after which PostgreSQL ends all sessions and recovers. Healing does nothing, because
+ * the hosts recover by themselves.
  */
-export const runOutOfMemory = (...hosts: [Host, ...Host[]]): Fault => {
+export const createOomKillFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => {
   let killedProcesses: string[] = []
   return {
     name: `the largest process of ${hosts.join(' and ')} ended for want of memory`,

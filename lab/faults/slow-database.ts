@@ -1,7 +1,7 @@
 import { isPostgresHost, terminatePostgresSessions } from '../probes/postgres-query.ts'
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { pollUntil } from '../runner/waiting.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
@@ -11,11 +11,12 @@ const BALANCERS = ['haproxy03', 'haproxy04'] as const
 const PORTS = { mariadb: [3307, 3306], postgres: [5433, 5432] } as const
 
 /**
- * Delays each of the application's statements by two seconds, through a relay on the node. The node still looks
- * healthy: pings and logins are not delayed. MariaDB connections are redirected through the balancers' admin socket.
- * PostgreSQL connections are redirected by the host's packet filter, because pgpool cannot be switched to another port.
+ * Creates a fault that delays each of the application's statements by two seconds, through a relay on the node. The
+ * node still looks healthy: pings and logins are not delayed. MariaDB connections are redirected through the balancers'
+ * admin socket. PostgreSQL connections are redirected by the host's packet filter, because pgpool cannot be switched to
+ * another port.
  */
-export const delayDatabaseStatements = (...hosts: [Host, ...Host[]]): Fault => ({
+export const createSlowDatabaseFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => ({
   name: `statements on ${hosts.join(' and ')} delayed ${DELAY_MS / 1000} s`,
   inject: async lab => {
     for (const host of hosts) {
@@ -25,7 +26,7 @@ export const delayDatabaseStatements = (...hosts: [Host, ...Host[]]): Fault => (
       relay.on('error', () => undefined)
       await pollUntil(
         `the relay on ${host}`,
-        STATE_TIMEOUT_MS,
+        CLUSTER_STATE_WAIT_TIMEOUT_MS,
         async () => (await countDelayed(lab, host)) !== undefined
       )
       await routeConnections(lab, host, true)
@@ -45,13 +46,13 @@ export const delayDatabaseStatements = (...hosts: [Host, ...Host[]]): Fault => (
 })
 
 /** Returns how many statements the relay has delayed, or undefined if no relay has started. */
-async function countDelayed(lab: Lab, host: Host): Promise<number | undefined> {
+async function countDelayed(lab: LabCluster, host: LabHostName): Promise<number | undefined> {
   const text = await lab.exec(host, ['cat', '/run/lab/slow-relay']).catch(() => '')
   return text.trim() === '' ? undefined : Number(text)
 }
 
 /** Routes new connections to the node through the relay or directly, and terminates the open ones. */
-async function routeConnections(lab: Lab, host: Host, throughRelay: boolean): Promise<void> {
+async function routeConnections(lab: LabCluster, host: LabHostName, throughRelay: boolean): Promise<void> {
   if (isPostgresHost(host)) {
     const [port, target] = PORTS.postgres
     await lab.exec(host, ['nft', 'delete', 'table', 'ip', 'slow']).catch(() => '')

@@ -1,12 +1,12 @@
 import { runDocker } from '../runner/docker.ts'
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 const CPU_SHARE = 0.05
 const PERIOD_US = 100_000
 
-const setQuota = (lab: Lab, hosts: readonly Host[], quotaUs: number) =>
+const setQuota = (lab: LabCluster, hosts: readonly LabHostName[], quotaUs: number) =>
   runDocker([
     'update',
     '--cpu-period',
@@ -19,14 +19,17 @@ const setQuota = (lab: Lab, hosts: readonly Host[], quotaUs: number) =>
 /**
  * Returns how often the host has been throttled since it started. The file's location depends on the cgroup version.
  */
-async function countThrottledPeriods(lab: Lab, host: Host): Promise<number> {
+async function countThrottledPeriods(lab: LabCluster, host: LabHostName): Promise<number> {
   const files = '/sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat'
   const text = await lab.exec(host, ['sh', '-c', `cat ${files} 2>/dev/null || true`])
   return Number(/^nr_throttled (\d+)$/m.exec(text)?.[1] ?? 0)
 }
 
-/** Limits the hosts to 5 % of a CPU, like a cloud instance that has used up its credits: alive, but far too slow. */
-export const throttleCpu = (...hosts: [Host, ...Host[]]): Fault => {
+/**
+ * Creates a fault that limits the hosts to 5 % of a CPU, like a cloud instance that has used up its credits: alive, but
+ * far too slow.
+ */
+export const createCpuThrottleFault = (...hosts: [LabHostName, ...LabHostName[]]): Fault => {
   let before: number[] = []
   return {
     name: `${hosts.join(' and ')} on ${CPU_SHARE * 100} % of a processor`,

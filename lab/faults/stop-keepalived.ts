@@ -1,8 +1,8 @@
-import type { Host } from '../runner/network.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
-/** Stops only Keepalived, gracefully. HAProxy keeps serving its existing connections. */
-export const stopKeepalived = (host: Host): Fault => ({
+/** Creates a fault that stops only Keepalived, gracefully. HAProxy keeps serving its existing connections. */
+export const createKeepalivedStopFault = (host: LabHostName): Fault => ({
   name: `keepalived stopped on ${host}`,
   // The host's supervisor does not restart Keepalived while this file exists.
   inject: async lab =>

@@ -1,16 +1,16 @@
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
-import { restartHostsInTurn } from './rolling.ts'
+import { createRollingRestartFault } from './rolling.ts'
 
-const readCurrentRelease = async (lab: Lab, host: Host) =>
+const readCurrentRelease = async (lab: LabCluster, host: LabHostName) =>
   (await lab.exec(host, ['sh', '-c', 'basename "$(readlink /srv/web/current)"'])).trim()
 
 /**
- * Deploys a release on shared storage: writes it once, points the `current` symlink at it, and restarts each web server
- * in turn. Healing restores the symlink and restarts them again.
+ * Creates a fault that deploys a release on shared storage: writes it once, points the `current` symlink at it, and
+ * restarts each web server in turn. Healing restores the symlink and restarts them again.
  */
-export function switchRelease(release: string, ...hosts: [Host, ...Host[]]): Fault {
+export function createReleaseSwitchFault(release: string, ...hosts: [LabHostName, ...LabHostName[]]): Fault {
   const [first] = hosts
   let previousRelease: string | undefined
   return {
@@ -18,12 +18,12 @@ export function switchRelease(release: string, ...hosts: [Host, ...Host[]]): Fau
     inject: async lab => {
       previousRelease = await readCurrentRelease(lab, first)
       await lab.exec(first, ['deploy', release])
-      await restartHostsInTurn(...hosts).inject(lab)
+      await createRollingRestartFault(...hosts).inject(lab)
     },
     heal: async lab => {
       if (previousRelease === undefined || previousRelease === (await readCurrentRelease(lab, first))) return
       await lab.exec(first, ['switch-release', previousRelease])
-      await restartHostsInTurn(...hosts).inject(lab)
+      await createRollingRestartFault(...hosts).inject(lab)
     },
     isHealed: lab => areHostsHealthy(lab, hosts)
   }

@@ -4,10 +4,10 @@ import { createWriteStream } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { runDocker } from '../runner/docker.ts'
-import type { Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
-import { CAPTURE_END_TIMEOUT_MS, CAPTURE_START_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { awaitWithTimeout } from '../runner/waiting.ts'
+import type { LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { TCPDUMP_START_TIMEOUT_MS, TCPDUMP_STOP_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { awaitOrUndefinedOnTimeout } from '../runner/waiting.ts'
 
 /** A running packet capture, written to a file for Wireshark and for a scenario's checks. */
 export interface PacketCapture {
@@ -21,7 +21,12 @@ export interface PacketCapture {
  * Captures the packets on `host` that match `filter` (pcap syntax) into `file`.
  * @throws Error if tcpdump does not start listening in time
  */
-export async function startPacketCapture(lab: Lab, host: Host, file: string, filter: string): Promise<PacketCapture> {
+export async function startPacketCapture(
+  lab: LabCluster,
+  host: LabHostName,
+  file: string,
+  filter: string
+): Promise<PacketCapture> {
   const container = `${lab.project}-capture-${basename(file, '.pcap')}`
   const tcpdump = ['--entrypoint', 'tcpdump', 'carrinho-client']
   // A container left over from an earlier run would block the name.
@@ -54,9 +59,9 @@ export async function startPacketCapture(lab: Lab, host: Host, file: string, fil
   const ended = once(out, 'close')
   const end = async () => {
     await runDocker(['kill', '--signal', 'INT', container]).catch(() => undefined)
-    await awaitWithTimeout(CAPTURE_END_TIMEOUT_MS, ended)
+    await awaitOrUndefinedOnTimeout(TCPDUMP_STOP_TIMEOUT_MS, ended)
   }
-  if (!(await awaitWithTimeout(CAPTURE_START_TIMEOUT_MS, listening))) {
+  if (!(await awaitOrUndefinedOnTimeout(TCPDUMP_START_TIMEOUT_MS, listening))) {
     await end()
     throw new Error(`the capture on ${host} did not start`)
   }

@@ -1,6 +1,6 @@
-import { COUNTED_CHANGE_KINDS, type ListChangeSummary } from '../checker/change-versions.ts'
+import { EXACTLY_ONCE_WRITE_KINDS, type ListChangeLogStats } from '../checker/change-versions.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabHostName } from '../runner/network.ts'
 import { findPostgresPrimaries } from './postgres.ts'
 import { isPostgresHost, POSTGRES_HOSTS } from './postgres-query.ts'
 
@@ -17,37 +17,40 @@ const countOccurrencesSql = (substring: string) => {
 }
 
 /**
- * Excludes additions of an item that is already on the list. They change nothing, but are recorded for script requests
- * to consume the idempotency key.
+ * An SQL condition that excludes additions of an item that is already on the list. They change nothing, but are
+ * recorded for script requests to consume the idempotency key.
  */
 const HAS_EFFECT_SQL = `not (c.kind = 'add' and c.detail like '%"items":[]%')`
 
 /**
- * Returns one line per list, on MariaDB or PostgreSQL: the counts, then the owner. The owner comes last because only
- * that field may contain spaces.
+ * A query that returns one line per list, on MariaDB or PostgreSQL: the counts, then the owner. The owner comes last
+ * because only that field may contain spaces.
  */
 const LIST_SUMMARIES_SQL = `select concat_ws(' ', l.version, count(c.version), count(distinct c.version), coalesce(min(c.version), 0),
     coalesce(max(c.version), 0),
     round(${countOccurrencesSql('"before":null')}), round(${countOccurrencesSql('"after":null')}),
     (select count(*) from compras i where i.id_cliente = l.first_of and i.list_id = 0),
-    ${COUNTED_CHANGE_KINDS.map(kind => `sum(case when c.kind = '${kind}' and ${HAS_EFFECT_SQL} then 1 else 0 end)`).join(', ')}, a.email)
+    ${EXACTLY_ONCE_WRITE_KINDS.map(kind => `sum(case when c.kind = '${kind}' and ${HAS_EFFECT_SQL} then 1 else 0 end)`).join(', ')}, a.email)
   from lists l join clientes a on a.id_cliente = l.owner_id left join changes c on c.list_id = l.id
   group by l.id, l.version, l.first_of, a.email`
 
 /** Returns the database nodes that must have every change: all healthy Galera nodes, or the PostgreSQL primary. */
-export async function findUpToDateNodes(context: ScenarioContext): Promise<Host[]> {
+export async function findUpToDateDatabaseNodes(context: ScenarioContext): Promise<LabHostName[]> {
   const { hosts } = context.lab
   if (hosts.some(isPostgresHost)) return findPostgresPrimaries(context, POSTGRES_HOSTS)
-  const nodes: Host[] = []
+  const nodes: LabHostName[] = []
   for (const host of hosts) if (host.startsWith('mariadb') && (await context.lab.isHealthy(host))) nodes.push(host)
   return nodes
 }
 
 /**
  * Reads a summary of every list's changes from one database node.
- * @throws CommandError
+ * @throws DockerCommandError
  */
-export async function readListChangeSummaries({ lab }: ScenarioContext, host: Host): Promise<ListChangeSummary[]> {
+export async function readListChangeLogStats(
+  { lab }: ScenarioContext,
+  host: LabHostName
+): Promise<ListChangeLogStats[]> {
   const output = isPostgresHost(host)
     ? await lab.exec(host, [
         'psql',
@@ -78,8 +81,8 @@ export async function readListChangeSummaries({ lab }: ScenarioContext, host: Ho
         Object.fromEntries(names.map(name => [name, Number(fields.shift())]))
       return {
         ...takeFields(COUNT_COLUMNS),
-        kinds: takeFields(COUNTED_CHANGE_KINDS),
+        kinds: takeFields(EXACTLY_ONCE_WRITE_KINDS),
         owner: fields.join(' ')
-      } as ListChangeSummary
+      } as ListChangeLogStats
     })
 }

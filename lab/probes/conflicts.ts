@@ -1,12 +1,12 @@
 import { sumMetricByLabel } from '../checker/metrics.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabHostName } from '../runner/network.ts'
 
 /**
  * Counts of Galera write conflicts since the hosts started. When two nodes change the same row concurrently, Galera
  * rolls one transaction back.
  */
-export interface GaleraConflicts {
+export interface GaleraConflictCounts {
   /** Transactions rejected at commit, because another node's change to the row came first. */
   certificationFailures: number
   /**
@@ -28,14 +28,14 @@ const STATUS_VARIABLES = {
 
 /**
  * Sums the conflict counters of the nodes and the retry metrics of the web servers.
- * @throws CommandError, or Error if a host does not report its counters
+ * @throws DockerCommandError, or Error if a host does not report its counters
  */
-export async function readGaleraConflicts(
+export async function readGaleraConflictCounts(
   { lab }: ScenarioContext,
-  nodes: readonly Host[],
-  webServers: readonly Host[]
-): Promise<GaleraConflicts> {
-  const sums: GaleraConflicts = { certificationFailures: 0, aborted: 0, replayed: 0, retries: {} }
+  nodes: readonly LabHostName[],
+  webServers: readonly LabHostName[]
+): Promise<GaleraConflictCounts> {
+  const sums: GaleraConflictCounts = { certificationFailures: 0, aborted: 0, replayed: 0, retries: {} }
   for (const node of nodes) {
     const output = await lab.exec(node, ['mariadb', '-N', '-B', '-e', "show global status like 'wsrep_local_%'"])
     for (const [name, variable] of Object.entries(STATUS_VARIABLES) as [keyof typeof STATUS_VARIABLES, string][]) {
@@ -54,7 +54,10 @@ export async function readGaleraConflicts(
 }
 
 /** Returns the conflicts that occurred between two readings. */
-export function subtractConflicts(before: GaleraConflicts, after: GaleraConflicts): GaleraConflicts {
+export function diffGaleraConflictCounts(
+  before: GaleraConflictCounts,
+  after: GaleraConflictCounts
+): GaleraConflictCounts {
   const retries = Object.entries(after.retries).map(([cause, count]) => [cause, count - (before.retries[cause] ?? 0)])
   return {
     certificationFailures: after.certificationFailures - before.certificationFailures,

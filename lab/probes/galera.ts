@@ -1,9 +1,12 @@
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 
 /** Returns the status values that a Galera node's agent reports, by name. Empty if the agent does not respond. */
-export async function readGaleraState(context: ScenarioContext, host: Host): Promise<Record<string, string>> {
+export async function readGaleraNodeStatus(
+  context: ScenarioContext,
+  host: LabHostName
+): Promise<Record<string, string>> {
   const text = await context.lab.exec(host, ['ask', '127.0.0.1']).catch(() => '')
   return Object.fromEntries(
     text
@@ -14,9 +17,9 @@ export async function readGaleraState(context: ScenarioContext, host: Host): Pro
 }
 
 /** Waits until mariadb01 sees `size` cluster members, including the arbitrator. Throws on timeout. */
-export const waitForClusterSize = (context: ScenarioContext, size: number): Promise<number> =>
+export const waitForGaleraClusterSize = (context: ScenarioContext, size: number): Promise<number> =>
   context.waitFor(
     `a cluster of ${size}`,
-    STATE_TIMEOUT_MS,
-    async () => (await readGaleraState(context, 'mariadb01')).wsrep_cluster_size === String(size)
+    CLUSTER_STATE_WAIT_TIMEOUT_MS,
+    async () => (await readGaleraNodeStatus(context, 'mariadb01')).wsrep_cluster_size === String(size)
   )

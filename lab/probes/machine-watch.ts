@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline'
-import type { Lab } from '../runner/lab.ts'
+import type { LabCluster } from '../runner/lab.ts'
 import type { MachineStall } from '../workload/machine.ts'
 
 /**
@@ -7,10 +7,10 @@ import type { MachineStall } from '../workload/machine.ts'
  * meaningful together with these stalls.
  */
 export class MachineStallMonitor {
-  readonly #child: ReturnType<Lab['spawnOnHost']>
+  readonly #child: ReturnType<LabCluster['spawnOnHost']>
   readonly #stalls: MachineStall[] = []
 
-  constructor(lab: Lab) {
+  constructor(lab: LabCluster) {
     this.#child = lab.spawnOnHost('client', ['node', '/lab/workload/machine.ts'])
     if (!this.#child.stdout) throw new Error('the machine stall monitor has no stdout')
     createInterface({ input: this.#child.stdout }).on('line', text => {

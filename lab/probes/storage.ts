@@ -2,23 +2,27 @@ import type { ChildProcess } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { checkFileLedger, type FileHashes, type FileLedger } from '../checker/files.ts'
+import { checkFileDurability, type FileDurabilityReport, type HashesByFileName } from '../checker/files.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import { HOST_POLL_INTERVAL_MS } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
-import { STATE_TIMEOUT_MS, STORAGE_CLEANUP_TIMEOUT_MS, WORKLOAD_END_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { awaitWithTimeout } from '../runner/waiting.ts'
+import { LAB_HOST_POLL_INTERVAL_MS } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
+import {
+  CLUSTER_STATE_WAIT_TIMEOUT_MS,
+  LAB_FILE_CLEANUP_TIMEOUT_MS,
+  WORKLOAD_END_TIMEOUT_MS
+} from '../runner/timeouts.ts'
+import { awaitOrUndefinedOnTimeout } from '../runner/waiting.ts'
 import type { PictureWorkloadOptions } from '../workload/pictures.ts'
 import type { FileOperationRecord, StorageWorkloadOptions } from '../workload/storage.ts'
 
-export const STORAGE_HOSTS = ['gluster01', 'gluster02', 'gluster03'] as const
+export const GLUSTER_HOSTS = ['gluster01', 'gluster02', 'gluster03'] as const
 export const WEB_HOSTS = ['web01', 'web02'] as const
 /**
  * Maps the lab's name for each GlusterFS volume to its real name, which is also its folder under /srv on the web
  * servers.
  */
 const VOLUMES = { replica: 'web', arbiter: 'arbiter' } as const
-export type GlusterVolume = keyof typeof VOLUMES
+export type GlusterVolumeName = keyof typeof VOLUMES
 
 /** The interval between the operations of each writer and reader. */
 const FILE_INTERVAL_MS = 50
@@ -27,21 +31,21 @@ const WORKER_RESTART_DELAY_MS = 300
 const REPLAYED_MESSAGES = 200
 
 /** A running workload that writes and reads files through both web servers. */
-export interface FileWorkload {
+export interface RunningFileWorkload {
   operations: FileOperationRecord[]
   /** Pauses all writers and readers while `action` runs. */
   whilePaused<T>(action: () => Promise<T>): Promise<T>
   /** Stops the workers, and resolves when they have finished their current operation. */
   end(): Promise<void>
   /** Reads every file through each web server and compares it with the recorded writes. Call it after `end`. */
-  check(): Promise<FileLedger>
+  check(): Promise<FileDurabilityReport>
 }
 
 /**
  * Starts a writer and a reader on each web server, each running every 50 ms. A reader reads the files acknowledged to
  * the other server's writer, immediately and again later.
  */
-export function startGlusterWorkload(context: ScenarioContext, storage: GlusterVolume): FileWorkload {
+export function startGlusterWorkload(context: ScenarioContext, storage: GlusterVolumeName): RunningFileWorkload {
   return startFileWorkload(context, storage, `/srv/${VOLUMES[storage]}/measured`)
 }
 
@@ -49,7 +53,7 @@ export function startGlusterWorkload(context: ScenarioContext, storage: GlusterV
  * Starts the file workload on the NFS server: through the web servers' mounts if the kernel supports NFS, otherwise
  * through libnfs.
  */
-export function startNfsWorkload(context: ScenarioContext, isMounted: boolean): FileWorkload {
+export function startNfsWorkload(context: ScenarioContext, isMounted: boolean): RunningFileWorkload {
   return startFileWorkload(context, 'nfs', isMounted ? '/srv/nfs' : `nfs://${context.lab.address('nfs01')}/export`)
 }
 
@@ -61,7 +65,11 @@ export async function isNfsMounted(context: ScenarioContext): Promise<boolean> {
   return true
 }
 
-function startFileWorkload(context: ScenarioContext, storage: GlusterVolume | 'nfs', where: string): FileWorkload {
+function startFileWorkload(
+  context: ScenarioContext,
+  storage: GlusterVolumeName | 'nfs',
+  where: string
+): RunningFileWorkload {
   const operations: FileOperationRecord[] = []
   const workers: ReturnType<typeof startWorker>[] = WEB_HOSTS.map((host, index) =>
     startWorker(context, host, 'storage', { storage, host, where, everyMs: FILE_INTERVAL_MS }, operation => {
@@ -87,7 +95,7 @@ function startFileWorkload(context: ScenarioContext, storage: GlusterVolume | 'n
       const hashesByHost = await Promise.all(
         WEB_HOSTS.map(async host => [host, await readFileHashes(context, host, where)] as const)
       )
-      return checkFileLedger(operations, new Map(hashesByHost))
+      return checkFileDurability(operations, new Map(hashesByHost))
     }
   }
 }
@@ -96,7 +104,7 @@ function startFileWorkload(context: ScenarioContext, storage: GlusterVolume | 'n
 const PICTURE_INTERVAL_MS = 400
 
 /** Starts a customer who uploads pictures through the site and downloads each from both web servers. */
-export function startPictureWorkload(context: ScenarioContext): Omit<FileWorkload, 'whilePaused'> {
+export function startPictureUploadWorkload(context: ScenarioContext): Omit<RunningFileWorkload, 'whilePaused'> {
   const operations: FileOperationRecord[] = []
   const servers = Object.fromEntries(WEB_HOSTS.map(host => [host, `http://${context.lab.address(host)}:5000`]))
   const options: PictureWorkloadOptions = {
@@ -121,13 +129,13 @@ export function startPictureWorkload(context: ScenarioContext): Omit<FileWorkloa
           new Map(hostReads.map(({ name = '', outcome }) => [name, outcome === 'ok' ? name : outcome]))
         ] as const
       })
-      return checkFileLedger(operations, new Map(hashesByHost))
+      return checkFileDurability(operations, new Map(hashesByHost))
     }
   }
 }
 
 /** Starts a reader that keeps fetching a page's style sheet through the site, as browsers do. */
-export function startAssetWorkload(context: ScenarioContext): Pick<FileWorkload, 'operations' | 'end'> {
+export function startAssetFetchWorkload(context: ScenarioContext): Pick<RunningFileWorkload, 'operations' | 'end'> {
   const operations: FileOperationRecord[] = []
   const options = { storage: 'site', host: 'client', where: context.lab.site, everyMs: FILE_INTERVAL_MS }
   const { end } = startWorker(context, 'client', 'storage', options, operation => operations.push(operation))
@@ -138,7 +146,7 @@ export function startAssetWorkload(context: ScenarioContext): Pick<FileWorkload,
 /** Starts a workload script on a host, and restarts it when the host restarts, as in a deployment. */
 function startWorker(
   context: ScenarioContext,
-  host: Host,
+  host: LabHostName,
   script: 'storage' | 'pictures',
   options: StorageWorkloadOptions | PictureWorkloadOptions,
   onOperation: (operation: FileOperationRecord) => void
@@ -180,7 +188,7 @@ function startWorker(
       if (isStopped) return
       isStopped = true
       child.stdin?.end()
-      const code = await awaitWithTimeout(WORKLOAD_END_TIMEOUT_MS, ended)
+      const code = await awaitOrUndefinedOnTimeout(WORKLOAD_END_TIMEOUT_MS, ended)
       if (code === undefined) child.kill('SIGKILL')
       if (code !== 0) throw new Error(`files through ${host}: ${stderr.trim().slice(-500) || (code ?? 'timed out')}`)
     }
@@ -215,12 +223,12 @@ const buildNfsListingScript = (where: string) => `set -e
   rm "$whole"`
 
 /** Returns each file's content hash as the host sees it. Skips incomplete files, whose names start with a dot. */
-async function readFileHashes(context: ScenarioContext, host: Host, where: string): Promise<FileHashes> {
+async function readFileHashes(context: ScenarioContext, host: LabHostName, where: string): Promise<HashesByFileName> {
   const command = where.startsWith('nfs:')
     ? buildNfsListingScript(where)
     : `cd ${where} && find . -maxdepth 1 -type f -regex '\\./[0-9a-f]*' -printf '%P\\0' | xargs -0r -n 100 -P 4 sha256sum`
   const output = await context.lab.exec(host, [...RUN_AS_NOBODY_ARGS, 'sh', '-c', command], {
-    timeoutMs: 5 * STATE_TIMEOUT_MS
+    timeoutMs: 5 * CLUSTER_STATE_WAIT_TIMEOUT_MS
   })
   return new Map(
     output
@@ -234,17 +242,19 @@ async function readFileHashes(context: ScenarioContext, host: Host, where: strin
 /** Deletes the files of earlier runs, so that the folders contain only this run's files. */
 export async function deleteWorkloadFiles(context: ScenarioContext): Promise<void> {
   const volumes = Object.values(VOLUMES).map(volume => `/srv/${volume}/measured`)
-  const empty = (host: Host, folders: string[]) =>
-    context.lab.exec(host, ['find', ...folders, '-mindepth', '1', '-delete'], { timeoutMs: STORAGE_CLEANUP_TIMEOUT_MS })
+  const empty = (host: LabHostName, folders: string[]) =>
+    context.lab.exec(host, ['find', ...folders, '-mindepth', '1', '-delete'], {
+      timeoutMs: LAB_FILE_CLEANUP_TIMEOUT_MS
+    })
   await Promise.all([empty('web01', volumes), empty('nfs01', ['/export'])])
 }
 
 /**
  * Counts the entries that still have to be healed on all bricks. Returns undefined unless every brick reports a count.
  */
-export async function countUnhealedEntries(
+export async function countUnhealedGlusterEntries(
   context: ScenarioContext,
-  storage: GlusterVolume
+  storage: GlusterVolumeName
 ): Promise<number | undefined> {
   const healthyHost = await findHealthyStorageHost(context)
   if (!healthyHost) return undefined
@@ -253,23 +263,23 @@ export async function countUnhealedEntries(
       .exec(healthyHost, ['gluster', 'volume', 'heal', VOLUMES[storage], ...args])
       .catch(() => '')
     const counts = [...output.matchAll(/Number of entries: (\d+)$/gm)].map(([, count]) => Number(count))
-    return counts.length === STORAGE_HOSTS.length ? counts.reduce((sum, count) => sum + count, 0) : undefined
+    return counts.length === GLUSTER_HOSTS.length ? counts.reduce((sum, count) => sum + count, 0) : undefined
   }
   // `info` locks each entry that it inspects and would slow the heal, so run it only once the bricks' own counts are 0.
   const counted = await countEntries('statistics', 'heal-count')
   return counted === 0 ? countEntries('info') : counted
 }
 
-async function findHealthyStorageHost(context: ScenarioContext): Promise<Host | undefined> {
-  for (const host of STORAGE_HOSTS) if (await context.lab.isHealthy(host)) return host
+async function findHealthyStorageHost(context: ScenarioContext): Promise<LabHostName | undefined> {
+  for (const host of GLUSTER_HOSTS) if (await context.lab.isHealthy(host)) return host
   return undefined
 }
 
 /** Returns the number of bricks that a web server's mount reports as connected. */
-export async function countConnectedBricks(
+export async function countConnectedGlusterBricks(
   context: ScenarioContext,
-  host: Host,
-  storage: GlusterVolume
+  host: LabHostName,
+  storage: GlusterVolumeName
 ): Promise<number> {
   const volume = VOLUMES[storage]
   const command = `cat /srv/${volume}/.meta/graphs/active/${volume}-client-*/private | grep -c '^connected = 1'`
@@ -280,17 +290,20 @@ export async function countConnectedBricks(
  * Waits until both web servers see all three bricks and no entry needs healing.
  * @returns the wait in milliseconds, or undefined on timeout
  */
-export async function waitForVolumeHeal(context: ScenarioContext, storage: GlusterVolume): Promise<number | undefined> {
+export async function waitForGlusterVolumeHeal(
+  context: ScenarioContext,
+  storage: GlusterVolumeName
+): Promise<number | undefined> {
   return orUndefined(
     context.waitFor(
       `${storage}: nothing left to heal`,
-      3 * STATE_TIMEOUT_MS,
+      3 * CLUSTER_STATE_WAIT_TIMEOUT_MS,
       async () => {
         for (const host of WEB_HOSTS)
-          if ((await countConnectedBricks(context, host, storage)) < STORAGE_HOSTS.length) return false
-        return (await countUnhealedEntries(context, storage)) === 0
+          if ((await countConnectedGlusterBricks(context, host, storage)) < GLUSTER_HOSTS.length) return false
+        return (await countUnhealedGlusterEntries(context, storage)) === 0
       },
-      HOST_POLL_INTERVAL_MS
+      LAB_HOST_POLL_INTERVAL_MS
     )
   )
 }

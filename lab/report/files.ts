@@ -1,21 +1,21 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { LAB_DIR, Lab } from '../runner/lab.ts'
+import { LAB_DIR, LabCluster } from '../runner/lab.ts'
 import type { LiveUpdateRecord, RequestRecord } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
-import { renderMarkdownReport, renderOverviewPage, renderRunReport } from './html.ts'
-import { type RunData, type RunResult, summarizeRun } from './result.ts'
-import { renderTimelineSvg } from './timeline.ts'
+import { renderLabMarkdownReport, renderLabOverviewPage, renderScenarioReportHtml } from './html.ts'
+import { type RawScenarioRunData, type ScenarioRunSummary, summarizeScenarioRun } from './result.ts'
+import { renderScenarioTimelineSvg } from './timeline.ts'
 
 /** The file that receives the hosts' logs after a failed run. */
-export const HOSTS_LOG_FILE = 'hosts.log'
+export const LAB_HOST_LOGS_FILE_NAME = 'hosts.log'
 /** The file that lists every file operation of a scenario with shared storage. */
 const FILE_OPERATIONS_FILE = 'files.jsonl'
 const REPORTS_DIR = join(LAB_DIR, 'reports')
 
 /** Returns the reports folder. A lab with its own name (LAB_NET, LAB_NAME) gets a subfolder. */
 function getReportsDir(): string {
-  const { project } = new Lab('04')
+  const { project } = new LabCluster('04')
   return join(REPORTS_DIR, project === 'carrinho' ? '' : project)
 }
 
@@ -29,7 +29,7 @@ function ensureReportDir(scenario: string): string {
  * Deletes a scenario's previous report, so that an aborted run cannot be mistaken for a complete one. Returns the
  * report's folder.
  */
-export function resetReportDir(scenario: string): string {
+export function clearScenarioReportDir(scenario: string): string {
   const dir = ensureReportDir(scenario)
   for (const name of [
     'result.json',
@@ -37,20 +37,20 @@ export function resetReportDir(scenario: string): string {
     'report.html',
     'history.jsonl',
     FILE_OPERATIONS_FILE,
-    HOSTS_LOG_FILE
+    LAB_HOST_LOGS_FILE_NAME
   ]) {
     rmSync(join(dir, name), { force: true })
   }
   return dir
 }
 
-export function writeReport(run: RunData): RunResult {
+export function writeScenarioReport(run: RawScenarioRunData): ScenarioRunSummary {
   const dir = ensureReportDir(run.scenario)
-  const result = summarizeRun(run)
-  const timeline = renderTimelineSvg(run.history, run.startedAtMs, run.faults, run.files)
+  const result = summarizeScenarioRun(run)
+  const timeline = renderScenarioTimelineSvg(run.history, run.startedAtMs, run.faults, run.files)
   writeFileSync(join(dir, 'result.json'), `${JSON.stringify(result, undefined, 2)}\n`)
   writeFileSync(join(dir, 'timeline.svg'), timeline)
-  writeFileSync(join(dir, 'report.html'), renderRunReport(result, timeline))
+  writeFileSync(join(dir, 'report.html'), renderScenarioReportHtml(result, timeline))
   if (run.files.length > 0)
     writeFileSync(join(dir, FILE_OPERATIONS_FILE), run.files.map(record => `${JSON.stringify(record)}\n`).join(''))
   return result
@@ -60,7 +60,7 @@ export function writeReport(run: RunData): RunResult {
  * Regenerates the report of a scenario's last run from its saved history, and returns the HTML file's path. Throws if
  * the scenario has not been run.
  */
-export function regenerateReport(scenario: string): string {
+export function regenerateScenarioReport(scenario: string): string {
   const dir = ensureReportDir(scenario)
   const result = readResult(scenario)
   const history = readJsonLines<RequestRecord | LiveUpdateRecord>(join(dir, 'history.jsonl')).filter(
@@ -70,7 +70,7 @@ export function regenerateReport(scenario: string): string {
     ? readJsonLines<FileOperationRecord>(join(dir, FILE_OPERATIONS_FILE))
     : []
   const startedAtMs = Date.parse(result.startedAt)
-  writeReport({
+  writeScenarioReport({
     ...result,
     tables: result.tables ?? [],
     asked: result.asked ?? '',
@@ -91,7 +91,7 @@ const readJsonLines = <T>(file: string): T[] =>
     .map(text => JSON.parse(text) as T)
 
 interface SavedRun {
-  result: RunResult
+  result: ScenarioRunSummary
   timeline: string
 }
 
@@ -109,9 +109,9 @@ function readRuns(): SavedRun[] {
 }
 
 /** Writes one HTML page with the table and plot of every run, and returns its path. */
-export function writeOverviewPage(): string {
+export function writeLabOverviewPage(): string {
   const file = join(getReportsDir(), 'index.html')
-  writeFileSync(file, renderOverviewPage(readRuns()))
+  writeFileSync(file, renderLabOverviewPage(readRuns()))
   return file
 }
 
@@ -119,19 +119,19 @@ export function writeOverviewPage(): string {
  * Writes the plots and a Markdown summary of all runs to `dir` for the documentation, without the raw histories.
  * Returns the Markdown file's path.
  */
-export function publishMarkdownReport(dir: string): string {
+export function writeLabMarkdownReport(dir: string): string {
   const runs = readRuns()
   mkdirSync(dir, { recursive: true })
   for (const { result } of runs) {
     copyFileSync(join(getReportsDir(), result.scenario, 'timeline.svg'), join(dir, `${result.scenario}.svg`))
   }
   const file = join(dir, 'README.md')
-  writeFileSync(file, renderMarkdownReport(runs.map(run => run.result)))
+  writeFileSync(file, renderLabMarkdownReport(runs.map(run => run.result)))
   return file
 }
 
-function readResult(scenario: string): RunResult {
+function readResult(scenario: string): ScenarioRunSummary {
   const file = join(ensureReportDir(scenario), 'result.json')
   if (!existsSync(file)) throw new Error(`scenario ${scenario} has not been run yet`)
-  return JSON.parse(readFileSync(file, 'utf8')) as RunResult
+  return JSON.parse(readFileSync(file, 'utf8')) as ScenarioRunSummary
 }

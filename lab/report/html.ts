@@ -1,6 +1,6 @@
-import { describeReads } from '../checker/reads.ts'
+import { describeReadConsistency } from '../checker/reads.ts'
 import { median } from '../checker/statistics.ts'
-import { type CheckResult, type RunResult, shouldFailRun } from './result.ts'
+import { doesCheckFailScenario, type ScenarioCheckResult, type ScenarioRunSummary } from './result.ts'
 import { escapeXml } from './svg.ts'
 
 const STYLE = `
@@ -32,12 +32,12 @@ const formatCounts = (counts: Record<string, number>) =>
     .map(([name, count]) => `${name} ${count}`)
     .join(', ') || 'none'
 
-function renderCheckCell(check: CheckResult, { enforceLatency }: RunResult): string {
+function renderCheckCell(check: ScenarioCheckResult, { enforceLatency }: ScenarioRunSummary): string {
   if (check.holds) return '<td class="yes">✓ holds</td>'
-  return shouldFailRun(check, enforceLatency) ? '<td class="no">✗ fails</td>' : '<td class="slow">! slow</td>'
+  return doesCheckFailScenario(check, enforceLatency) ? '<td class="no">✗ fails</td>' : '<td class="slow">! slow</td>'
 }
 
-const renderChecks = (result: RunResult) =>
+const renderChecks = (result: ScenarioRunSummary) =>
   `<table><tbody>${result.claims
     .map(
       check =>
@@ -45,7 +45,7 @@ const renderChecks = (result: RunResult) =>
     )
     .join('\n')}</tbody></table>`
 
-function describeVerdict({ passed, claims }: RunResult): string {
+function describeVerdict({ passed, claims }: ScenarioRunSummary): string {
   if (!passed) return 'a check failed'
   return claims.every(({ holds }) => holds) ? 'all checks passed' : 'passed, with missed latency targets'
 }
@@ -54,10 +54,10 @@ const summariseValues = (values: number[]) =>
   values.length > 0 ? [median(values), Math.min(...values), Math.max(...values), values.length] : [null, null, null, 0]
 
 /**
- * Sums a column over the control rows of the table that `compareCausalReads` adds: those with causal reads off. Returns
+ * Sums a column over the control rows of the table that `compareCausalReadsOnAndOff` adds: those with causal reads off. Returns
  * 0 for a run without that table.
  */
-function countInControlRun({ tables = [] }: RunResult, column: string): number {
+function countInControlRun({ tables = [] }: ScenarioRunSummary, column: string): number {
   const table = tables.find(({ head }) => head.includes('stale'))
   if (!table) return 0
   const index = table.head.indexOf(column)
@@ -65,22 +65,22 @@ function countInControlRun({ tables = [] }: RunResult, column: string): number {
 }
 
 /** Returns a suffix for the number of wrong reads, or an empty string if none came from a control run. */
-function describeControlReads(result: RunResult): string {
+function describeControlReads(result: ScenarioRunSummary): string {
   const count = countInControlRun(result, 'stale')
   return count > 0 ? ` (${count} in the control run, where causal reads are off and stale reads are expected)` : ''
 }
 
-const describeWrongReads = (result: RunResult) =>
+const describeWrongReads = (result: ScenarioRunSummary) =>
   `${result.reads.wrong} of ${result.reads.checked}${describeControlReads(result)}`
 
-function describeRepeatedLogins(result: RunResult): string | number {
+function describeRepeatedLogins(result: ScenarioRunSummary): string | number {
   const { repeatedLogins } = result.sessions
   const count = countInControlRun(result, 'logins repeated')
   return count > 0 ? `${repeatedLogins} (${count} in the control run)` : repeatedLogins
 }
 
 /** Renders the report of one run as a self-contained HTML page. */
-export function renderRunReport(result: RunResult, timeline: string): string {
+export function renderScenarioReportHtml(result: ScenarioRunSummary, timeline: string): string {
   const { requests, ledger, sessions } = result
   return renderPage(
     `Scenario ${result.scenario}: ${result.title}`,
@@ -159,7 +159,7 @@ ${renderTable(
       'sessions',
       `${sessions.logins} started, ${sessions.movedBetweenServers} served by more than one web server, ${sessions.repeatedLogins} logins repeated`
     ],
-    ['lists read after a write', describeReads(result.reads) + describeControlReads(result)]
+    ['lists read after a write', describeReadConsistency(result.reads) + describeControlReads(result)]
   ]
 )}
 <p class="fine">One run on one machine. A run without loss does not prove that loss is impossible.</p>`
@@ -167,7 +167,7 @@ ${renderTable(
 }
 
 /** Renders all runs on one HTML page. */
-export function renderOverviewPage(runs: readonly { result: RunResult; timeline: string }[]): string {
+export function renderLabOverviewPage(runs: readonly { result: ScenarioRunSummary; timeline: string }[]): string {
   return renderPage(
     'The lab: all scenarios',
     `<h1>The lab: all scenarios</h1>
@@ -195,7 +195,7 @@ const OVERVIEW_COLUMNS = [
 ]
 
 /** Describes the gaps of each distinct fault, using the medians if it was repeated. */
-function describeFaults(result: RunResult): string {
+function describeFaults(result: ScenarioRunSummary): string {
   const names = [...new Set(result.faults.map(fault => fault.name))]
   return names
     .map(name => {
@@ -210,7 +210,7 @@ function describeFaults(result: RunResult): string {
     .join('; ')
 }
 
-const buildOverviewRow = (result: RunResult): (string | number)[] => [
+const buildOverviewRow = (result: ScenarioRunSummary): (string | number)[] => [
   `${result.scenario} ${result.title}${result.asked ? ` (partial run: \`${result.asked}\`)` : ''}`,
   result.passed ? 'yes' : 'NO',
   describeFaults(result) || '–',
@@ -222,14 +222,14 @@ const buildOverviewRow = (result: RunResult): (string | number)[] => [
   describeRepeatedLogins(result)
 ]
 
-const renderOverviewTable = (results: readonly RunResult[]) =>
+const renderOverviewTable = (results: readonly ScenarioRunSummary[]) =>
   renderTable(OVERVIEW_COLUMNS, results.map(buildOverviewRow))
 
 /**
  * Renders docs/lab/README.md: one row per run, the gaps of each fault, the scenarios' own tables, and the failed
  * checks.
  */
-export function renderMarkdownReport(results: readonly RunResult[]): string {
+export function renderLabMarkdownReport(results: readonly ScenarioRunSummary[]): string {
   const machines = [...new Set(results.map(result => result.machine).filter(Boolean))].join('; ')
   const runs = results.map(result => {
     const { scenario, title, asked, claims, ledger } = result

@@ -1,11 +1,11 @@
-import { checkLedger, type WriteLedger } from '../checker/ledger.ts'
-import { checkReads, type ReadReport } from '../checker/reads.ts'
+import { checkWriteDurability, type WriteDurabilityCounts } from '../checker/ledger.ts'
+import { checkReadConsistency, type ReadConsistencyReport } from '../checker/reads.ts'
 import {
-  countRequests,
-  countSessions,
-  countSuccessesBy,
-  type RequestCounts,
-  type SessionCounts
+  countRequestsByOutcome,
+  countSuccessesPerHost,
+  measureSessionContinuity,
+  type RequestOutcomeCounts,
+  type SessionContinuityStats
 } from '../checker/statistics.ts'
 import type { RequestRecord } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
@@ -14,27 +14,27 @@ import type { FileOperationRecord } from '../workload/storage.ts'
  * A guarantee is what shoppers are promised: nothing is lost and nobody logs in again. A functional check is any other behaviour of
  * the cluster. A latency check compares a duration with its target, so its result depends on the machine.
  */
-export type CheckKind = 'guarantee' | 'functional' | 'latency'
+export type ScenarioCheckKind = 'guarantee' | 'functional' | 'latency'
 
-export interface CheckResult {
+export interface ScenarioCheckResult {
   claim: string
   holds: boolean
   evidence: string
   /** The kind of check. Results stored by release 1.0 lack it. */
-  kind?: CheckKind
+  kind?: ScenarioCheckKind
   /** Equals `kind === 'guarantee'`. Retained for backward compatibility of result.json. */
   isPromise: boolean
 }
 
 /** A missed latency target fails a run only with `--enforce-latency`. */
-export const shouldFailRun = ({ holds, kind }: CheckResult, enforceLatency = false): boolean =>
+export const doesCheckFailScenario = ({ holds, kind }: ScenarioCheckResult, enforceLatency = false): boolean =>
   !holds && (kind !== 'latency' || enforceLatency)
 
 /**
  * The timing and impact of one injected fault. Points in time are milliseconds since the start of the run. Null means
  * that nothing was measured.
  */
-export interface FaultRecord {
+export interface FaultImpactRecord {
   name: string
   atMs: number
   /** The time at which injection completed. On a busy machine, the command that injects a fault may take seconds. */
@@ -62,14 +62,14 @@ export interface FaultRecord {
   requests: number
 }
 
-export interface Measurement {
+export interface LabMeasurementSeries {
   name: string
   unit: string
   values: number[]
 }
 
 /** A scenario-specific table in the report. */
-export interface ReportTable {
+export interface ScenarioReportTable {
   title: string
   /** The note shown below the table. */
   note: string
@@ -77,23 +77,23 @@ export interface ReportTable {
   rows: (string | number)[][]
 }
 
-export interface RunResult {
+export interface ScenarioRunSummary {
   scenario: string
   title: string
   source: string
   startedAt: string
   seconds: number
-  requests: RequestCounts
+  requests: RequestOutcomeCounts
   byServer: Record<string, number>
   byDatabaseNode: Record<string, number>
   byBalancer: Record<string, number>
-  faults: FaultRecord[]
-  ledger: WriteLedger & { verdict: string; evidence: string[] }
-  sessions: SessionCounts
-  reads: ReadReport
-  figures: Measurement[]
-  tables: ReportTable[]
-  claims: CheckResult[]
+  faults: FaultImpactRecord[]
+  ledger: WriteDurabilityCounts & { verdict: string; evidence: string[] }
+  sessions: SessionContinuityStats
+  reads: ReadConsistencyReport
+  figures: LabMeasurementSeries[]
+  tables: ScenarioReportTable[]
+  claims: ScenarioCheckResult[]
   /** The command-line options that limited the run to a part of the scenario. Empty for a full run. */
   asked: string
   machine: string
@@ -101,7 +101,7 @@ export interface RunResult {
   passed: boolean
 }
 
-export interface RunData {
+export interface RawScenarioRunData {
   scenario: string
   title: string
   source: string
@@ -110,38 +110,38 @@ export interface RunData {
   history: readonly RequestRecord[]
   /** The operations on shared storage, if the scenario has any. */
   files: readonly FileOperationRecord[]
-  faults: FaultRecord[]
-  figures: Measurement[]
-  tables: ReportTable[]
-  claims: CheckResult[]
+  faults: FaultImpactRecord[]
+  figures: LabMeasurementSeries[]
+  tables: ScenarioReportTable[]
+  claims: ScenarioCheckResult[]
   asked: string
   machine: string
   enforceLatency: boolean
 }
 
 /** Builds the contents of result.json. A run passes if it has at least one check and no check fails it. */
-export function summarizeRun(run: RunData): RunResult {
-  const { ledger, verdict, evidence } = checkLedger(run.history)
+export function summarizeScenarioRun(run: RawScenarioRunData): ScenarioRunSummary {
+  const { ledger, verdict, evidence } = checkWriteDurability(run.history)
   return {
     scenario: run.scenario,
     title: run.title,
     source: run.source,
     startedAt: new Date(run.startedAtMs).toISOString(),
     seconds: Math.round((run.endedAtMs - run.startedAtMs) / 1000),
-    requests: countRequests(run.history),
-    byServer: countSuccessesBy(run.history, 'server'),
-    byDatabaseNode: countSuccessesBy(run.history, 'node'),
-    byBalancer: countSuccessesBy(run.history, 'balancer'),
+    requests: countRequestsByOutcome(run.history),
+    byServer: countSuccessesPerHost(run.history, 'server'),
+    byDatabaseNode: countSuccessesPerHost(run.history, 'node'),
+    byBalancer: countSuccessesPerHost(run.history, 'balancer'),
     faults: run.faults,
     ledger: { ...ledger, verdict, evidence },
-    sessions: countSessions(run.history),
-    reads: checkReads(run.history),
+    sessions: measureSessionContinuity(run.history),
+    reads: checkReadConsistency(run.history),
     figures: run.figures,
     tables: run.tables,
     claims: run.claims,
     asked: run.asked,
     machine: run.machine,
     enforceLatency: run.enforceLatency,
-    passed: run.claims.length > 0 && !run.claims.some(check => shouldFailRun(check, run.enforceLatency))
+    passed: run.claims.length > 0 && !run.claims.some(check => doesCheckFailScenario(check, run.enforceLatency))
   }
 }

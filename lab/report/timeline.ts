@@ -1,14 +1,14 @@
-import { findLongestFileGap, groupFileTracks } from '../checker/files.ts'
+import { findLongestStorageOutage, groupFileOperations } from '../checker/files.ts'
 import type { RequestRecord } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
-import type { FaultRecord } from './result.ts'
-import { escapeXml, FAILURE_COLOUR, PLOT_COLOURS, roundToTenth } from './svg.ts'
+import type { FaultImpactRecord } from './result.ts'
+import { escapeXml, PLOT_COLOURS, PLOT_FAILURE_COLOUR, roundToTenth } from './svg.ts'
 
 const WIDTH = 1200
 const LEFT_MARGIN = 130
 const ROW_HEIGHT = 12
 const MARK_HEIGHT = 8
-/** Shorter gaps are caused by the probe interval or by a busy machine. */
+/** The shortest gap that the plot shades. Shorter gaps are caused by the probe interval or by a busy machine. */
 const MIN_SHADED_GAP_MS = 100
 
 interface PlotWindow {
@@ -23,13 +23,13 @@ interface PlotWindow {
  * in on each fault or on its worst round. Faults are vertical lines, and the longest gap of each is shaded and
  * labelled. Each file writer and reader also gets a row, with its failures and its own gap.
  */
-export function renderTimelineSvg(
+export function renderScenarioTimelineSvg(
   history: readonly RequestRecord[],
   startedAtMs: number,
-  faults: readonly FaultRecord[],
+  faults: readonly FaultImpactRecord[],
   files: readonly FileOperationRecord[] = []
 ): string {
-  const tracks = groupFileTracks(files)
+  const tracks = groupFileOperations(files)
   const probes = history
     .filter(request => request.what === 'probe')
     .map(request => ({ ...request, doneMs: request.at + request.ms - startedAtMs }))
@@ -50,7 +50,7 @@ export function renderTimelineSvg(
     const fromMs = Math.min(fault.atMs, fault.gapAtMs, databaseAtMs) - 500
     const gapsEndMs = Math.max(fault.gapAtMs + fault.longestGapMs, databaseAtMs + (fault.longestDatabaseGapMs ?? 0))
     const filesEndMs = tracks.map(({ operations }) => {
-      const gap = findLongestFileGap(operations, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
+      const gap = findLongestStorageOutage(operations, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
       return gap && startsDuringFault(gap, fault, startedAtMs) ? gap.toMs - startedAtMs : 0
     })
     const toMs = Math.max(fromMs + 4_000, gapsEndMs + 1_000, ...filesEndMs.map(ms => ms + 1_000))
@@ -82,8 +82,8 @@ export function renderTimelineSvg(
         const end = Math.min(atMs + lengthMs, window.toMs)
         if (end <= start) continue
         parts.push(
-          `<rect x="${x(start)}" y="${from}" width="${roundToTenth(Math.max(1, (end - start) * scale))}" height="${probesBottom - from}" fill="${FAILURE_COLOUR}" opacity=".14"/>`,
-          `<text x="${x(start) + 2}" y="${probesBottom + (label ? -3 : tracks.length > 0 ? -2 : 11)}" style="fill:${FAILURE_COLOUR};font-weight:600">${lengthMs} ms${label}</text>`
+          `<rect x="${x(start)}" y="${from}" width="${roundToTenth(Math.max(1, (end - start) * scale))}" height="${probesBottom - from}" fill="${PLOT_FAILURE_COLOUR}" opacity=".14"/>`,
+          `<text x="${x(start) + 2}" y="${probesBottom + (label ? -3 : tracks.length > 0 ? -2 : 11)}" style="fill:${PLOT_FAILURE_COLOUR};font-weight:600">${lengthMs} ms${label}</text>`
         )
       }
       for (const [ms, label, dash] of [
@@ -117,7 +117,7 @@ export function renderTimelineSvg(
     parts.push(
       `<text x="4" y="${failedY + MARK_HEIGHT}">failed</text>`,
       // Plot failures at the time they were sent, because a probe that times out ends seconds later.
-      `<path d="${failed.map(request => `M${x(request.at - startedAtMs)} ${failedY}l4 ${MARK_HEIGHT}m0 -${MARK_HEIGHT}l-4 ${MARK_HEIGHT}`).join('')}" stroke="${FAILURE_COLOUR}" fill="none"/>`
+      `<path d="${failed.map(request => `M${x(request.at - startedAtMs)} ${failedY}l4 ${MARK_HEIGHT}m0 -${MARK_HEIGHT}l-4 ${MARK_HEIGHT}`).join('')}" stroke="${PLOT_FAILURE_COLOUR}" fill="none"/>`
     )
     tracks.forEach(({ name, operations }, trackIndex) => {
       const y = top + 30 + filesTop + trackIndex * ROW_HEIGHT
@@ -135,17 +135,17 @@ export function renderTimelineSvg(
       parts.push(
         `<text x="4" y="${y + MARK_HEIGHT}">${escapeXml(name)}</text>`,
         `<path d="${draw(true)}" stroke="${colour}" stroke-width="1.4"/>`,
-        `<path d="${draw(false)}" stroke="${FAILURE_COLOUR}" stroke-width="1"/>`
+        `<path d="${draw(false)}" stroke="${PLOT_FAILURE_COLOUR}" stroke-width="1"/>`
       )
       for (const fault of faults) {
-        const gap = findLongestFileGap(operations, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
+        const gap = findLongestStorageOutage(operations, startedAtMs + fault.atMs, startedAtMs + fault.untilMs)
         if (!gap || gap.ms < MIN_SHADED_GAP_MS * 2 || !startsDuringFault(gap, fault, startedAtMs)) continue
         const start = Math.max(gap.fromMs - startedAtMs, window.fromMs)
         const end = Math.min(gap.toMs - startedAtMs, window.toMs)
         if (end <= start) continue
         parts.push(
-          `<rect x="${x(start)}" y="${y - 1}" width="${roundToTenth((end - start) * scale)}" height="${ROW_HEIGHT - 1}" fill="${FAILURE_COLOUR}" opacity=".14"/>`,
-          `<text x="${x(start) + 2}" y="${y + MARK_HEIGHT}" style="fill:${FAILURE_COLOUR};font-weight:600">${gap.ms} ms</text>`
+          `<rect x="${x(start)}" y="${y - 1}" width="${roundToTenth((end - start) * scale)}" height="${ROW_HEIGHT - 1}" fill="${PLOT_FAILURE_COLOUR}" opacity=".14"/>`,
+          `<text x="${x(start) + 2}" y="${y + MARK_HEIGHT}" style="fill:${PLOT_FAILURE_COLOUR};font-weight:600">${gap.ms} ms</text>`
         )
       }
     })
@@ -168,9 +168,10 @@ ${panels.join('\n')}
  * Returns the faults that get a panel, in run order: all of them if there are at most 14, otherwise the round with the
  * longest gap of each.
  */
-function selectWorstFaults(faults: readonly FaultRecord[]): FaultRecord[] {
-  const getLongestGapMs = (fault: FaultRecord) => Math.max(fault.longestGapMs ?? 0, fault.longestDatabaseGapMs ?? 0)
-  const worst = new Map<string, FaultRecord>()
+function selectWorstFaults(faults: readonly FaultImpactRecord[]): FaultImpactRecord[] {
+  const getLongestGapMs = (fault: FaultImpactRecord) =>
+    Math.max(fault.longestGapMs ?? 0, fault.longestDatabaseGapMs ?? 0)
+  const worst = new Map<string, FaultImpactRecord>()
   for (const fault of faults) {
     const current = worst.get(fault.name)
     if (!current || getLongestGapMs(fault) > getLongestGapMs(current)) worst.set(fault.name, fault)
@@ -182,7 +183,7 @@ function selectWorstFaults(faults: readonly FaultRecord[]): FaultRecord[] {
  * Returns whether a gap starts within the fault's observation window. This excludes the time before a track's first
  * operation and after its last.
  */
-const startsDuringFault = (gap: { fromMs: number }, fault: FaultRecord, startedAtMs: number) =>
+const startsDuringFault = (gap: { fromMs: number }, fault: FaultImpactRecord, startedAtMs: number) =>
   gap.fromMs - startedAtMs >= fault.atMs - 1_000 && gap.fromMs - startedAtMs <= fault.untilMs
 
 function chooseAxisStep(ms: number): number {

@@ -1,51 +1,51 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import {
-  doSpansOverlap,
+  didRequestReachDatabase,
+  doIntervalsOverlap,
   findGapsOutsideFaults,
-  findLongestGap,
-  findLongestPause,
-  hasDatabaseNode,
+  findLongestAvailabilityGap,
+  findLongestCustomerWait,
   type SteadyStateStats,
-  type TimeSpan
+  type TimeInterval
 } from '../checker/gaps.ts'
 import { type LiveUpdateDelays, measureLiveUpdateDelays } from '../checker/live-updates.ts'
-import { countSuccessesBy } from '../checker/statistics.ts'
+import { countSuccessesPerHost } from '../checker/statistics.ts'
 import type { Fault } from '../faults/index.ts'
 import { startPacketCapture } from '../probes/capture.ts'
 import {
-  type CheckKind,
-  type CheckResult,
-  type FaultRecord,
-  type Measurement,
-  type ReportTable,
-  shouldFailRun
+  doesCheckFailScenario,
+  type FaultImpactRecord,
+  type LabMeasurementSeries,
+  type ScenarioCheckKind,
+  type ScenarioCheckResult,
+  type ScenarioReportTable
 } from '../report/result.ts'
-import type { LiveUpdateRecord, RequestRecord, WorkloadOptions } from '../workload/history.ts'
+import type { LiveUpdateRecord, RequestRecord, ShopperWorkloadOptions } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 import { startWorkloadProcess } from './customers.ts'
-import { HOST_POLL_INTERVAL_MS, type Lab } from './lab.ts'
-import type { Host } from './network.ts'
-import { HEAL_TIMEOUT_MS, STATE_TIMEOUT_MS } from './timeouts.ts'
+import { LAB_HOST_POLL_INTERVAL_MS, type LabCluster } from './lab.ts'
+import type { LabHostName } from './network.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS, HOST_RECOVERY_TIMEOUT_MS } from './timeouts.ts'
 import { pollUntil } from './waiting.ts'
 
-/** A fault that overlaps fewer requests than this proves nothing. */
+/** The threshold for the number of requests that overlap a fault. A fault that overlaps fewer proves nothing. */
 export const MIN_REQUESTS_PER_FAULT = 100
 
 /** Thrown when a run is interrupted by Ctrl-C. */
-export class InterruptedError extends Error {}
+export class LabInterruptedError extends Error {}
 
 /**
  * Resolves to undefined if the promise rejects, so that a check can report a wait that timed out.
- * @throws InterruptedError, which is never swallowed
+ * @throws LabInterruptedError, which is never swallowed
  */
 export const orUndefined = <T>(promise: Promise<T>): Promise<T | undefined> =>
   promise.catch(error => {
-    if (error instanceof InterruptedError) throw error
+    if (error instanceof LabInterruptedError) throw error
     return undefined
   })
 
-export interface FaultOptions {
+export interface FaultInjectionOptions {
   /** The fault's duration, counted from the end of its injection. */
   holdMs?: number
   /** Extends the fault until the cluster has failed over and serves customers, so that a slow machine gives the same result. */
@@ -70,7 +70,7 @@ export interface FaultOptions {
 }
 
 /** The command-line options of a run. */
-export interface RunSettings {
+export interface ScenarioCliOptions {
   /** The number of rounds per fault, in scenarios that repeat faults. Defaults to the scenario's own number. */
   times?: number | undefined
   /** The duration of the soak scenario. */
@@ -88,7 +88,7 @@ export interface RunSettings {
  * everything that it started.
  */
 export class ScenarioContext {
-  readonly lab: Lab
+  readonly lab: LabCluster
   readonly dir: string
   readonly startedAt = Date.now()
   /** Distinguishes this run's customers and items from those of earlier runs. */
@@ -98,25 +98,25 @@ export class ScenarioContext {
   readonly liveUpdates: LiveUpdateRecord[] = []
   /** The file operations of a scenario with shared storage. */
   readonly files: FileOperationRecord[] = []
-  readonly faults: FaultRecord[] = []
-  readonly claims: CheckResult[] = []
-  readonly figures: Measurement[] = []
-  readonly tables: ReportTable[] = []
+  readonly faults: FaultImpactRecord[] = []
+  readonly claims: ScenarioCheckResult[] = []
+  readonly figures: LabMeasurementSeries[] = []
+  readonly tables: ScenarioReportTable[] = []
   readonly signal: AbortSignal
-  readonly settings: RunSettings
+  readonly settings: ScenarioCliOptions
   #workloadCount = 0
   readonly #activeFaults = new Set<Fault>()
   /** The Unix time in milliseconds at which each fault's hosts had been restarted. */
-  readonly #restoredAt = new Map<FaultRecord, number>()
-  readonly #reconfiguredHosts = new Set<Host>()
+  readonly #restoredAt = new Map<FaultImpactRecord, number>()
+  readonly #reconfiguredHosts = new Set<LabHostName>()
   readonly #cleanups: { description: string; undo: () => Promise<void> | void }[] = []
   #endWorkload: (() => Promise<void>) | undefined
   /** The periods in which a workload ran. */
-  readonly #workloadSpans: TimeSpan[] = []
+  readonly #workloadSpans: TimeInterval[] = []
   /** The checks to run after the last request has ended. */
   readonly #deferredChecks: (() => void)[] = []
 
-  constructor(lab: Lab, dir: string, signal: AbortSignal, settings: RunSettings) {
+  constructor(lab: LabCluster, dir: string, signal: AbortSignal, settings: ScenarioCliOptions) {
     this.lab = lab
     this.dir = dir
     this.signal = signal
@@ -159,15 +159,15 @@ export class ScenarioContext {
     this.#recordCheck('latency', description, holds, evidence)
   }
 
-  #recordCheck(kind: CheckKind, text: string, holds: boolean, evidence: string): void {
-    const check: CheckResult = { claim: text, holds, evidence, kind, isPromise: kind === 'guarantee' }
+  #recordCheck(kind: ScenarioCheckKind, text: string, holds: boolean, evidence: string): void {
+    const check: ScenarioCheckResult = { claim: text, holds, evidence, kind, isPromise: kind === 'guarantee' }
     this.claims.push(check)
-    const failureLabel = shouldFailRun(check, this.settings.enforceLatency) ? 'FAILS' : 'SLOW'
+    const failureLabel = doesCheckFailScenario(check, this.settings.enforceLatency) ? 'FAILS' : 'SLOW'
     this.#print(holds ? 'HOLDS' : failureLabel, `${text}. Seen: ${evidence}`)
   }
 
   /** Adds a measurement to the report. */
-  addMeasurement(measurement: Measurement): void {
+  addMeasurement(measurement: LabMeasurementSeries): void {
     this.figures.push(measurement)
   }
 
@@ -175,7 +175,7 @@ export class ScenarioContext {
     try {
       await sleep(ms, undefined, { signal: this.signal })
     } catch {
-      throw new InterruptedError()
+      throw new LabInterruptedError()
     }
   }
 
@@ -190,27 +190,27 @@ export class ScenarioContext {
     intervalMs?: number
   ): Promise<number> {
     const poll = async () => {
-      if (this.signal.aborted) throw new InterruptedError()
+      if (this.signal.aborted) throw new LabInterruptedError()
       return condition()
     }
     return pollUntil(description, timeoutMs, poll, intervalMs)
   }
 
   /** Waits until exactly one of `hosts` holds the IP address, and returns that host. Throws on timeout. */
-  async waitForAddressHolder(address: string, hosts: readonly Host[]): Promise<Host> {
-    let holders: Host[] = []
-    await this.waitFor(`one of ${hosts.join(', ')} holds ${address}`, STATE_TIMEOUT_MS, async () => {
+  async waitForAddressHolder(address: string, hosts: readonly LabHostName[]): Promise<LabHostName> {
+    let holders: LabHostName[] = []
+    await this.waitFor(`one of ${hosts.join(', ')} holds ${address}`, CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
       holders = await this.lab.findAddressHolders(address, hosts)
       return holders.length === 1
     })
-    return holders[0] as Host
+    return holders[0] as LabHostName
   }
 
   /**
    * Recreates hosts with other settings, one at a time. If the lab stays up after the run, their original settings are
    * restored.
    */
-  async reconfigure(overrides: Record<string, string>, hosts: Host[]): Promise<void> {
+  async reconfigure(overrides: Record<string, string>, hosts: LabHostName[]): Promise<void> {
     for (const host of hosts) this.#reconfiguredHosts.add(host)
     await this.lab.reconfigure(overrides, hosts)
   }
@@ -221,7 +221,7 @@ export class ScenarioContext {
   }
 
   /** Adds a scenario-specific table to the report. */
-  addTable(table: ReportTable): void {
+  addTable(table: ScenarioReportTable): void {
     this.tables.push(table)
   }
 
@@ -229,12 +229,12 @@ export class ScenarioContext {
    * Starts the customers and the probe inside the lab's network, and resolves when every customer has signed in.
    * @returns the prefix of these customers' names, which is unique within the run
    */
-  async startWorkload(options: Partial<WorkloadOptions> = {}): Promise<string> {
+  async startWorkload(options: Partial<ShopperWorkloadOptions> = {}): Promise<string> {
     // The first workload's customers are c01, c02, …, the second's 2c01, …, so that names and items are unique within
     // the run.
     this.#workloadCount += 1
     const prefix = this.#workloadCount === 1 ? 'c' : `${this.#workloadCount}c`
-    const workloadOptions: WorkloadOptions = {
+    const workloadOptions: ShopperWorkloadOptions = {
       site: this.lab.site,
       run: this.runId,
       prefix,
@@ -265,7 +265,7 @@ export class ScenarioContext {
     const recent = this.history.filter(request => request.at > Date.now() - 5_000)
     const failedCount = recent.filter(request => request.outcome !== 'ok').length
     const formatCounts = (field: 'server' | 'node') =>
-      Object.entries(countSuccessesBy(recent, field))
+      Object.entries(countSuccessesPerHost(recent, field))
         .map(([name, count]) => `${name} ${count}`)
         .join(', ')
     this.#print(
@@ -308,18 +308,18 @@ export class ScenarioContext {
   /** Measures live update delays while the workload ran, excluding each fault and the `withinMs` after it. */
   measureLiveUpdates(withinMs: number): LiveUpdateDelays {
     const faults = this.#getFaultSpans().map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + withinMs }))
-    const isCounted = (span: TimeSpan) =>
+    const isCounted = (span: TimeInterval) =>
       this.#workloadSpans.some(({ fromMs, toMs }) => fromMs <= span.fromMs && span.toMs <= toMs) &&
-      !faults.some(fault => doSpansOverlap(span, fault))
+      !faults.some(fault => doIntervalsOverlap(span, fault))
     return measureLiveUpdateDelays(this.history, this.liveUpdates, withinMs, isCounted)
   }
 
-  #getFaultSpans(): TimeSpan[] {
+  #getFaultSpans(): TimeInterval[] {
     return this.faults.map(({ atMs, untilMs }) => ({ fromMs: this.startedAt + atMs, toMs: this.startedAt + untilMs }))
   }
 
   /** Returns the customers' failed requests that overlap a fault. */
-  getFailedRequests({ atMs, untilMs }: FaultRecord): RequestRecord[] {
+  getFailedRequests({ atMs, untilMs }: FaultImpactRecord): RequestRecord[] {
     const [from, to] = [this.startedAt + atMs, this.startedAt + untilMs]
     return this.history.filter(
       request =>
@@ -331,7 +331,7 @@ export class ScenarioContext {
    * Injects a fault, holds it, heals it, waits until the hosts are healthy, and records its effect on the probe and the
    * customers.
    */
-  async runFault(fault: Fault, options: FaultOptions = {}): Promise<FaultRecord> {
+  async runFault(fault: Fault, options: FaultInjectionOptions = {}): Promise<FaultImpactRecord> {
     const { holdMs = 5_000, settleMs = 2_000 } = options
     this.#print('BREAK', fault.name)
     this.#activeFaults.add(fault)
@@ -353,9 +353,9 @@ export class ScenarioContext {
       if (options.mayHaveNoEffect) this.observe(`${fault.name}: ${effect ?? 'no observable effect'}`)
       else this.check(`${fault.name}: the fault took effect`, effect !== undefined, effect ?? 'no observable effect')
     }
-    const gap = findLongestGap(this.history, startedAt, observedUntil)
-    const databaseGap = findLongestGap(this.history, startedAt, observedUntil, hasDatabaseNode)
-    const record: FaultRecord = {
+    const gap = findLongestAvailabilityGap(this.history, startedAt, observedUntil)
+    const databaseGap = findLongestAvailabilityGap(this.history, startedAt, observedUntil, didRequestReachDatabase)
+    const record: FaultImpactRecord = {
       name: options.displayName ?? (options.variant ? `${fault.name}, ${options.variant}` : fault.name),
       atMs: startedAt - this.startedAt,
       struckMs: injectedAt - this.startedAt,
@@ -388,14 +388,14 @@ export class ScenarioContext {
         requests.some(request => request.who !== 'probe' && request.outcome === 'ok')
       )
     }
-    await orUndefined(this.waitFor('a customer is served', STATE_TIMEOUT_MS, isServed))
+    await orUndefined(this.waitFor('a customer is served', CLUSTER_STATE_WAIT_TIMEOUT_MS, isServed))
   }
 
   /** Measures the requests that overlap the interval. The result is final only after the last of them has ended. */
   #measureCustomers(fromMs: number, untilMs: number) {
     const requests = this.history.filter(request => request.at + request.ms >= fromMs && request.at <= untilMs)
     const failed = requests.filter(request => request.outcome !== 'ok')
-    const pause = findLongestPause(this.history, fromMs, untilMs)
+    const pause = findLongestCustomerWait(this.history, fromMs, untilMs)
     return {
       longestPauseMs: pause?.ms ?? null,
       pauseAtMs: pause ? Math.round(pause.fromMs - this.startedAt) : null,
@@ -412,8 +412,13 @@ export class ScenarioContext {
   async heal(fault: Fault): Promise<number> {
     await fault.heal(this.lab)
     const restoredAt = Date.now()
-    await sleep(HOST_POLL_INTERVAL_MS)
-    await pollUntil(`${fault.name}: healed`, HEAL_TIMEOUT_MS, () => fault.isHealed(this.lab), HOST_POLL_INTERVAL_MS)
+    await sleep(LAB_HOST_POLL_INTERVAL_MS)
+    await pollUntil(
+      `${fault.name}: healed`,
+      HOST_RECOVERY_TIMEOUT_MS,
+      () => fault.isHealed(this.lab),
+      LAB_HOST_POLL_INTERVAL_MS
+    )
     this.#activeFaults.delete(fault)
     return restoredAt
   }
@@ -431,7 +436,7 @@ export class ScenarioContext {
   }
 
   /** Starts a packet capture on `host`. The returned function stops it and returns the packets as text. */
-  async capture(host: Host, name: string, filter: string): Promise<() => Promise<string[]>> {
+  async capture(host: LabHostName, name: string, filter: string): Promise<() => Promise<string[]>> {
     const capture = await startPacketCapture(this.lab, host, join(this.dir, `${name}.pcap`), filter)
     this.addCleanup(`capture ${name}`, capture.end)
     return capture.read

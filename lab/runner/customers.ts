@@ -1,9 +1,9 @@
 import { createWriteStream } from 'node:fs'
 import { createInterface } from 'node:readline'
-import type { LiveUpdateRecord, RequestRecord, WorkloadOptions } from '../workload/history.ts'
-import type { Lab } from './lab.ts'
-import { CUSTOMERS_READY_TIMEOUT_MS, WORKLOAD_END_TIMEOUT_MS } from './timeouts.ts'
-import { awaitWithTimeout } from './waiting.ts'
+import type { LiveUpdateRecord, RequestRecord, ShopperWorkloadOptions } from '../workload/history.ts'
+import type { LabCluster } from './lab.ts'
+import { WORKLOAD_END_TIMEOUT_MS, WORKLOAD_SIGN_IN_TIMEOUT_MS } from './timeouts.ts'
+import { awaitOrUndefinedOnTimeout } from './waiting.ts'
 
 /**
  * Starts the workload on the client host, and resolves when every customer has signed in.
@@ -12,8 +12,8 @@ import { awaitWithTimeout } from './waiting.ts'
  * @throws Error with the workload's stderr if the customers could not sign in
  */
 export async function startWorkloadProcess(
-  lab: Lab,
-  options: WorkloadOptions,
+  lab: LabCluster,
+  options: ShopperWorkloadOptions,
   file: string,
   onRecord: (record: RequestRecord | LiveUpdateRecord) => void
 ): Promise<() => Promise<void>> {
@@ -38,13 +38,14 @@ export async function startWorkloadProcess(
   })
   const end = async () => {
     child.stdin?.end()
-    const code = await awaitWithTimeout(WORKLOAD_END_TIMEOUT_MS, ended)
+    const code = await awaitOrUndefinedOnTimeout(WORKLOAD_END_TIMEOUT_MS, ended)
     if (code === undefined) child.kill('SIGKILL')
     else await linesRead
     await new Promise<void>(resolve => historyFile.end(() => resolve()))
     if (code !== 0) throw new Error(`the workload failed (${code ?? 'timed out'}): ${stderr.trim().slice(-500)}`)
   }
-  if ((await awaitWithTimeout(CUSTOMERS_READY_TIMEOUT_MS, Promise.race([ready, ended]))) === 'ready') return end
+  if ((await awaitOrUndefinedOnTimeout(WORKLOAD_SIGN_IN_TIMEOUT_MS, Promise.race([ready, ended]))) === 'ready')
+    return end
   await end().catch(() => undefined)
   throw new Error(`the customers could not sign in: ${stderr.trim().slice(-500) || 'timed out'}`)
 }

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
-import { COMMAND_TIMEOUT_MS } from './timeouts.ts'
+import { LAB_COMMAND_TIMEOUT_MS } from './timeouts.ts'
 
-export interface CommandOptions {
+export interface DockerCommandOptions {
   timeoutMs?: number
   env?: Record<string, string>
   /** Called with each line of standard error as it arrives. */
@@ -12,7 +12,7 @@ export interface CommandOptions {
   signal?: AbortSignal | undefined
 }
 
-export class CommandError extends Error {
+export class DockerCommandError extends Error {
   readonly output: string
 
   constructor(command: string, output: string) {
@@ -23,9 +23,9 @@ export class CommandError extends Error {
 
 /**
  * Runs `docker` with `args` and returns its standard output.
- * @throws CommandError if the command fails or times out
+ * @throws DockerCommandError if the command fails or times out
  */
-export function runDocker(args: string[], options: CommandOptions = {}): Promise<string> {
+export function runDocker(args: string[], options: DockerCommandOptions = {}): Promise<string> {
   return new Promise((resolve, reject) => {
     // Use a separate process group: Ctrl-C must reach the runner, which heals faults, but not the commands that it
     // heals them with.
@@ -36,7 +36,7 @@ export function runDocker(args: string[], options: CommandOptions = {}): Promise
     })
     let stdout = ''
     let stderr = ''
-    const timer = setTimeout(() => child.kill('SIGKILL'), options.timeoutMs ?? COMMAND_TIMEOUT_MS)
+    const timer = setTimeout(() => child.kill('SIGKILL'), options.timeoutMs ?? LAB_COMMAND_TIMEOUT_MS)
     const interrupt = () => child.kill('SIGINT')
     options.signal?.addEventListener('abort', interrupt)
     const cleanUp = () => {
@@ -61,7 +61,10 @@ export function runDocker(args: string[], options: CommandOptions = {}): Promise
     child.on('close', code => {
       cleanUp()
       if (code === 0) resolve(options.withStderr ? stdout + stderr : stdout)
-      else reject(new CommandError(`docker ${args.join(' ')}${code === null ? ' (timed out)' : ''}`, stderr + stdout))
+      else
+        reject(
+          new DockerCommandError(`docker ${args.join(' ')}${code === null ? ' (timed out)' : ''}`, stderr + stdout)
+        )
     })
   })
 }

@@ -1,10 +1,10 @@
 /**
- * A second signal within this time is a duplicate: npm forwards the signal that the terminal has already sent to the
- * whole process group.
+ * The time within which a second signal counts as a duplicate: npm forwards the signal that the terminal has already
+ * sent to the whole process group.
  */
 const DUPLICATE_SIGNAL_WINDOW_MS = 1_500
 
-export interface InterruptListener {
+export interface InterruptSignalListener {
   /** Aborts on the first SIGINT or SIGTERM. */
   readonly signal: AbortSignal
   /** Removes the signal handlers. */
@@ -15,7 +15,7 @@ export interface InterruptListener {
  * Handles SIGINT and SIGTERM. The first one aborts the returned signal, so that faults can be healed; the second exits
  * immediately.
  */
-export function listenForInterrupt(messages: { first: string; second: string }): InterruptListener {
+export function listenForInterruptSignal(messages: { first: string; second: string }): InterruptSignalListener {
   const controller = new AbortController()
   let firstSignalAt = Number.POSITIVE_INFINITY
   const onSignal = () => {

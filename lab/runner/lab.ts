@@ -4,20 +4,31 @@ import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { CommandError, type CommandOptions, runDocker } from './docker.ts'
-import { DATABASE_VIRTUAL_IP_OCTET, HOST_OCTETS, type Host, isHost, WEB_VIRTUAL_IP_OCTET } from './network.ts'
-import { getPublishedEndpoints } from './published.ts'
-import { COMPOSE_TIMEOUT_MS, HEAL_TIMEOUT_MS, HEALTH_CHECK_TIMEOUT_MS, SITE_READY_TIMEOUT_MS } from './timeouts.ts'
+import { DockerCommandError, type DockerCommandOptions, runDocker } from './docker.ts'
+import {
+  DATABASE_VIRTUAL_IP_OCTET,
+  isLabHostName,
+  LAST_IP_OCTET_BY_HOST,
+  type LabHostName,
+  WEB_VIRTUAL_IP_OCTET
+} from './network.ts'
+import { getPublishedLabEndpoints } from './published.ts'
+import {
+  DOCKER_COMPOSE_TIMEOUT_MS,
+  HOST_RECOVERY_TIMEOUT_MS,
+  LAB_HEALTH_CHECK_TIMEOUT_MS,
+  LAB_STARTUP_TIMEOUT_MS
+} from './timeouts.ts'
 import { pollUntil } from './waiting.ts'
 
 export const LAB_DIR = dirname(dirname(fileURLToPath(import.meta.url)))
-export const ROOT_DIR = dirname(LAB_DIR)
+export const REPO_ROOT_DIR = dirname(LAB_DIR)
 /** Compose services that run once when a scenario starts, and are not hosts. */
 const ONE_OFF_SERVICES: ReadonlySet<string> = new Set(['migrate', 'deploy'])
 const DEFAULT_NET = '172.30.1'
 
 /** A response from the site, as received on the client host. */
-export interface SiteResponse {
+export interface LabSiteResponse {
   status: number
   headers: Record<string, string>
   body: string
@@ -25,11 +36,11 @@ export interface SiteResponse {
 }
 
 /** Starts, stops and runs commands in the containers of one scenario. */
-export class Lab {
+export class LabCluster {
   readonly scenario: string
   readonly net: string
   readonly project: string
-  readonly hosts: Host[]
+  readonly hosts: LabHostName[]
   readonly siteOctet: number
   /** False for the balancer configurations taken from the source documents, which serve only plain HTTP. */
   readonly hasHttps: boolean
@@ -46,7 +57,7 @@ export class Lab {
     this.#envFile = join(LAB_DIR, 'scenarios', `${scenario}.env`)
     const variables = { ...readEnvFile(this.#envFile), ...overrides }
     this.#env = { LAB_NET: this.net, LAB_NAME: this.project, ...overrides }
-    this.hosts = (variables.COMPOSE_PROFILES ?? '').split(',').filter(isHost)
+    this.hosts = (variables.COMPOSE_PROFILES ?? '').split(',').filter(isLabHostName)
     this.siteOctet = Number(variables.SITE_OCTET ?? WEB_VIRTUAL_IP_OCTET)
     this.hasHttps = this.hosts.includes('haproxy01') && variables.WEB_HAPROXY_CONFIG === undefined
   }
@@ -63,23 +74,23 @@ export class Lab {
     return `${this.net}.${DATABASE_VIRTUAL_IP_OCTET}`
   }
 
-  address(host: Host): string {
-    return `${this.net}.${HOST_OCTETS[host]}`
+  address(host: LabHostName): string {
+    return `${this.net}.${LAST_IP_OCTET_BY_HOST[host]}`
   }
 
-  container(host: Host): string {
+  container(host: LabHostName): string {
     return `${this.project}-${host}-1`
   }
 
-  compose(args: string[], options: CommandOptions = {}): Promise<string> {
-    return runDocker(['compose', '--project-directory', ROOT_DIR, '--env-file', this.#envFile, ...args], {
-      timeoutMs: COMPOSE_TIMEOUT_MS,
+  compose(args: string[], options: DockerCommandOptions = {}): Promise<string> {
+    return runDocker(['compose', '--project-directory', REPO_ROOT_DIR, '--env-file', this.#envFile, ...args], {
+      timeoutMs: DOCKER_COMPOSE_TIMEOUT_MS,
       ...options,
       env: { ...this.#env, ...options.env }
     })
   }
 
-  exec(host: Host, command: string[], options?: CommandOptions): Promise<string> {
+  exec(host: LabHostName, command: string[], options?: DockerCommandOptions): Promise<string> {
     return runDocker(['exec', this.container(host), ...command], options)
   }
 
@@ -87,20 +98,23 @@ export class Lab {
    * Returns the lab of the smallest scenario that includes all running containers, or undefined if there is none.
    * Broken hosts need not be running.
    */
-  static async findRunning(scenarios: readonly string[]): Promise<Lab | undefined> {
-    const labs = scenarios.map(scenario => new Lab(scenario)).sort((a, b) => a.hosts.length - b.hosts.length)
+  static async findRunning(scenarios: readonly string[]): Promise<LabCluster | undefined> {
+    const labs = scenarios.map(scenario => new LabCluster(scenario)).sort((a, b) => a.hosts.length - b.hosts.length)
     const [smallest] = labs
     if (!smallest) return undefined
     const running = [...(await smallest.#listRunningServices())].filter(host => !ONE_OFF_SERVICES.has(host))
     if (running.length === 0) return undefined
-    return labs.find(lab => running.every(host => lab.hosts.includes(host as Host)))
+    return labs.find(lab => running.every(host => lab.hosts.includes(host as LabHostName)))
   }
 
   /** Returns whether exactly this scenario's containers are running. */
   async isUp(): Promise<boolean> {
     const running = await this.#listRunningServices()
     for (const host of ONE_OFF_SERVICES) running.delete(host)
-    return this.hosts.every(host => running.has(host)) && [...running].every(host => this.hosts.includes(host as Host))
+    return (
+      this.hosts.every(host => running.has(host)) &&
+      [...running].every(host => this.hosts.includes(host as LabHostName))
+    )
   }
 
   async #listRunningServices(): Promise<Set<string>> {
@@ -120,7 +134,7 @@ export class Lab {
    */
   async up(report: (text: string) => void, signal?: AbortSignal): Promise<void> {
     const running = await this.#listRunningServices()
-    if ([...running].some(host => !ONE_OFF_SERVICES.has(host) && !this.hosts.includes(host as Host))) {
+    if ([...running].some(host => !ONE_OFF_SERVICES.has(host) && !this.hosts.includes(host as LabHostName))) {
       report('taking the other scenario down')
       await this.down()
     }
@@ -134,11 +148,11 @@ export class Lab {
   }
 
   async waitForSite(report: (text: string) => void, signal?: AbortSignal): Promise<void> {
-    const deadline = Date.now() + SITE_READY_TIMEOUT_MS
+    const deadline = Date.now() + LAB_STARTUP_TIMEOUT_MS
     const startedAt = Date.now()
     let last = ''
     // Do not check a healthy host again: the check costs more CPU time than the idle host does.
-    const healthy = new Set<Host>()
+    const healthy = new Set<LabHostName>()
     while (Date.now() < deadline && !signal?.aborted) {
       const waitingFor: string[] = []
       for (const host of this.hosts) {
@@ -161,14 +175,14 @@ export class Lab {
     for (const host of this.hosts)
       if (!healthy.has(host)) report(`${host} last logged: ${await this.#readLogTail(host)}`)
     throw new Error(
-      `not ready within ${SITE_READY_TIMEOUT_MS / 1000} s: waiting for ${last}. See: docker logs ${this.project}-HOST-1`
+      `not ready within ${LAB_STARTUP_TIMEOUT_MS / 1000} s: waiting for ${last}. See: docker logs ${this.project}-HOST-1`
     )
   }
 
   /**
    * Returns the end of a host's log for an error report, because the container may be removed before the log is read.
    */
-  async #readLogTail(host: Host): Promise<string> {
+  async #readLogTail(host: LabHostName): Promise<string> {
     const log = await this.compose(['logs', '--no-color', '--no-log-prefix', '--tail', '5', host]).catch(String)
     return log.replaceAll('\u001b[2K', '').trim() || 'nothing'
   }
@@ -190,7 +204,7 @@ export class Lab {
     await this.compose(['--profile', '*', 'down', '--timeout', '15']).catch(async error => {
       // After hosts were disconnected and killed, Docker may keep an orphaned endpoint and refuse to remove the
       // network. That is harmless if all containers are gone: the next run reuses the empty network.
-      if (!(error instanceof CommandError) || !error.output.includes('has active endpoints')) throw error
+      if (!(error instanceof DockerCommandError) || !error.output.includes('has active endpoints')) throw error
       if ((await runDocker(['ps', '--all', '--quiet', '--filter', label])).trim()) throw error
     })
     if (!withData) return
@@ -199,21 +213,26 @@ export class Lab {
   }
 
   /** Returns whether the host is in service, not merely running. False if the host does not exist. */
-  async isHealthy(host: Host): Promise<boolean> {
+  async isHealthy(host: LabHostName): Promise<boolean> {
     const command = getHealthCommand(host)
     if (!command) return true
-    return this.exec(host, command, { timeoutMs: HEALTH_CHECK_TIMEOUT_MS }).then(
+    return this.exec(host, command, { timeoutMs: LAB_HEALTH_CHECK_TIMEOUT_MS }).then(
       () => true,
       () => false
     )
   }
 
-  async waitUntilHealthy(host: Host): Promise<void> {
-    await pollUntil(`${host} in service`, HEAL_TIMEOUT_MS, () => this.isHealthy(host), HOST_POLL_INTERVAL_MS)
+  async waitUntilHealthy(host: LabHostName): Promise<void> {
+    await pollUntil(
+      `${host} in service`,
+      HOST_RECOVERY_TIMEOUT_MS,
+      () => this.isHealthy(host),
+      LAB_HOST_POLL_INTERVAL_MS
+    )
   }
 
   /** Recreates hosts with other settings, one at a time, so that one host of a redundant pair is always in service. */
-  async reconfigure(overrides: Record<string, string>, hosts: Host[]): Promise<void> {
+  async reconfigure(overrides: Record<string, string>, hosts: LabHostName[]): Promise<void> {
     for (const host of hosts) {
       await this.recreate(overrides, host)
       await this.waitUntilHealthy(host)
@@ -221,24 +240,24 @@ export class Lab {
   }
 
   /** Recreates a host with other settings, without waiting until it is healthy. */
-  async recreate(overrides: Record<string, string>, host: Host): Promise<void> {
-    await new Lab(this.scenario, overrides).compose(['up', '--detach', '--no-deps', '--force-recreate', host])
+  async recreate(overrides: Record<string, string>, host: LabHostName): Promise<void> {
+    await new LabCluster(this.scenario, overrides).compose(['up', '--detach', '--no-deps', '--force-recreate', host])
   }
 
   /** Sends a GET request from the client host on a new connection. */
   async get(
     path: string,
     options: { accept?: string; host?: string; headers?: Record<string, string> } = {}
-  ): Promise<SiteResponse> {
+  ): Promise<LabSiteResponse> {
     const url = `${options.host ? `http://${options.host}` : this.site}${path}`
     const { accept = 'application/json', headers = {} } = options
     const output = await this.exec('client', ['node', '/lab/workload/get.ts', url, accept, JSON.stringify(headers)])
-    return JSON.parse(output) as SiteResponse
+    return JSON.parse(output) as LabSiteResponse
   }
 
   /** Returns those of `hosts` that currently have the IP address on their interface. */
-  async findAddressHolders(address: string, hosts: readonly Host[]): Promise<Host[]> {
-    const holders: Host[] = []
+  async findAddressHolders(address: string, hosts: readonly LabHostName[]): Promise<LabHostName[]> {
+    const holders: LabHostName[] = []
     for (const host of hosts) {
       const output = await this.exec(host, ['ip', '-4', '-brief', 'address', 'show', 'dev', 'eth0']).catch(() => '')
       if (output.split(/\s+/).some(text => text.split('/')[0] === address)) holders.push(host)
@@ -247,14 +266,14 @@ export class Lab {
   }
 
   /** Spawns a long-running command inside a host, with piped standard input and output. */
-  spawnOnHost(host: Host, command: string[], user?: string): ChildProcess {
+  spawnOnHost(host: LabHostName, command: string[], user?: string): ChildProcess {
     const userArgs = user === undefined ? [] : ['--user', user]
     return spawn('docker', ['exec', '--interactive', ...userArgs, this.container(host), ...command], { detached: true })
   }
 
   async #checkPorts(): Promise<void> {
     if (!this.hosts.includes('door')) return
-    for (const { variable, port, address } of getPublishedEndpoints().ports) {
+    for (const { variable, port, address } of getPublishedLabEndpoints().ports) {
       const problem = await findListenError(port, address)
       if (problem === 'EADDRNOTAVAIL') throw new Error(`LAB_ADDRESS: ${address} is not an address of this computer`)
       if (problem === undefined) continue
@@ -266,9 +285,9 @@ export class Lab {
 }
 
 /** The interval for polls that need a `docker exec`, which competes with the workload for CPU time. */
-export const HOST_POLL_INTERVAL_MS = 1_000
+export const LAB_HOST_POLL_INTERVAL_MS = 1_000
 
-function getHealthCommand(host: Host): string[] | undefined {
+function getHealthCommand(host: LabHostName): string[] | undefined {
   if (/^web\d/.test(host)) {
     // Equivalent to `carrinho healthcheck --ready`, without starting a Node process for each check.
     return [

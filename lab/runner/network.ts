@@ -1,5 +1,5 @@
 /** The last octet of each host's IP address, matching the report that the lab reproduces. */
-export const HOST_OCTETS = {
+export const LAST_IP_OCTET_BY_HOST = {
   web01: 180,
   web02: 181,
   web03: 188,
@@ -26,9 +26,9 @@ export const HOST_OCTETS = {
   door: 5
 } as const
 
-export type Host = keyof typeof HOST_OCTETS
+export type LabHostName = keyof typeof LAST_IP_OCTET_BY_HOST
 
 export const WEB_VIRTUAL_IP_OCTET = 200
 export const DATABASE_VIRTUAL_IP_OCTET = 250
 
-export const isHost = (name: string): name is Host => Object.hasOwn(HOST_OCTETS, name)
+export const isLabHostName = (name: string): name is LabHostName => Object.hasOwn(LAST_IP_OCTET_BY_HOST, name)

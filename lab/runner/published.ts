@@ -1,7 +1,7 @@
 import { networkInterfaces } from 'node:os'
 
 /** Returns the URLs and ports at which docker-compose.yml publishes the lab on this computer. */
-export function getPublishedEndpoints(env: NodeJS.ProcessEnv = process.env) {
+export function getPublishedLabEndpoints(env: NodeJS.ProcessEnv = process.env) {
   const { LAB_ADDRESS, LAB_PORT = '8080', LAB_HTTPS_PORT = '8443', LAB_STATS_PORT = '9999' } = env
   const hostname = LAB_ADDRESS ?? 'localhost'
   return {
@@ -26,8 +26,8 @@ const getLanAddresses = (): string[] =>
     .map(({ address }) => address)
 
 /** Returns the lines that explain how to make a phone or computer trust the lab's HTTPS certificate. */
-export function getHttpsInstructions(scenario: string, env: NodeJS.ProcessEnv = process.env): string[] {
-  const { site, https } = getPublishedEndpoints(env)
+export function getLabCertTrustInstructions(scenario: string, env: NodeJS.ProcessEnv = process.env): string[] {
+  const { site, https } = getPublishedLabEndpoints(env)
   return [
     `by HTTPS: ${https}, on devices that trust the lab's certificate authority: ${site}/lab.crt`,
     '  Android: open that; Settings > Security > Encryption & credentials > Install a certificate > CA certificate',

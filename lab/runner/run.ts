@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
-import { HOSTS_LOG_FILE, resetReportDir, writeReport } from '../report/files.ts'
+import { clearScenarioReportDir, LAB_HOST_LOGS_FILE_NAME, writeScenarioReport } from '../report/files.ts'
 import { checkGuaranteesAfterAbort } from '../trials/common-checks.ts'
-import { type RunSettings, ScenarioContext } from './context.ts'
-import { listenForInterrupt } from './interrupt.ts'
-import { Lab } from './lab.ts'
-import type { Scenario } from './scenario.ts'
+import { type ScenarioCliOptions, ScenarioContext } from './context.ts'
+import { listenForInterruptSignal } from './interrupt.ts'
+import { LabCluster } from './lab.ts'
+import type { LabScenario } from './scenario.ts'
 
-export type RunOutcome = 'passed' | 'failed' | 'promise broken'
+export type ScenarioOutcome = 'passed' | 'failed' | 'promise broken'
 
 /**
  * Runs a scenario and writes its report. Faults are always healed and the workload is stopped, even after Ctrl-C. A lab
@@ -16,16 +16,20 @@ export type RunOutcome = 'passed' | 'failed' | 'promise broken'
  * @returns `passed` if no check fails the run, `promise broken` if a guarantee to shoppers was violated, and `failed`
  * otherwise
  */
-export async function runScenario(scenario: Scenario, keep: boolean, settings: RunSettings = {}): Promise<RunOutcome> {
-  const lab = new Lab(scenario.number)
-  const interrupt = listenForInterrupt({
+export async function runScenario(
+  scenario: LabScenario,
+  keep: boolean,
+  settings: ScenarioCliOptions = {}
+): Promise<ScenarioOutcome> {
+  const lab = new LabCluster(scenario.number)
+  const interrupt = listenForInterruptSignal({
     first: 'interrupted: healing and cleaning up',
     second: 'exiting immediately: containers may be left broken; run `down` and `up` to reset the lab'
   })
 
   console.log(`\nScenario ${scenario.number}: ${scenario.title}\n${scenario.source}\n`)
   const wasUp = await lab.isUp()
-  const context = new ScenarioContext(lab, resetReportDir(scenario.number), interrupt.signal, settings)
+  const context = new ScenarioContext(lab, clearScenarioReportDir(scenario.number), interrupt.signal, settings)
   let runError: unknown
   try {
     await lab.up(text => context.progress(text), interrupt.signal)
@@ -45,7 +49,7 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
     context.check('the scenario ran to completion', false, text)
     checkGuaranteesAfterAbort(context)
   }
-  const result = writeReport({
+  const result = writeScenarioReport({
     scenario: scenario.number,
     title: scenario.title,
     source: scenario.source,
@@ -65,8 +69,8 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
     // Save the logs before the containers are removed. For a failure that occurs once in fifty runs, they are the only
     // evidence.
     const log = await lab.logs().catch(error => `no logs: ${error instanceof Error ? error.message : error}`)
-    writeFileSync(join(context.dir, HOSTS_LOG_FILE), log)
-    context.progress(`host logs: lab/reports/${scenario.number}/${HOSTS_LOG_FILE}`)
+    writeFileSync(join(context.dir, LAB_HOST_LOGS_FILE_NAME), log)
+    context.progress(`host logs: lab/reports/${scenario.number}/${LAB_HOST_LOGS_FILE_NAME}`)
   }
   if (!wasUp && !keep) {
     context.progress('taking the lab down (data kept)')
@@ -85,7 +89,7 @@ export async function runScenario(scenario: Scenario, keep: boolean, settings: R
 }
 
 /** Formats the options that limited the run to a part of the scenario. Empty for a full run. */
-const describeSettings = ({ short, times, minutes, only }: RunSettings): string =>
+const describeSettings = ({ short, times, minutes, only }: ScenarioCliOptions): string =>
   [
     short && '--short',
     times !== undefined && `--times ${times}`,

@@ -1,7 +1,7 @@
 import type { ScenarioContext } from './context.ts'
 
 /** One experiment of the lab. The env file named after its number in lab/scenarios lists the hosts that take part. */
-export interface Scenario {
+export interface LabScenario {
   number: string
   title: string
   /** The source document and experiment that the scenario reproduces. */

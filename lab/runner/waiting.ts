@@ -17,7 +17,7 @@ export async function pollUntil(
 }
 
 /** Returns the promise's value, or undefined if it does not settle within `ms`. */
-export async function awaitWithTimeout<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
+export async function awaitOrUndefinedOnTimeout<T>(ms: number, promise: Promise<T>): Promise<T | undefined> {
   const timer = new AbortController()
   try {
     return await Promise.race([promise, sleep(ms, undefined, { signal: timer.signal })])

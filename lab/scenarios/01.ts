@@ -1,10 +1,10 @@
-import { killHosts } from '../faults/index.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { checkNothingLost, checkTotalOutage } from '../trials/common-checks.ts'
+import { createHostKillFault } from '../faults/index.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { checkFaultCausedTotalOutage, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 const REQUESTS = 20
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '01',
   title: 'One HAProxy, two web servers, one database: round robin, and two single points of failure',
   source: 'Report, experiment 1',
@@ -65,20 +65,20 @@ export const scenario: Scenario = {
     await context.startWorkload()
     await context.pause(3_000)
     context.predict('haproxy01 is the only entry point: no request succeeds until it is back')
-    const withoutBalancer = await context.runFault(killHosts('haproxy01'), {
+    const withoutBalancer = await context.runFault(createHostKillFault('haproxy01'), {
       explanation:
         'No other host takes over its IP address, so the outage lasts until haproxy01 and its HAProxy have restarted'
     })
-    checkTotalOutage(context, withoutBalancer)
+    checkFaultCausedTotalOutage(context, withoutBalancer)
     context.predict('mariadb01 is the only database: the web servers respond, but with an error page instead of a list')
-    const withoutDatabase = await context.runFault(killHosts('mariadb01'), {
+    const withoutDatabase = await context.runFault(createHostKillFault('mariadb01'), {
       holdMs: 8_000,
       explanation:
         'The web servers are healthy and respond, but no other host has the data: the outage lasts until mariadb01 has started and recovered, and the web servers have reconnected'
     })
-    checkTotalOutage(context, withoutDatabase)
+    checkFaultCausedTotalOutage(context, withoutDatabase)
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }
 

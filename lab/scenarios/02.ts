@@ -1,27 +1,30 @@
-import { findLongestGap } from '../checker/gaps.ts'
+import { findLongestAvailabilityGap } from '../checker/gaps.ts'
 import { median } from '../checker/statistics.ts'
 import { parseVrrpAdverts, type VrrpAdvert } from '../checker/vrrp.ts'
-import { stopHaproxy } from '../faults/index.ts'
-import type { FaultRecord } from '../report/result.ts'
+import { createHaproxyStopFault } from '../faults/index.ts'
+import type { FaultImpactRecord } from '../report/result.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 const REPETITIONS = 5
-/** The standby comes first, because the hosts are reconfigured in this order. */
-const BALANCERS: Host[] = ['haproxy02', 'haproxy01']
+/** The web balancers. The standby comes first, because the hosts are reconfigured in this order. */
+const BALANCERS: LabHostName[] = ['haproxy02', 'haproxy01']
 /** The latency target with the lab's settings. The report's settings cause an outage, which is only measured. */
 const SURVIVED_WITHIN_MS = 3_000
 
-async function waitForHolder(context: ScenarioContext, isExpected: (holders: Host[]) => boolean): Promise<Host> {
-  let holders: Host[] = []
-  await context.waitFor('one balancer holds the web address', STATE_TIMEOUT_MS, async () => {
+async function waitForHolder(
+  context: ScenarioContext,
+  isExpected: (holders: LabHostName[]) => boolean
+): Promise<LabHostName> {
+  let holders: LabHostName[] = []
+  await context.waitFor('one balancer holds the web address', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
     holders = await context.lab.findAddressHolders(context.lab.webVirtualAddress, BALANCERS)
     return holders.length === 1 && isExpected(holders)
   })
-  return holders[0] as Host
+  return holders[0] as LabHostName
 }
 
 interface FailoverMeasurements {
@@ -29,7 +32,7 @@ interface FailoverMeasurements {
   outages: number[]
   /** The time from restarting HAProxy until the address was back on its original host, in milliseconds. */
   failbacks: number[]
-  faults: FaultRecord[]
+  faults: FaultImpactRecord[]
 }
 
 /**
@@ -43,7 +46,7 @@ async function measureFailovers(
 ): Promise<FailoverMeasurements> {
   const outages: number[] = []
   const failbacks: number[] = []
-  const faults: FaultRecord[] = []
+  const faults: FaultImpactRecord[] = []
   for (let count = 1; count <= REPETITIONS; count += 1) {
     const holder = await waitForHolder(context, () => true)
     let backAt: number | undefined
@@ -51,7 +54,7 @@ async function measureFailovers(
       const isBack = await orUndefined(waitForHolder(context, ([host]) => host === holder))
       if (isBack) backAt = Date.now()
     }
-    const fault = await context.runFault(stopHaproxy(holder), {
+    const fault = await context.runFault(createHaproxyStopFault(holder), {
       holdMs: options.holdMs,
       holdUntilServed: true,
       settleMs: 1_500,
@@ -59,7 +62,11 @@ async function measureFailovers(
       afterHeal: options.expectsFailback ? waitForFailback : undefined
     })
     faults.push(fault)
-    const gap = findLongestGap(context.history, context.startedAt + fault.atMs, context.startedAt + fault.healingMs)
+    const gap = findLongestAvailabilityGap(
+      context.history,
+      context.startedAt + fault.atMs,
+      context.startedAt + fault.healingMs
+    )
     if (!gap) throw new Error('no probe succeeded')
     outages.push(gap.ms)
     context.observe(`${settings}, ${count} of ${REPETITIONS}: ${gap.ms} ms without a response`)
@@ -75,7 +82,7 @@ async function measureFailovers(
 const formatSpread = (values: number[]) =>
   `median ${median(values)} ms (${Math.min(...values)} to ${Math.max(...values)}, ${values.length} times)`
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '02',
   title: 'Two HAProxy with Keepalived: priority 101 → 91, takeover, preemption; the report’s settings and the lab’s',
   source: 'Report, experiment 2',
@@ -131,7 +138,7 @@ export const scenario: Scenario = {
       `theirs ${formatSpread(reportOutages)}, ours ${formatSpread(labOutages)}`
     )
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }
 

@@ -1,8 +1,8 @@
-import { killHosts } from '../faults/index.ts'
+import { createHostKillFault } from '../faults/index.ts'
 import { orUndefined } from '../runner/context.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkNothingLost, checkTotalOutage } from '../trials/common-checks.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultCausedTotalOutage, checkScenarioGuarantees } from '../trials/common-checks.ts'
 import { runConcurrentWritersTrial } from '../trials/writers.ts'
 
 /**
@@ -12,7 +12,7 @@ import { runConcurrentWritersTrial } from '../trials/writers.ts'
 const MIN_NODE_SHARE = 0.1
 const MIN_RESPONSES = 40
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '03',
   title: 'Two Galera nodes behind haproxy03: queries go to either; haproxy03 is the single point of failure',
   source: 'Report, experiment 3',
@@ -27,7 +27,7 @@ export const scenario: Scenario = {
     context.explain(
       'The web servers start last, as in the report: a pool that opened while one node was still joining would connect only to the other'
     )
-    await context.waitFor('haproxy03 sees both nodes', STATE_TIMEOUT_MS, async () => {
+    await context.waitFor('haproxy03 sees both nodes', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
       const lines = (await lab.exec('haproxy03', ['haproxy-admin', 'show stat'])).split('\n')
       return lines.filter(line => /^galera_cluster_backend,mariadb0[12],.*,UP,/.test(line)).length === 2
     })
@@ -44,7 +44,7 @@ export const scenario: Scenario = {
       context.history.filter(request => request.who === customer && request.outcome === 'ok' && request.node)
     await context.waitFor(
       `${customer} has ${MIN_RESPONSES} responses`,
-      STATE_TIMEOUT_MS,
+      CLUSTER_STATE_WAIT_TIMEOUT_MS,
       async () => findResponses().length >= MIN_RESPONSES
     )
     const responses = findResponses()
@@ -62,20 +62,22 @@ export const scenario: Scenario = {
 
     context.predict('haproxy03 is the only way to the database: both nodes are healthy but unreachable')
     let healthyNodes = 0
-    const fault = await context.runFault(killHosts('haproxy03'), {
+    const fault = await context.runFault(createHostKillFault('haproxy03'), {
       duringFault: async () => {
         for (const node of ['mariadb01', 'mariadb02'] as const) {
           const isHealthy = () => lab.isHealthy(node)
-          const waitedMs = await orUndefined(context.waitFor(`${node} is healthy`, STATE_TIMEOUT_MS, isHealthy))
+          const waitedMs = await orUndefined(
+            context.waitFor(`${node} is healthy`, CLUSTER_STATE_WAIT_TIMEOUT_MS, isHealthy)
+          )
           if (waitedMs !== undefined) healthyNodes += 1
         }
       },
       explanation:
         'The web servers reach the database only through the IP address of haproxy03, and no other host takes it over. The outage lasts until haproxy03 has restarted and the pools have reconnected'
     })
-    checkTotalOutage(context, fault)
+    checkFaultCausedTotalOutage(context, fault)
     context.check('meanwhile both database nodes were Primary and Synced', healthyNodes === 2, `${healthyNodes} of 2`)
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }

@@ -1,12 +1,12 @@
-import type { FailureAllowance } from '../checker/failures.ts'
-import { findLongestGap } from '../checker/gaps.ts'
+import type { FailedRequestAllowance } from '../checker/failures.ts'
+import { findLongestAvailabilityGap } from '../checker/gaps.ts'
 import { median } from '../checker/statistics.ts'
-import { killHosts, stopHaproxy } from '../faults/index.ts'
-import type { FaultRecord } from '../report/result.ts'
+import { createHaproxyStopFault, createHostKillFault } from '../faults/index.ts'
+import type { FaultImpactRecord } from '../report/result.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 /** The latency target for each failover. The measured values are far lower. */
 const SURVIVED_WITHIN_MS = 5_000
@@ -15,12 +15,16 @@ const SURVIVED_WITHIN_MS = 5_000
  * Returns the longest gap in milliseconds caused by the fault itself, excluding its healing: from injection until well
  * after the address has moved.
  */
-function measureFailoverGap(context: ScenarioContext, { atMs, struckMs }: FaultRecord): number {
-  const gap = findLongestGap(context.history, context.startedAt + atMs, context.startedAt + struckMs + 2_000)
+function measureFailoverGap(context: ScenarioContext, { atMs, struckMs }: FaultImpactRecord): number {
+  const gap = findLongestAvailabilityGap(
+    context.history,
+    context.startedAt + atMs,
+    context.startedAt + struckMs + 2_000
+  )
   return gap?.ms ?? Number.NaN
 }
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '04',
   title: 'Two balancers before each tier: no single point of failure',
   source: 'Report, experiment 4: haproxy03 and haproxy04 with 192.168.1.250; here with an arbitrator for Galera',
@@ -32,9 +36,14 @@ export const scenario: Scenario = {
     await context.startWorkload()
     await context.pause(4_000)
 
-    const killAndCheck = async (host: Host, prediction: string, explanation: string, mayFail: FailureAllowance = 0) => {
+    const killAndCheck = async (
+      host: LabHostName,
+      prediction: string,
+      explanation: string,
+      mayFail: FailedRequestAllowance = 0
+    ) => {
       context.predict(prediction)
-      const fault = await context.runFault(killHosts(host), {
+      const fault = await context.runFault(createHostKillFault(host), {
         holdMs: SURVIVED_WITHIN_MS + 1_000,
         holdUntilServed: true,
         explanation
@@ -69,7 +78,7 @@ export const scenario: Scenario = {
       `${databaseBalancer} carries every database connection. All break at once, and the pools reconnect to the new holder of the virtual IP`,
       'The virtual IP moves as in the web tier. Statements in flight hang until the new master resets their connections, and are retried with their idempotency keys; a connection attempt that takes over 250 ms gets a second attempt'
     )
-    const otherDatabaseBalancer: Host = databaseBalancer === 'haproxy03' ? 'haproxy04' : 'haproxy03'
+    const otherDatabaseBalancer: LabHostName = databaseBalancer === 'haproxy03' ? 'haproxy04' : 'haproxy03'
     await killAndCheck(
       otherDatabaseBalancer,
       'The same fault on the peer',
@@ -91,7 +100,7 @@ export const scenario: Scenario = {
       'The report stops only the HAProxy service. Keepalived is notified within 50 ms and resigns with priority 0'
     )
     const holder = await context.waitForAddressHolder(lab.webVirtualAddress, ['haproxy01', 'haproxy02'])
-    const stopped = await context.runFault(stopHaproxy(holder), {
+    const stopped = await context.runFault(createHaproxyStopFault(holder), {
       holdUntilServed: true,
       explanation:
         'A killed host is detected after three missed adverts. Here the last advert has priority 0, so the peer waits only for its skew time, at most 0.07 s'
@@ -105,6 +114,6 @@ export const scenario: Scenario = {
       `longest gap ${gapAfterStop} ms; ${gapsAfterKill.join(' and ')} ms when the host that held the virtual IP was killed`
     )
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }

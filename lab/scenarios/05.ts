@@ -1,15 +1,15 @@
-import { killHosts, stopHosts } from '../faults/index.ts'
-import { readGaleraState, waitForClusterSize } from '../probes/galera.ts'
+import { createHostKillFault, createHostShutdownFault } from '../faults/index.ts'
+import { readGaleraNodeStatus, waitForGaleraClusterSize } from '../probes/galera.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkFaultSurvived, checkNothingLost, checkTotalOutage } from '../trials/common-checks.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultCausedTotalOutage, checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 const SURVIVED_WITHIN_MS = 6_000
 
 /** Returns whether `to` accepts TCP connections on the MariaDB port, which is all that a TCP health check tests. */
-const acceptsConnections = (context: ScenarioContext, from: Host, to: Host): Promise<boolean> => {
+const acceptsConnections = (context: ScenarioContext, from: LabHostName, to: LabHostName): Promise<boolean> => {
   const connect = `exit(IO::Socket::INET->new(PeerAddr => "${context.lab.address(to)}:3306", Timeout => 1) ? 0 : 1)`
   return context.lab.exec(from, ['perl', '-MIO::Socket::INET', '-e', connect]).then(
     () => true,
@@ -18,12 +18,12 @@ const acceptsConnections = (context: ScenarioContext, from: Host, to: Host): Pro
 }
 
 /** Returns a server's status from a balancer's statistics: the 18th field of its CSV line. */
-async function readServerStatus(context: ScenarioContext, balancer: Host, server: Host): Promise<string> {
+async function readServerStatus(context: ScenarioContext, balancer: LabHostName, server: LabHostName): Promise<string> {
   const lines = (await context.lab.exec(balancer, ['haproxy-admin', 'show stat'])).split('\n')
   return lines.map(line => line.split(',')).find(fields => fields[1] === server)?.[17] ?? ''
 }
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '05',
   title: 'Stop and crash of one of two Galera nodes, without and with an arbitrator',
   source: 'What the report missed: “a implementação final não apresenta nenhum SPOF”',
@@ -32,15 +32,15 @@ export const scenario: Scenario = {
     context.explain(
       'A node that stops gracefully announces it, and quorum is recalculated without it. After a crash, the remaining nodes must hold more than half of the votes'
     )
-    const arbitratorStop = stopHosts('arbitrator')
+    const arbitratorStop = createHostShutdownFault('arbitrator')
     context.addCleanup('arbitrator', () => arbitratorStop.heal(lab))
     await arbitratorStop.inject(lab)
-    await waitForClusterSize(context, 2)
+    await waitForGaleraClusterSize(context, 2)
     await context.startWorkload()
     await context.pause(3_000)
 
     context.predict('Two nodes, no arbitrator. mariadb02 is stopped gracefully: mariadb01 goes on alone')
-    const gracefulStop = await context.runFault(stopHosts('mariadb02'), {
+    const gracefulStop = await context.runFault(createHostShutdownFault('mariadb02'), {
       variant: 'no arbitrator',
       holdUntilServed: true,
       explanation:
@@ -55,20 +55,20 @@ export const scenario: Scenario = {
     let noticedMs = 0
     let accepts = false
     let status = ''
-    const crash = await context.runFault(killHosts('mariadb02'), {
+    const crash = await context.runFault(createHostKillFault('mariadb02'), {
       variant: 'no arbitrator',
       holdMs: 8_000,
       duringFault: async () => {
         await orUndefined(
-          context.waitFor('mariadb01 has noticed', STATE_TIMEOUT_MS, async () => {
-            survivorState = await readGaleraState(context, 'mariadb01')
+          context.waitFor('mariadb01 has noticed', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
+            survivorState = await readGaleraNodeStatus(context, 'mariadb01')
             noticedMs = Date.now() - context.startedAt
             return survivorState.wsrep_cluster_status === 'non-Primary'
           })
         )
         accepts = await acceptsConnections(context, 'haproxy03', 'mariadb01')
         await orUndefined(
-          context.waitFor('haproxy03 has marked mariadb01 as down', STATE_TIMEOUT_MS, async () => {
+          context.waitFor('haproxy03 has marked mariadb01 as down', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
             status = await readServerStatus(context, 'haproxy03', 'mariadb01')
             return status.startsWith('DOWN')
           })
@@ -88,11 +88,13 @@ export const scenario: Scenario = {
       `mariadb01 ${accepts ? 'accepts' : 'does not accept'} connections from haproxy03, whose statistics show it as ${status}`
     )
     // Requests may still succeed until the survivor has detected the crash, so check the outage only from then on.
-    checkTotalOutage(context, { ...crash, struckMs: noticedMs })
+    checkFaultCausedTotalOutage(context, { ...crash, struckMs: noticedMs })
     let states: Record<string, string>[] = []
     await orUndefined(
-      context.waitFor('the cluster is whole', STATE_TIMEOUT_MS, async () => {
-        states = await Promise.all((['mariadb01', 'mariadb02'] as const).map(host => readGaleraState(context, host)))
+      context.waitFor('the cluster is whole', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
+        states = await Promise.all(
+          (['mariadb01', 'mariadb02'] as const).map(host => readGaleraNodeStatus(context, host))
+        )
         return states.every(state => state.wsrep_cluster_size === '2')
       })
     )
@@ -104,29 +106,29 @@ export const scenario: Scenario = {
 
     context.explain('Now with the arbitrator: it stores nothing and only votes')
     await context.heal(arbitratorStop)
-    await waitForClusterSize(context, 3)
+    await waitForGaleraClusterSize(context, 3)
     context.predict('A graceful stop behaves as before')
-    const stopWithArbitrator = await context.runFault(stopHosts('mariadb02'), {
+    const stopWithArbitrator = await context.runFault(createHostShutdownFault('mariadb02'), {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
         'As before, a node that stops gracefully no longer counts towards the quorum, so no vote is needed. The pause comes at its return, during the membership change'
     })
     checkFaultSurvived(context, stopWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
-    await waitForClusterSize(context, 3)
+    await waitForGaleraClusterSize(context, 3)
     context.predict(
       'mariadb02 crashes: two of three votes remain. Commits stall for about evs.suspect_timeout, 1 s, then go on'
     )
-    const crashWithArbitrator = await context.runFault(killHosts('mariadb02'), {
+    const crashWithArbitrator = await context.runFault(createHostKillFault('mariadb02'), {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
         'Commits and causal reads on mariadb01 waited until evs.suspect_timeout (1 s) had passed and the two remaining members had agreed. The probe only queries a node’s name and does not wait, so the pause shows in the customers’ requests'
     })
     checkFaultSurvived(context, crashWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
-    await waitForClusterSize(context, 3)
+    await waitForGaleraClusterSize(context, 3)
     context.predict('The other node, too')
-    const otherCrashWithArbitrator = await context.runFault(killHosts('mariadb01'), {
+    const otherCrashWithArbitrator = await context.runFault(createHostKillFault('mariadb01'), {
       variant: 'with arbitrator',
       holdUntilServed: true,
       explanation:
@@ -135,6 +137,6 @@ export const scenario: Scenario = {
     checkFaultSurvived(context, otherCrashWithArbitrator, { withinMs: SURVIVED_WITHIN_MS })
 
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }

@@ -1,15 +1,15 @@
-import { checkRequestShares } from '../checker/shares.ts'
-import { countSuccessesBy } from '../checker/statistics.ts'
+import { checkLoadDistribution } from '../checker/shares.ts'
+import { countSuccessesPerHost } from '../checker/statistics.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkNothingLost } from '../trials/common-checks.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 const REQUESTS = 240
 /** The minimum number of requests that must bypass a drained server. */
 const DRAINED_REQUESTS = 50
-const SERVERS = ['web01', 'web02', 'web03'] as const satisfies Host[]
+const SERVERS = ['web01', 'web02', 'web03'] as const satisfies LabHostName[]
 
 interface RepeatResponse {
   status: number
@@ -47,7 +47,11 @@ async function checkAlgorithmShares(
   const [WEIGHT1, WEIGHT2, WEIGHT3] = weights.map(String) as [string, string, string]
   await context.reconfigure({ BALANCE: algorithm, WEIGHT1, WEIGHT2, WEIGHT3 }, ['haproxy01'])
   const responses = await sendRequests(context, REQUESTS)
-  const verdict = checkRequestShares(countServers(responses), { web01: shares[0], web02: shares[1], web03: shares[2] })
+  const verdict = checkLoadDistribution(countServers(responses), {
+    web01: shares[0],
+    web02: shares[1],
+    web03: shares[2]
+  })
   const expected = shares === weights ? 'as configured' : 'evenly when requests are sequential'
   context.check(`${algorithm} with weights ${weights.join(' : ')} shares ${expected}`, verdict.holds, verdict.evidence)
 }
@@ -62,7 +66,7 @@ async function setAddresses(
   await context.lab.exec('client', ['sh', '-c', commands.join('\n')])
 }
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '06',
   title: 'Three web servers: weights, roundrobin, leastconn and source; draining and returning',
   source: 'The three Apache servers lab (HAProxy)',
@@ -132,7 +136,7 @@ export const scenario: Scenario = {
       'Back to roundrobin, with the workload running. Each server is drained through the admin socket, and then re-enabled'
     )
     await context.reconfigure({ BALANCE: 'roundrobin' }, ['haproxy01'])
-    const setState = async (server: Host, state: 'drain' | 'ready') =>
+    const setState = async (server: LabHostName, state: 'drain' | 'ready') =>
       void (await lab.exec('haproxy01', ['haproxy-admin', `set server http_back/${server} state ${state}`]))
     context.addCleanup('drained servers', async () => {
       for (const server of SERVERS) await setState(server, 'ready')
@@ -151,17 +155,17 @@ export const scenario: Scenario = {
       await context.pause(3_500)
       await context.waitFor(
         'requests are served',
-        STATE_TIMEOUT_MS,
+        CLUSTER_STATE_WAIT_TIMEOUT_MS,
         async () => getRequestsSince(from).length > DRAINED_REQUESTS
       )
       const drained = getRequestsSince(from)
       await setState(server, 'ready')
       const returnedAt = Date.now()
       const hasReturned = async () => getRequestsSince(returnedAt).some(request => request.server === server)
-      await orUndefined(context.waitFor(`${server} gets requests`, STATE_TIMEOUT_MS, hasReturned))
-      const after = countSuccessesBy(getRequestsSince(returnedAt), 'server')
+      await orUndefined(context.waitFor(`${server} gets requests`, CLUSTER_STATE_WAIT_TIMEOUT_MS, hasReturned))
+      const after = countSuccessesPerHost(getRequestsSince(returnedAt), 'server')
       const failedCount = drained.filter(request => request.outcome !== 'ok').length
-      const during = countSuccessesBy(drained, 'server')
+      const during = countSuccessesPerHost(drained, 'server')
       context.check(
         `${server}, drained, gets nothing new, nobody notices, and it gets its share again when it returns`,
         (during[server] ?? 0) === 0 && failedCount === 0 && (after[server] ?? 0) > 0,
@@ -181,6 +185,6 @@ export const scenario: Scenario = {
       `status ${statistics.status}, user admin`
     )
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }

@@ -1,14 +1,17 @@
-import { killHosts } from '../faults/index.ts'
+import { createHostKillFault } from '../faults/index.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkFaultSurvived, checkForgedHeadersDropped, checkNothingLost } from '../trials/common-checks.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkForgedHeadersDropped, checkScenarioGuarantees } from '../trials/common-checks.ts'
 import type { RequestRecord } from '../workload/history.ts'
 
-/** The standby comes first, because the hosts are reconfigured in this order. */
-const APACHES: Host[] = ['apache02', 'apache01']
-/** Allows for three missed one-second adverts, the VRRP skew, and the one-second retransmission of a lost packet. */
+/** The Apache balancers. The standby comes first, because the hosts are reconfigured in this order. */
+const APACHES: LabHostName[] = ['apache02', 'apache01']
+/**
+ * The latency target during a fault. It allows for three missed one-second adverts, the VRRP skew, and the one-second
+ * retransmission of a lost packet.
+ */
 const SURVIVED_WITHIN_MS = 7_000
 
 const findHolder = (context: ScenarioContext) => context.waitForAddressHolder(context.lab.webVirtualAddress, APACHES)
@@ -25,7 +28,7 @@ function groupServersByCustomer(requests: readonly RequestRecord[]): Map<string,
   return servers
 }
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '07',
   title: 'Two Apache balancers with Keepalived: sticky sessions, and what happens when the sticky server dies',
   source: 'The Keepalived + Apache document',
@@ -50,14 +53,14 @@ export const scenario: Scenario = {
     const getCustomers = (server: string) =>
       [...sticky].filter(([, servers]) => servers.has(server)).map(([customer]) => customer)
     // Kill the server with more customers, because Apache decides how they are distributed.
-    const [victim, other]: [Host, Host] =
+    const [victim, other]: [LabHostName, LabHostName] =
       getCustomers('web01').length >= getCustomers('web02').length ? ['web01', 'web02'] : ['web02', 'web01']
     const victimCustomers = getCustomers(victim)
     context.predict(
       `${victim} dies with the ${victimCustomers.length} sessions that stick to it. They are stored in the database, so ${other} continues them`
     )
     const before = context.history.length
-    const webServerKill = await context.runFault(killHosts(victim), {
+    const webServerKill = await context.runFault(createHostKillFault(victim), {
       holdMs: 8_000,
       holdUntilServed: true,
       explanation: `Each customer of ${victim} waited until Apache’s connection attempt timed out, 1 s at most (connectiontimeout), and was sent to ${other}, as nofailover=Off allows. Apache then skips ${victim} for 5 s (retry)`
@@ -79,9 +82,9 @@ export const scenario: Scenario = {
       'apache01 dies: apache02 takes the virtual IP after three seconds without adverts, plus its skew time'
     )
     const first = await findHolder(context)
-    let newHolder: Host | undefined
+    let newHolder: LabHostName | undefined
     let takeoverMs: number | undefined
-    const fault = await context.runFault(killHosts(first), {
+    const fault = await context.runFault(createHostKillFault(first), {
       holdMs: SURVIVED_WITHIN_MS + 1_000,
       holdUntilServed: true,
       duringFault: async () => {
@@ -91,7 +94,7 @@ export const scenario: Scenario = {
           return newHolder !== undefined
         }
         takeoverMs = await orUndefined(
-          context.waitFor('the other Apache holds the address', STATE_TIMEOUT_MS, hasNewHolder)
+          context.waitFor('the other Apache holds the address', CLUSTER_STATE_WAIT_TIMEOUT_MS, hasNewHolder)
         )
       },
       explanation:
@@ -107,7 +110,7 @@ export const scenario: Scenario = {
     )
     await context.waitFor(
       `${first} is preempted back`,
-      STATE_TIMEOUT_MS,
+      CLUSTER_STATE_WAIT_TIMEOUT_MS,
       async () => (await findHolder(context)) === first
     )
 
@@ -120,7 +123,7 @@ export const scenario: Scenario = {
     let servedByBoth = 0
     // Sticky customers would never reach both servers, however long this waits.
     await orUndefined(
-      context.waitFor('the customers have met both', STATE_TIMEOUT_MS, async () => {
+      context.waitFor('the customers have met both', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
         nonSticky = groupServersByCustomer(context.history.filter(request => request.at > nonStickyFrom))
         servedByBoth = [...nonSticky.values()].filter(servers => servers.size === 2).length
         return servedByBoth === 6
@@ -133,6 +136,6 @@ export const scenario: Scenario = {
     )
 
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
   }
 }

@@ -1,27 +1,27 @@
-import { countSuccessesBy } from '../checker/statistics.ts'
-import { killHosts } from '../faults/index.ts'
+import { countSuccessesPerHost } from '../checker/statistics.ts'
+import { createHostKillFault } from '../faults/index.ts'
 import {
   findPostgresPrimaries,
-  tryQueryPostgres,
+  tryQueryLabPostgresHost,
   waitForAllPgpoolBackends,
   waitForPgpoolHeartbeats,
-  waitForPostgresRoles
+  waitForSinglePostgresPrimary
 } from '../probes/postgres.ts'
 import { PGPOOL_HOSTS, POSTGRES_HOSTS } from '../probes/postgres-query.ts'
-import type { FaultRecord } from '../report/result.ts'
+import type { FaultImpactRecord } from '../report/result.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkFaultSurvived, checkForgedHeadersDropped, checkNothingLost } from '../trials/common-checks.ts'
-import { checkPostgresRestarts } from '../trials/postgres-starts.ts'
-import { isWriteAction } from '../workload/history.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkForgedHeadersDropped, checkScenarioGuarantees } from '../trials/common-checks.ts'
+import { checkPostgresRestartRecovery } from '../trials/postgres-starts.ts'
+import { isWorkloadWriteKind } from '../workload/history.ts'
 
 /** The latency targets for the death of the primary and of a pgpool. */
 const PRIMARY_FAILOVER_TARGET_MS = 8_000
 const PGPOOL_FAILOVER_TARGET_MS = 3_000
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '08',
   title: 'The same application on PostgreSQL: hot standbys behind pgpool, and the primary dies',
   source: 'The pgpool, PostgreSQL and GlusterFS document',
@@ -30,11 +30,11 @@ export const scenario: Scenario = {
     context.explain(
       `web01|02 → ${lab.databaseVirtualAddress}, held by one of pgpool01–03 → pg01–03; commits wait for one standby`
     )
-    const { primary } = await waitForPostgresRoles(context)
+    const { primary } = await waitForSinglePostgresPrimary(context)
     let standbys = ''
     await orUndefined(
-      context.waitFor('two standbys receive', STATE_TIMEOUT_MS, async () => {
-        standbys = await tryQueryPostgres(
+      context.waitFor('two standbys receive', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
+        standbys = await tryQueryLabPostgresHost(
           context,
           primary,
           "select string_agg(application_name, ', ' order by application_name) from pg_stat_replication where state = 'streaming'"
@@ -65,15 +65,15 @@ export const scenario: Scenario = {
     await checkForgedHeadersDropped(context)
     await context.startWorkload()
     await context.pause(6_000)
-    const nodes = countSuccessesBy(context.history, 'node')
+    const nodes = countSuccessesPerHost(context.history, 'node')
     context.observe(`responses by database node: ${JSON.stringify(nodes)}`)
 
     context.predict(
       `${primary} dies, and with it every session through pgpool. The pgpools vote, and their leader promotes the standby that has received the most WAL`
     )
-    let promoted: Host | undefined
+    let promoted: LabHostName | undefined
     let tookMs: number | undefined
-    const fault = await context.runFault(killHosts(primary), {
+    const fault = await context.runFault(createHostKillFault(primary), {
       holdMs: 16_000,
       holdUntilServed: true,
       duringFault: async () => {
@@ -82,7 +82,7 @@ export const scenario: Scenario = {
           promoted = (await findPostgresPrimaries(context, others))[0]
           return promoted !== undefined
         }
-        tookMs = await orUndefined(context.waitFor('a standby is primary', STATE_TIMEOUT_MS, isPromoted))
+        tookMs = await orUndefined(context.waitFor('a standby is primary', CLUSTER_STATE_WAIT_TIMEOUT_MS, isPromoted))
       },
       explanation:
         'watch-hosts on each pgpool detects the crash and wakes the health check, which otherwise runs every 3 s. With two of three votes, a standby is promoted. Commits resume once the other standby follows it, and the web servers reconnect'
@@ -96,15 +96,15 @@ export const scenario: Scenario = {
     )
     let role = ''
     await orUndefined(
-      context.waitFor(`${primary} is a standby`, STATE_TIMEOUT_MS, async () => {
-        role = await tryQueryPostgres(context, primary, 'select pg_is_in_recovery()')
+      context.waitFor(`${primary} is a standby`, CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
+        role = await tryQueryLabPostgresHost(context, primary, 'select pg_is_in_recovery()')
         return role === 't'
       })
     )
     context.check('the old primary comes back as a standby', role === 't', `pg_is_in_recovery() on ${primary}: ${role}`)
     const attachedMs = await waitForAllPgpoolBackends(context)
     context.observe(`pgpool reattached it automatically ${attachedMs} ms later`)
-    const finalPrimary = (await orUndefined(waitForPostgresRoles(context)))?.primary
+    const finalPrimary = (await orUndefined(waitForSinglePostgresPrimary(context)))?.primary
     context.check(
       'there is one primary at the end',
       finalPrimary !== undefined && finalPrimary === promoted,
@@ -115,7 +115,7 @@ export const scenario: Scenario = {
       'The pgpool that holds the virtual IP dies: Keepalived moves the IP to a peer, without waiting for a leader election'
     )
     const holder = await context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS)
-    const holderKill = await context.runFault(killHosts(holder), {
+    const holderKill = await context.runFault(createHostKillFault(holder), {
       variant: 'which holds the address',
       holdMs: PGPOOL_FAILOVER_TARGET_MS + 1_000,
       holdUntilServed: true,
@@ -125,23 +125,26 @@ export const scenario: Scenario = {
     checkFaultSurvived(context, holderKill, { withinMs: PGPOOL_FAILOVER_TARGET_MS })
     context.predict('A pgpool that does not hold the virtual IP dies: no shopper notices')
     const newHolder = await context.waitForAddressHolder(lab.databaseVirtualAddress, PGPOOL_HOSTS)
-    const spareKill = await context.runFault(killHosts(PGPOOL_HOSTS.find(host => host !== newHolder) as Host), {
-      variant: 'which does not hold the address',
-      holdMs: PGPOOL_FAILOVER_TARGET_MS + 1_000,
-      holdUntilServed: true,
-      explanation: 'No statement went through it. Two of three are left, a majority: they can still replace a primary'
-    })
+    const spareKill = await context.runFault(
+      createHostKillFault(PGPOOL_HOSTS.find(host => host !== newHolder) as LabHostName),
+      {
+        variant: 'which does not hold the address',
+        holdMs: PGPOOL_FAILOVER_TARGET_MS + 1_000,
+        holdUntilServed: true,
+        explanation: 'No statement went through it. Two of three are left, a majority: they can still replace a primary'
+      }
+    )
     checkFaultSurvived(context, spareKill, { withinMs: PGPOOL_FAILOVER_TARGET_MS })
 
     await context.stopWorkload()
-    await checkNothingLost(context)
-    await checkPostgresRestarts(context)
+    await checkScenarioGuarantees(context)
+    await checkPostgresRestartRecovery(context)
   }
 }
 
 /**
- * Runs a 3 s transaction on a web server, through the application's own connection. pgpool also begins the transaction
- * on a standby, where it stays idle until the end.
+ * A script that runs a 3 s transaction on a web server, through the application's own connection. pgpool also begins
+ * the transaction on a standby, where it stays idle until the end.
  */
 const SLOW_TRANSACTION_SCRIPT = `
   import { readConfig } from '/app/dist/config.js'
@@ -178,10 +181,10 @@ async function checkSlowTransaction(context: ScenarioContext): Promise<void> {
  * Checks that writes resume before the old primary returns. A commit waits for a standby, so the remaining standby must
  * first follow the new primary.
  */
-function checkWritesResumed(context: ScenarioContext, fault: FaultRecord, oldPrimary: Host): void {
+function checkWritesResumed(context: ScenarioContext, fault: FaultImpactRecord, oldPrimary: LabHostName): void {
   const from = context.startedAt + fault.atMs
   const firstWriteMs = context.history
-    .filter(request => isWriteAction(request.what) && request.outcome === 'ok')
+    .filter(request => isWorkloadWriteKind(request.what) && request.outcome === 'ok')
     // The kill command takes a while, during which the old primary still responds.
     .filter(request => request.node !== undefined && request.node !== oldPrimary)
     .map(request => request.at + request.ms - from)

@@ -1,27 +1,34 @@
-import { type FileLedger, findLongestFileGap, groupFileTracks } from '../checker/files.ts'
+import { type FileDurabilityReport, findLongestStorageOutage, groupFileOperations } from '../checker/files.ts'
 import { median } from '../checker/statistics.ts'
-import { cutNetwork, type Fault, freezeHosts, killHosts, restartHostsInTurn, switchRelease } from '../faults/index.ts'
 import {
-  countConnectedBricks,
-  countUnhealedEntries,
+  createHostFreezeFault,
+  createHostKillFault,
+  createNetworkCutFault,
+  createReleaseSwitchFault,
+  createRollingRestartFault,
+  type Fault
+} from '../faults/index.ts'
+import {
+  countConnectedGlusterBricks,
+  countUnhealedGlusterEntries,
   deleteWorkloadFiles,
-  type FileWorkload,
-  type GlusterVolume,
+  GLUSTER_HOSTS,
+  type GlusterVolumeName,
   isNfsMounted,
   RUN_AS_NOBODY_ARGS,
-  STORAGE_HOSTS,
-  startAssetWorkload,
+  type RunningFileWorkload,
+  startAssetFetchWorkload,
   startGlusterWorkload,
   startNfsWorkload,
-  startPictureWorkload,
+  startPictureUploadWorkload,
   WEB_HOSTS,
-  waitForVolumeHeal
+  waitForGlusterVolumeHeal
 } from '../probes/storage.ts'
-import type { FaultRecord } from '../report/result.ts'
-import { type FaultOptions, orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
+import type { FaultImpactRecord } from '../report/result.ts'
+import { type FaultInjectionOptions, orUndefined, type ScenarioContext } from '../runner/context.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 
 /** The latency target for the list during any storage fault. The list is not on the shared storage. */
@@ -48,7 +55,7 @@ interface FaultRow {
   healed: string
 }
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: '09',
   title: 'Shared storage: the web content and files on GlusterFS, and on NFS',
   source: 'The pgpool, PostgreSQL and GlusterFS document; NFS: the three Apache servers lab',
@@ -62,9 +69,9 @@ export const scenario: Scenario = {
       'gluster01–03 store three copies of one volume. web01 and web02 mount it for their release and the customers’ uploads. nfs01 stores a single copy'
     )
     await orUndefined(
-      context.waitFor('all mounts see all bricks', STATE_TIMEOUT_MS, async () => {
-        const counts = await Promise.all(WEB_HOSTS.map(host => countConnectedBricks(context, host, 'replica')))
-        return counts.every(count => count === STORAGE_HOSTS.length)
+      context.waitFor('all mounts see all bricks', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
+        const counts = await Promise.all(WEB_HOSTS.map(host => countConnectedGlusterBricks(context, host, 'replica')))
+        return counts.every(count => count === GLUSTER_HOSTS.length)
       })
     )
     await deleteWorkloadFiles(context)
@@ -76,13 +83,18 @@ export const scenario: Scenario = {
     )
 
     await context.startWorkload({ customers: 4 })
-    const assets = startAssetWorkload(context)
-    const pictures = startPictureWorkload(context)
+    const assets = startAssetFetchWorkload(context)
+    const pictures = startPictureUploadWorkload(context)
     const replica = startGlusterWorkload(context, 'replica')
     const siteOperations = { assets: assets.operations, pictures: pictures.operations }
     await context.pause(3_000)
 
-    const breakStorage = async (workload: FileWorkload, volume: GlusterVolume, fault: Fault, options: FaultOptions) => {
+    const breakStorage = async (
+      workload: RunningFileWorkload,
+      volume: GlusterVolumeName,
+      fault: Fault,
+      options: FaultInjectionOptions
+    ) => {
       const record = await context.runFault(fault, { holdMs, holdUntilServed: true, ...options })
       const healedMs = await waitForHealWhilePaused(context, workload, volume)
       await waitForFiles(context, pictures.operations)
@@ -90,8 +102,8 @@ export const scenario: Scenario = {
       return record
     }
     /** Runs a fault of one brick of three, which may only cause a short delay. */
-    const breakOneBrick = async (fault: Fault, options: FaultOptions) => {
-      const records: FaultRecord[] = []
+    const breakOneBrick = async (fault: Fault, options: FaultInjectionOptions) => {
+      const records: FaultImpactRecord[] = []
       for (let round = 0; round < times; round += 1)
         records.push(await breakStorage(replica, 'replica', fault, options))
       checkFaultSurvived(context, records, { withinMs: LIST_LATENCY_TARGET_MS })
@@ -102,25 +114,25 @@ export const scenario: Scenario = {
 
     if (!short) {
       context.predict('A brick is killed: its connections are closed, and the other two continue at once')
-      await breakOneBrick(killHosts('gluster02'), {
+      await breakOneBrick(createHostKillFault('gluster02'), {
         explanation: 'The kernel closes the connections of a killed process, so no client has to wait for a timeout'
       })
     }
     context.predict(
       'A brick hangs: its connections stay open, and every file operation waits until the brick times out'
     )
-    await breakOneBrick(freezeHosts('gluster02'), {
+    await breakOneBrick(createHostFreezeFault('gluster02'), {
       explanation:
         'network.ping-timeout is 1 s here. With the default of 42 s, every writer and reader would have been blocked that long'
     })
     if (!short) {
       context.predict('A brick is cut off from the network: file operations wait for the same timeout')
-      await breakOneBrick(cutNetwork('gluster03'), {
+      await breakOneBrick(createNetworkCutFault('gluster03'), {
         explanation:
           'A mount cannot distinguish a network cut from a hang, and need not: it drops any brick that misses its ping'
       })
       context.predict('The server named in both mounts dies: it only supplied the list of bricks, so they keep working')
-      await breakOneBrick(killHosts('gluster01'), {
+      await breakOneBrick(createHostKillFault('gluster01'), {
         explanation:
           'A mount asks one server for the list of bricks, and then talks to all of them. No file goes through that one server'
       })
@@ -133,7 +145,7 @@ export const scenario: Scenario = {
     context.predict(
       'Two of three bricks die: the last copy could be stale, so reads and writes fail. Lists still work, because they are in the database'
     )
-    const outage = await breakStorage(replica, 'replica', killHosts('gluster02', 'gluster03'), {
+    const outage = await breakStorage(replica, 'replica', createHostKillFault('gluster02', 'gluster03'), {
       explanation:
         'With cluster.quorum-type auto, two of three must agree. File operations fail at once with ENOTCONN instead of blocking. Pages and style sheets are served; pictures are not'
     })
@@ -147,7 +159,7 @@ export const scenario: Scenario = {
     context.predict(
       'A release is deployed while customers shop and upload pictures: it is written once, the symlink is switched, and the servers restart one at a time'
     )
-    const deployment = await context.runFault(switchRelease(NEXT_RELEASE, ...WEB_HOSTS), {
+    const deployment = await context.runFault(createReleaseSwitchFault(NEXT_RELEASE, ...WEB_HOSTS), {
       holdMs: 1_000,
       holdUntilServed: true,
       duringFault: async () => {
@@ -169,12 +181,14 @@ export const scenario: Scenario = {
       const arbiter = startGlusterWorkload(context, 'arbiter')
       await context.pause(2_000)
       context.predict('One of the two servers with a copy dies: the other and the arbiter are two of three')
-      const dataBrickKill = await breakStorage(arbiter, 'arbiter', killHosts('gluster01'), {
+      const dataBrickKill = await breakStorage(arbiter, 'arbiter', createHostKillFault('gluster01'), {
         variant: 'with an arbiter'
       })
       checkFileOperationsResumed(context, [dataBrickKill], arbiter.operations)
       context.predict('The arbiter dies: two copies are two of three')
-      const arbiterKill = await breakStorage(arbiter, 'arbiter', killHosts('gluster03'), { variant: 'the arbiter' })
+      const arbiterKill = await breakStorage(arbiter, 'arbiter', createHostKillFault('gluster03'), {
+        variant: 'the arbiter'
+      })
       checkFileOperationsResumed(context, [arbiterKill], arbiter.operations)
       checkFaultSurvived(context, [dataBrickKill, arbiterKill], {
         withinMs: LIST_LATENCY_TARGET_MS,
@@ -192,7 +206,7 @@ export const scenario: Scenario = {
     const nfs = startNfsWorkload(context, isMounted)
     await context.pause(2_000)
     context.predict('nfs01 dies: there is no second server, so file operations fail')
-    const nfsKill = await context.runFault(killHosts('nfs01'), {
+    const nfsKill = await context.runFault(createHostKillFault('nfs01'), {
       holdMs,
       holdUntilServed: true,
       afterHeal: () => waitForFiles(context, nfs.operations),
@@ -219,7 +233,7 @@ export const scenario: Scenario = {
       rows.map(row => `${row.name}: ${Math.max(...row.assets)} ms`).join('; ')
     )
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
     context.addTable(toTable(rows))
     for (const { name, writes } of rows)
       context.addMeasurement({ name: `${name}: longest gap of a writer`, unit: 'ms', values: writes })
@@ -240,10 +254,10 @@ function getLongestGapMs(
   fromMs: number,
   toMs: number
 ): number {
-  const tracks = groupFileTracks(operations.filter(operation => operation.what === kind))
+  const tracks = groupFileOperations(operations.filter(operation => operation.what === kind))
   if (tracks.length === 0) return Number.POSITIVE_INFINITY
   return Math.max(
-    ...tracks.map(track => findLongestFileGap(track.operations, fromMs, toMs)?.ms ?? Number.POSITIVE_INFINITY)
+    ...tracks.map(track => findLongestStorageOutage(track.operations, fromMs, toMs)?.ms ?? Number.POSITIVE_INFINITY)
   )
 }
 
@@ -251,8 +265,8 @@ function getLongestGapMs(
 function recordRound(
   context: ScenarioContext,
   rows: FaultRow[],
-  record: FaultRecord,
-  workload: FileWorkload | undefined,
+  record: FaultImpactRecord,
+  workload: RunningFileWorkload | undefined,
   { assets, pictures }: Record<'assets' | 'pictures', readonly FileOperationRecord[]>,
   healedMs: number | undefined
 ): void {
@@ -292,54 +306,54 @@ function recordRound(
  */
 async function waitForHealWhilePaused(
   context: ScenarioContext,
-  workload: FileWorkload,
-  volume: GlusterVolume
+  workload: RunningFileWorkload,
+  volume: GlusterVolumeName
 ): Promise<number | undefined> {
   await waitForFiles(context, workload.operations)
-  const healedMs = await workload.whilePaused(() => waitForVolumeHeal(context, volume))
+  const healedMs = await workload.whilePaused(() => waitForGlusterVolumeHeal(context, volume))
   await waitForFiles(context, workload.operations)
   return healedMs
 }
 
 async function checkStartWithoutBrick(
   context: ScenarioContext,
-  workload: FileWorkload,
-  deadHost: (typeof STORAGE_HOSTS)[number]
+  workload: RunningFileWorkload,
+  deadHost: (typeof GLUSTER_HOSTS)[number]
 ): Promise<void> {
   let connectedBricks = 0
   const options = {
     variant: 'and web01 is started again meanwhile',
     holdUntilServed: true,
     duringFault: async () => {
-      await restartHostsInTurn('web01').inject(context.lab)
-      connectedBricks = await countConnectedBricks(context, 'web01', 'replica')
+      await createRollingRestartFault('web01').inject(context.lab)
+      connectedBricks = await countConnectedGlusterBricks(context, 'web01', 'replica')
     }
   }
   // Pause the file workload: this fault's effect on files is already measured, and every new file would have to be
   // healed.
-  const record = await workload.whilePaused(() => context.runFault(killHosts(deadHost), options))
+  const record = await workload.whilePaused(() => context.runFault(createHostKillFault(deadHost), options))
   await waitForHealWhilePaused(context, workload, 'replica')
   checkFaultSurvived(context, record, { withinMs: LIST_LATENCY_TARGET_MS })
   context.check(
     'a web server starts while the first server in its mount options is down',
-    connectedBricks === STORAGE_HOSTS.length - 1,
-    `web01 in service, with ${connectedBricks} of ${STORAGE_HOSTS.length} bricks`
+    connectedBricks === GLUSTER_HOSTS.length - 1,
+    `web01 in service, with ${connectedBricks} of ${GLUSTER_HOSTS.length} bricks`
   )
 }
 
 function checkFileOperationsResumed(
   context: ScenarioContext,
-  records: readonly FaultRecord[],
+  records: readonly FaultImpactRecord[],
   operations: readonly FileOperationRecord[],
   subject = 'no writer and no reader of files'
 ): void {
-  const [first] = records as [FaultRecord]
+  const [first] = records as [FaultImpactRecord]
   const gaps = records.map(({ atMs, untilMs }) => {
     const [from, to] = [context.startedAt + atMs, context.startedAt + untilMs]
     return Math.max(getLongestGapMs(operations, 'write', from, to), getLongestGapMs(operations, 'read', from, to))
   })
   const lastStruckAt = context.startedAt + Math.max(...records.map(({ struckMs }) => struckMs))
-  const tracks = groupFileTracks(operations)
+  const tracks = groupFileOperations(operations)
   const resumed = tracks.filter(track =>
     track.operations.some(operation => operation.outcome === 'ok' && operation.at > lastStruckAt)
   )
@@ -361,7 +375,7 @@ function checkFileOperationsResumed(
  */
 function checkFileOperationsStopped(
   context: ScenarioContext,
-  record: FaultRecord,
+  record: FaultImpactRecord,
   operations: readonly FileOperationRecord[]
 ): void {
   // Skip the first second, in which operations in flight may still succeed.
@@ -384,7 +398,7 @@ function checkFileOperationsStopped(
  */
 function checkPicturesUnavailable(
   context: ScenarioContext,
-  record: FaultRecord,
+  record: FaultImpactRecord,
   operations: readonly FileOperationRecord[]
 ): void {
   const [from, to] = [context.startedAt + record.struckMs, context.startedAt + record.healingMs]
@@ -402,8 +416,8 @@ function checkPicturesUnavailable(
 async function waitForFiles(context: ScenarioContext, operations: readonly FileOperationRecord[]): Promise<void> {
   const since = Date.now()
   await orUndefined(
-    context.waitFor('files are written and read again', 2 * STATE_TIMEOUT_MS, async () =>
-      groupFileTracks(operations).every(track =>
+    context.waitFor('files are written and read again', 2 * CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
+      groupFileOperations(operations).every(track =>
         track.operations.some(operation => operation.outcome === 'ok' && operation.at > since)
       )
     )
@@ -415,7 +429,12 @@ async function waitForFiles(context: ScenarioContext, operations: readonly FileO
  * @param usesRename whether files were written under a temporary name and then renamed. Without that, an interrupted
  * write leaves a partial file
  */
-function checkNoFileLost(context: ScenarioContext, label: string, ledger: FileLedger, usesRename = true): void {
+function checkNoFileLost(
+  context: ScenarioContext,
+  label: string,
+  ledger: FileDurabilityReport,
+  usesRename = true
+): void {
   const { acknowledged, unknown, lost, corrupted, partial, badReads, reads } = ledger
   const violations = [...lost, ...corrupted, ...(usesRename ? partial : [])]
   context.checkInvariant(
@@ -432,7 +451,7 @@ function checkNoFileLost(context: ScenarioContext, label: string, ledger: FileLe
 
 async function checkArbiterStoresOnlyNames(context: ScenarioContext): Promise<void> {
   const sizes = await Promise.all(
-    STORAGE_HOSTS.map(async host => {
+    GLUSTER_HOSTS.map(async host => {
       const command = 'cd /data/bricks/arbiter/measured && ls | wc -l && cat * | wc -c'
       const [files, bytes] = (await context.lab.exec(host, ['sh', '-c', command])).trim().split(/\s+/).map(Number)
       return { host, files, bytes }
@@ -444,7 +463,7 @@ async function checkArbiterStoresOnlyNames(context: ScenarioContext): Promise<vo
     arbiter?.bytes === 0 && arbiter.files === first?.files && first?.bytes === second?.bytes && (first?.bytes ?? 0) > 0,
     sizes.map(({ host, files, bytes }) => `${host} ${files} files, ${bytes} bytes`).join('; ')
   )
-  const unhealed = await countUnhealedEntries(context, 'arbiter')
+  const unhealed = await countUnhealedGlusterEntries(context, 'arbiter')
   context.check('at the end nothing is left to heal', unhealed === 0, `${unhealed ?? 'not all bricks respond'}`)
 }
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../runner/scenario.ts'
+import type { LabScenario } from '../runner/scenario.ts'
 import { scenario as scenario01 } from './01.ts'
 import { scenario as scenario02 } from './02.ts'
 import { scenario as scenario03 } from './03.ts'
@@ -14,7 +14,7 @@ import { scenario as soak } from './soak.ts'
 import { scenario as staleReads } from './stale-reads.ts'
 import { scenario as staleReadsPostgres } from './stale-reads-pg.ts'
 
-export const scenarios: readonly Scenario[] = [
+export const LAB_SCENARIOS: readonly LabScenario[] = [
   scenario01,
   scenario02,
   scenario03,
@@ -35,11 +35,11 @@ export const scenarios: readonly Scenario[] = [
  * Returns the scenario with this number or name.
  * @throws Error that lists the valid scenarios
  */
-export function getScenario(number: string | undefined): Scenario {
-  const found = scenarios.find(scenario => scenario.number === number)
+export function getLabScenario(number: string | undefined): LabScenario {
+  const found = LAB_SCENARIOS.find(scenario => scenario.number === number)
   if (!found)
     throw new Error(
-      `unknown scenario ${number ?? '(none given)'}; expected one of ${scenarios.map(candidate => candidate.number).join(', ')}`
+      `unknown scenario ${number ?? '(none given)'}; expected one of ${LAB_SCENARIOS.map(candidate => candidate.number).join(', ')}`
     )
   return found
 }

@@ -1,32 +1,33 @@
 import {
-  cutNetwork,
-  cutPower,
-  delayDatabaseStatements,
-  dropPacketsToPeers,
-  exhaustConnections,
-  freezeHosts,
-  killHosts,
-  restartHostsInTurn,
-  runOutOfMemory,
-  stopHosts,
-  throttleCpu
+  createClusterPowerCutFault,
+  createCpuThrottleFault,
+  createDbConnectionLimitFault,
+  createHostFreezeFault,
+  createHostKillFault,
+  createHostShutdownFault,
+  createNetworkCutFault,
+  createOneWayPartitionFault,
+  createOomKillFault,
+  createRollingRestartFault,
+  createSlowDatabaseFault
 } from '../faults/index.ts'
-import { waitForAllPgpoolBackends, waitForPostgresRoles } from '../probes/postgres.ts'
+import { waitForAllPgpoolBackends, waitForSinglePostgresPrimary } from '../probes/postgres.ts'
 import { PGPOOL_HOSTS, POSTGRES_HOSTS } from '../probes/postgres-query.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
 import { type FaultTrial, runFaultTrials } from '../trials/trials.ts'
-import { createAddressHolderSelector, WEB_TIER_TRIALS } from '../trials/web-trials.ts'
+import { createVirtualIpHolderFinder, WEB_TIER_FAULT_TRIALS } from '../trials/web-trials.ts'
 
-const findPrimary = async (context: ScenarioContext): Promise<Host> => (await waitForPostgresRoles(context)).primary
-const findStandby = async (context: ScenarioContext): Promise<Host> =>
-  (await waitForPostgresRoles(context)).standbys[0] ?? 'pg02'
-const findActivePgpool = createAddressHolderSelector('databaseVirtualAddress', PGPOOL_HOSTS)
+const findPrimary = async (context: ScenarioContext): Promise<LabHostName> =>
+  (await waitForSinglePostgresPrimary(context)).primary
+const findStandby = async (context: ScenarioContext): Promise<LabHostName> =>
+  (await waitForSinglePostgresPrimary(context)).standbys[0] ?? 'pg02'
+const findActivePgpool = createVirtualIpHolderFinder('databaseVirtualAddress', PGPOOL_HOSTS)
 /** Returns a pgpool that handles no statements. It still votes, and may be the leader. */
-const findSparePgpool = async (context: ScenarioContext, round: number): Promise<Host> => {
+const findSparePgpool = async (context: ScenarioContext, round: number): Promise<LabHostName> => {
   const holder = await findActivePgpool(context)
-  return PGPOOL_HOSTS.filter(host => host !== holder)[round % 2] as Host
+  return PGPOOL_HOSTS.filter(host => host !== holder)[round % 2] as LabHostName
 }
 
 /**
@@ -37,7 +38,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL primary: kill -9',
     selectHost: findPrimary,
-    fault: killHosts,
+    fault: createHostKillFault,
     allowedFailures: 'a page that retries',
     pauseMs: 10_000,
     holdMs: 12_000
@@ -45,7 +46,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL primary: graceful stop',
     selectHost: findPrimary,
-    fault: stopHosts,
+    fault: createHostShutdownFault,
     allowedFailures: 'a page that retries',
     pauseMs: 10_000,
     times: 1,
@@ -54,7 +55,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL primary: frozen',
     selectHost: findPrimary,
-    fault: freezeHosts,
+    fault: createHostFreezeFault,
     allowedFailures: 'a page that retries',
     pauseMs: 10_000,
     times: 1,
@@ -63,7 +64,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL primary: cut from the network',
     selectHost: findPrimary,
-    fault: cutNetwork,
+    fault: createNetworkCutFault,
     allowedFailures: 'a page that retries',
     pauseMs: 10_000,
     times: 1,
@@ -72,7 +73,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL standby: kill -9',
     selectHost: findStandby,
-    fault: killHosts,
+    fault: createHostKillFault,
     allowedFailures: 0,
     pauseMs: 8_000,
     times: 1,
@@ -81,7 +82,7 @@ const trials: FaultTrial[] = [
   {
     name: 'pgpool that holds the address: kill -9',
     selectHost: findActivePgpool,
-    fault: killHosts,
+    fault: createHostKillFault,
     allowedFailures: 0,
     pauseMs: 2_500,
     holdMs: 10_000
@@ -89,7 +90,7 @@ const trials: FaultTrial[] = [
   {
     name: 'pgpool that does not hold the address: kill -9',
     selectHost: findSparePgpool,
-    fault: killHosts,
+    fault: createHostKillFault,
     allowedFailures: 0,
     pauseMs: 1_000,
     holdMs: 10_000
@@ -97,7 +98,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL standby: graceful stop',
     selectHost: findStandby,
-    fault: stopHosts,
+    fault: createHostShutdownFault,
     allowedFailures: 0,
     pauseMs: 8_000,
     times: 1
@@ -105,7 +106,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL standby: frozen',
     selectHost: findStandby,
-    fault: freezeHosts,
+    fault: createHostFreezeFault,
     allowedFailures: 0,
     pauseMs: 8_000,
     times: 1,
@@ -114,7 +115,7 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL standby: cut from the network',
     selectHost: findStandby,
-    fault: cutNetwork,
+    fault: createNetworkCutFault,
     allowedFailures: 0,
     pauseMs: 8_000,
     times: 1,
@@ -123,14 +124,14 @@ const trials: FaultTrial[] = [
   {
     name: 'pgpool that holds the address: graceful stop',
     selectHost: findActivePgpool,
-    fault: stopHosts,
+    fault: createHostShutdownFault,
     allowedFailures: 0,
     pauseMs: 2_500
   },
   {
     name: 'pgpool that holds the address: frozen',
     selectHost: findActivePgpool,
-    fault: freezeHosts,
+    fault: createHostFreezeFault,
     allowedFailures: 0,
     pauseMs: 2_500,
     holdMs: 12_000
@@ -138,7 +139,7 @@ const trials: FaultTrial[] = [
   {
     name: 'pgpool that holds the address: cut from the network',
     selectHost: findActivePgpool,
-    fault: cutNetwork,
+    fault: createNetworkCutFault,
     allowedFailures: 0,
     pauseMs: 2_500,
     holdMs: 12_000
@@ -148,53 +149,53 @@ const trials: FaultTrial[] = [
   {
     name: 'PostgreSQL primary: statements delayed 2 s',
     selectHost: findPrimary,
-    fault: delayDatabaseStatements,
+    fault: createSlowDatabaseFault,
     allowedFailures: 'a page that retries'
   },
   {
     name: 'PostgreSQL primary: connection table full',
     selectHost: findPrimary,
-    fault: exhaustConnections,
+    fault: createDbConnectionLimitFault,
     allowedFailures: 'a page that retries'
   },
   {
     name: 'PostgreSQL primary: a process ended for want of memory',
     selectHost: findPrimary,
-    fault: runOutOfMemory,
+    fault: createOomKillFault,
     allowedFailures: 'a page that retries'
   },
   {
     name: 'PostgreSQL primary: on 5 % of a processor',
     selectHost: findPrimary,
-    fault: throttleCpu,
+    fault: createCpuThrottleFault,
     allowedFailures: 'a page that retries'
   },
   {
     name: 'PostgreSQL primary: unheard by the standbys',
     selectHost: findPrimary,
-    fault: dropPacketsToPeers,
+    fault: createOneWayPartitionFault,
     allowedFailures: 'a page that retries'
   },
   // Run these once each, without their latency targets, which are checked on Galera. The web tier is the same, but here
   // twelve hosts with 150 processes share the machine.
-  ...WEB_TIER_TRIALS.map(({ pauseMs: _, ...trial }) => trial),
+  ...WEB_TIER_FAULT_TRIALS.map(({ pauseMs: _, ...trial }) => trial),
   {
     name: 'PostgreSQL hosts: rolling restart',
-    fault: () => restartHostsInTurn(...POSTGRES_HOSTS),
+    fault: () => createRollingRestartFault(...POSTGRES_HOSTS),
     allowedFailures: 'a page that retries',
     holdMs: 0
   },
   // pgpool keeps running, and has to reattach a primary that it has marked as down.
   {
     name: 'all PostgreSQL hosts at once: kill -9',
-    fault: () => killHosts(...POSTGRES_HOSTS),
+    fault: () => createHostKillFault(...POSTGRES_HOSTS),
     servingWithinMs: 60_000,
     times: 1
   },
-  { name: 'power cut of everything', fault: cutPower, servingWithinMs: 60_000 }
+  { name: 'power cut of everything', fault: createClusterPowerCutFault, servingWithinMs: 60_000 }
 ]
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: 'nothing-lost-pg',
   title: 'Nothing lost on PostgreSQL behind pgpool-II',
   source: 'Not measured in any of the documents',
@@ -202,6 +203,6 @@ export const scenario: Scenario = {
     runFaultTrials(context, trials, async () => {
       await waitForAllPgpoolBackends(context)
       // A primary that was cut off must not remain primary alongside its replacement.
-      await waitForPostgresRoles(context)
+      await waitForSinglePostgresPrimary(context)
     })
 }

@@ -1,32 +1,35 @@
-import { fitSlope } from '../checker/slope.ts'
+import { computeRegressionSlope } from '../checker/slope.ts'
 import { median } from '../checker/statistics.ts'
 import {
-  cutNetwork,
-  delayDatabaseStatements,
-  type Fault,
-  freezeHosts,
-  killHosts,
-  restartHostsInTurn,
-  stopHosts,
-  stopKeepalived
+  createHostFreezeFault,
+  createHostKillFault,
+  createHostShutdownFault,
+  createKeepalivedStopFault,
+  createNetworkCutFault,
+  createRollingRestartFault,
+  createSlowDatabaseFault,
+  type Fault
 } from '../faults/index.ts'
-import { InterruptedError, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { checkFaultSurvived, checkNothingLost } from '../trials/common-checks.ts'
+import { LabInterruptedError, type ScenarioContext } from '../runner/context.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 const DEFAULT_MINUTES = 60
-/** The request deadline. A longer wait would show the error page. */
+/** The latency target during a fault, which equals the request deadline. A longer wait would show the error page. */
 const SURVIVED_WITHIN_MS = 8_000
 const WEB_SERVERS = ['web01', 'web02'] as const
 const NODES = ['mariadb01', 'mariadb02'] as const
-/** A transaction older than this is orphaned: by then its request has ended and closed everything. */
+/** The age from which a transaction counts as orphaned: by then its request has ended and closed everything. */
 const ORPHANED_AFTER_MS = 15_000
 const SAMPLE_INTERVAL_MS = 15_000
 /** The time a process needs to fill its caches and compile its code. Only later memory growth counts. */
 const WARM_UP_MS = 5 * 60_000
-/** Over an hour, the allocator's own fluctuation is about a third of this. */
+/**
+ * The fastest memory growth that still counts as flat. Over an hour, the allocator's own fluctuation is about a third
+ * of this.
+ */
 const MAX_GROWTH_MB_PER_HOUR = 24
 
 /**
@@ -34,30 +37,30 @@ const MAX_GROWTH_MB_PER_HOUR = 24
  * over the whole run.
  */
 const FAULTS: (() => Fault)[] = [
-  () => freezeHosts('web01'),
-  () => cutNetwork('web01'),
-  () => killHosts('web02'),
-  () => stopHosts('web02'),
-  () => restartHostsInTurn('web02'),
-  () => killHosts('haproxy01'),
-  () => killHosts('haproxy02'),
-  () => stopKeepalived('haproxy01'),
-  () => killHosts('haproxy03'),
-  () => killHosts('haproxy04'),
-  () => cutNetwork('haproxy03'),
-  () => killHosts('mariadb01'),
-  () => killHosts('mariadb02'),
-  () => stopHosts('mariadb01'),
-  () => freezeHosts('mariadb02'),
-  () => cutNetwork('mariadb01'),
-  () => cutNetwork('mariadb02'),
-  () => delayDatabaseStatements('mariadb02'),
-  () => restartHostsInTurn('mariadb01', 'mariadb02')
+  () => createHostFreezeFault('web01'),
+  () => createNetworkCutFault('web01'),
+  () => createHostKillFault('web02'),
+  () => createHostShutdownFault('web02'),
+  () => createRollingRestartFault('web02'),
+  () => createHostKillFault('haproxy01'),
+  () => createHostKillFault('haproxy02'),
+  () => createKeepalivedStopFault('haproxy01'),
+  () => createHostKillFault('haproxy03'),
+  () => createHostKillFault('haproxy04'),
+  () => createNetworkCutFault('haproxy03'),
+  () => createHostKillFault('mariadb01'),
+  () => createHostKillFault('mariadb02'),
+  () => createHostShutdownFault('mariadb01'),
+  () => createHostFreezeFault('mariadb02'),
+  () => createNetworkCutFault('mariadb01'),
+  () => createNetworkCutFault('mariadb02'),
+  () => createSlowDatabaseFault('mariadb02'),
+  () => createRollingRestartFault('mariadb01', 'mariadb02')
 ]
 
 interface MetricsSample {
   at: number
-  host: Host
+  host: LabHostName
   /** The process's start time, which identifies it. */
   processStartSeconds: number
   residentMb: number
@@ -69,7 +72,7 @@ interface MetricsSample {
 }
 
 /** Reads a web server's /metrics. Returns undefined if the request fails. */
-async function readMetricsSample(context: ScenarioContext, host: Host): Promise<MetricsSample | undefined> {
+async function readMetricsSample(context: ScenarioContext, host: LabHostName): Promise<MetricsSample | undefined> {
   const response = await context.lab
     .get('/metrics', { host: `${context.lab.address(host)}:5000`, accept: 'text/plain' })
     .catch(() => undefined)
@@ -88,11 +91,11 @@ async function readMetricsSample(context: ScenarioContext, host: Host): Promise<
   }
 }
 
-const queryNumber = async (context: ScenarioContext, host: Host, statement: string) =>
+const queryNumber = async (context: ScenarioContext, host: LabHostName, statement: string) =>
   Number(await context.lab.exec(host, ['mariadb', '--batch', '--skip-column-names', '--execute', statement]))
 
 /** Counts the transactions that have been open for longer than any request may take. */
-const countOldTransactions = (context: ScenarioContext, host: Host) =>
+const countOldTransactions = (context: ScenarioContext, host: LabHostName) =>
   queryNumber(
     context,
     host,
@@ -100,7 +103,7 @@ const countOldTransactions = (context: ScenarioContext, host: Host) =>
   )
 
 /** Counts the application's connections as a node sees them. */
-const countConnections = (context: ScenarioContext, host: Host) =>
+const countConnections = (context: ScenarioContext, host: LabHostName) =>
   queryNumber(context, host, `select count(*) from information_schema.processlist where user = 'carrinho'`)
 
 interface PoolSnapshot {
@@ -146,7 +149,7 @@ function createSeededRandom(seed: number): (max: number) => number {
   }
 }
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: 'soak',
   title: 'An hour of shopping, a random fault each minute',
   source: 'Not tested in any of the documents',
@@ -189,17 +192,17 @@ export const scenario: Scenario = {
       mayFail: 'in flight'
     })
     await context.stopWorkload()
-    await checkNothingLost(context)
+    await checkScenarioGuarantees(context)
 
     context.predict('The workload has ended: the pools become idle, and no transaction is left open on either node')
     let pools: PoolSnapshot | undefined
     try {
-      await context.waitFor('the pools are idle', STATE_TIMEOUT_MS, async () => {
+      await context.waitFor('the pools are idle', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
         pools = (await readPools(context)) ?? pools
         return pools !== undefined && arePoolsIdle(pools)
       })
     } catch (error) {
-      if (error instanceof InterruptedError) throw error
+      if (error instanceof LabInterruptedError) throw error
     }
     context.check(
       'the pools are back to normal: nothing in use, every node watched, no connection on a node that no pool knows of',
@@ -231,7 +234,7 @@ function checkMemoryGrowth(context: ScenarioContext, samples: readonly MetricsSa
     const warm = processSamples.filter(({ at, processStartSeconds }) => at > processStartSeconds * 1000 + WARM_UP_MS)
     const isLongEnough = warm.length >= 2 && (warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0) >= WARM_UP_MS
     const slope = isLongEnough
-      ? fitSlope(warm.map(({ at, residentMb }) => ({ x: at / 3_600_000, y: residentMb })))
+      ? computeRegressionSlope(warm.map(({ at, residentMb }) => ({ x: at / 3_600_000, y: residentMb })))
       : undefined
     if (slope !== undefined) {
       context.addMeasurement({

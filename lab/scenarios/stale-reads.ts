@@ -1,9 +1,9 @@
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import type { Scenario } from '../runner/scenario.ts'
-import { compareCausalReads, type ReplicationCondition } from '../trials/stale-trials.ts'
+import type { LabHostName } from '../runner/network.ts'
+import type { LabScenario } from '../runner/scenario.ts'
+import { compareCausalReadsOnAndOff, type StaleReadTrialCondition } from '../trials/stale-trials.ts'
 
-const LAGGING_NODE: Host = 'mariadb02'
+const LAGGING_NODE: LabHostName = 'mariadb02'
 const LOCK_MS = 100
 
 /**
@@ -20,7 +20,7 @@ function startLockingTables(context: ScenarioContext): void {
 const stopLockingTables = (context: ScenarioContext): Promise<unknown> =>
   context.lab.exec(LAGGING_NODE, ['pkill', '-x', 'mariadb']).catch(() => '')
 
-const conditions: readonly ReplicationCondition[] = [
+const conditions: readonly StaleReadTrialCondition[] = [
   { name: 'Galera' },
   {
     name: `Galera, a node that holds its tables for ${LOCK_MS} ms at a time`,
@@ -32,10 +32,10 @@ const conditions: readonly ReplicationCondition[] = [
   }
 ]
 
-export const scenario: Scenario = {
+export const scenario: LabScenario = {
   number: 'stale-reads',
   title: 'Stale reads on Galera, with and without causal reads, and what causal reads cost',
   source: 'Not covered by any of the documents: a write on one node, a read on the other',
   run: context =>
-    compareCausalReads(context, 'wsrep_sync_wait on each connection', ['mariadb01', 'mariadb02'], conditions)
+    compareCausalReadsOnAndOff(context, 'wsrep_sync_wait on each connection', ['mariadb01', 'mariadb02'], conditions)
 }

@@ -1,19 +1,19 @@
-import { checkChangeVersions } from '../checker/change-versions.ts'
-import { areFailuresAllowed, describeFailures, type FailureAllowance } from '../checker/failures.ts'
-import { checkLedger, hasEnoughCoverage } from '../checker/ledger.ts'
-import { checkReads, describeReads } from '../checker/reads.ts'
-import { countSessions, describeWrites, median } from '../checker/statistics.ts'
-import { findUpToDateNodes, readListChangeSummaries } from '../probes/change-versions.ts'
-import type { FaultRecord } from '../report/result.ts'
+import { checkChangeLogConsistency } from '../checker/change-versions.ts'
+import { areFailuresWithinAllowance, describeFailedRequests, type FailedRequestAllowance } from '../checker/failures.ts'
+import { checkWriteDurability, hasEnoughItemsToVerify } from '../checker/ledger.ts'
+import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
+import { describeWriteCountsByKind, measureSessionContinuity, median } from '../checker/statistics.ts'
+import { findUpToDateDatabaseNodes, readListChangeLogStats } from '../probes/change-versions.ts'
+import type { FaultImpactRecord } from '../report/result.ts'
 import { MIN_REQUESTS_PER_FAULT, type ScenarioContext } from '../runner/context.ts'
-import { getListName, type RequestRecord } from '../workload/history.ts'
+import { getWorkloadListOwner, type RequestRecord } from '../workload/history.ts'
 
 /**
  * Reports any lost write or incorrect read in the history of a run that ended early. Records nothing if there is none.
  */
 export function checkGuaranteesAfterAbort(context: ScenarioContext): void {
-  const { verdict, evidence } = checkLedger(context.history)
-  const { wrong, examples } = checkReads(context.history)
+  const { verdict, evidence } = checkWriteDurability(context.history)
+  const { wrong, examples } = checkReadConsistency(context.history)
   if (verdict !== 'bad' && wrong === 0) return
   context.checkInvariant(
     'before the run aborted, no acknowledged write was lost, duplicated, resurrected or altered, and every read was correct',
@@ -26,43 +26,43 @@ export function checkGuaranteesAfterAbort(context: ScenarioContext): void {
  * Checks the guarantees common to all scenarios: no lost writes, correct reads, no repeated logins and consistent
  * change logs. Also checks the steady state. Call it after the workload has ended.
  */
-export async function checkNothingLost(context: ScenarioContext): Promise<void> {
-  const { ledger, verdict, evidence } = checkLedger(context.history)
+export async function checkScenarioGuarantees(context: ScenarioContext): Promise<void> {
+  const { ledger, verdict, evidence } = checkWriteDurability(context.history)
   context.checkInvariant(
     'no acknowledged write is lost, and no item is duplicated, resurrected or has a wrong tick or quantity',
     verdict === 'good',
     verdict === 'good'
-      ? `${ledger.acknowledged} acknowledged, ${ledger.present} of them expected and present at the end, 0 lost, 0 twice, 0 back, 0 altered, ${ledger.unknown} unknown; in all ${describeWrites(context.history)}`
+      ? `${ledger.acknowledged} acknowledged, ${ledger.present} of them expected and present at the end, 0 lost, 0 twice, 0 back, 0 altered, ${ledger.unknown} unknown; in all ${describeWriteCountsByKind(context.history)}`
       : `${verdict}: ${evidence.join('; ')}`
   )
-  checkLedgerCoverage(context, context.history)
-  const reads = checkReads(context.history)
+  checkEnoughItemsToVerify(context, context.history)
+  const reads = checkReadConsistency(context.history)
   context.checkInvariant(
     'every read reflects all earlier writes, whichever server handles it',
     reads.wrong === 0 && reads.checked > 0 && reads.elsewhere > 0,
-    `${describeReads(reads)}, ${reads.elsewhere} of them through another server or node than the last write. ${reads.examples.join('; ')}`.trim()
+    `${describeReadConsistency(reads)}, ${reads.elsewhere} of them through another server or node than the last write. ${reads.examples.join('; ')}`.trim()
   )
-  const sessions = countSessions(context.history)
+  const sessions = measureSessionContinuity(context.history)
   context.checkInvariant(
     'nobody has to log in again',
     sessions.repeatedLogins === 0 && sessions.logins > 0,
     `${sessions.logins} sessions, ${sessions.movedBetweenServers} of them served by more than one web server, ${sessions.repeatedLogins} logins repeated`
   )
   checkSteadyState(context)
-  await checkChangeLogs(context)
+  await checkChangeLogsOnAllNodes(context)
 }
 
 /**
  * Checks every list's change versions on each database node that must have all changes. Call it after the workload has
  * ended.
  */
-export async function checkChangeLogs(context: ScenarioContext): Promise<void> {
-  const nodes = await findUpToDateNodes(context)
+export async function checkChangeLogsOnAllNodes(context: ScenarioContext): Promise<void> {
+  const nodes = await findUpToDateDatabaseNodes(context)
   if (nodes.length === 0)
     context.check('a database node is available to read the change log', false, 'none is in service')
   for (const node of nodes) {
-    const { lists, changes, listsInRun, problems } = checkChangeVersions(
-      await readListChangeSummaries(context, node),
+    const { lists, changes, listsInRun, problems } = checkChangeLogConsistency(
+      await readListChangeLogStats(context, node),
       context.history,
       context.runId
     )
@@ -93,16 +93,16 @@ export async function checkForgedHeadersDropped(context: ScenarioContext): Promi
 }
 
 /** Checks that enough items remain in the final lists for "nothing was lost" to be meaningful. */
-export function checkLedgerCoverage(
+export function checkEnoughItemsToVerify(
   context: ScenarioContext,
   history: readonly RequestRecord[],
   labelPrefix = ''
 ): void {
-  const { ledger } = checkLedger(history)
-  const lists = new Set(history.filter(request => request.what === 'final').map(getListName)).size
+  const { ledger } = checkWriteDurability(history)
+  const lists = new Set(history.filter(request => request.what === 'final').map(getWorkloadListOwner)).size
   context.check(
     `${labelPrefix}at least half of the acknowledged items are in the final lists, or they are half full`,
-    hasEnoughCoverage(ledger, lists),
+    hasEnoughItemsToVerify(ledger, lists),
     `${ledger.present} items of ${ledger.acknowledged} acknowledged, in ${lists} lists`
   )
 }
@@ -110,7 +110,7 @@ export function checkLedgerCoverage(
 /**
  * Counts the customer requests that overlap a fault: those that started and succeeded within it (`ok`), and all others.
  */
-function countRequestsDuring(context: ScenarioContext, fault: FaultRecord): { ok: number; unsuccessful: number } {
+function countRequestsDuring(context: ScenarioContext, fault: FaultImpactRecord): { ok: number; unsuccessful: number } {
   const from = context.startedAt + fault.struckMs
   const to = context.startedAt + fault.healingMs
   const overlapping = context.history.filter(
@@ -125,7 +125,7 @@ function countRequestsDuring(context: ScenarioContext, fault: FaultRecord): { ok
 /** The time allowed for a database server to start, recover and rejoin its cluster. */
 const RECOVERY_TARGET_MS = 20_000
 
-export function checkTotalOutage(context: ScenarioContext, fault: FaultRecord): void {
+export function checkFaultCausedTotalOutage(context: ScenarioContext, fault: FaultImpactRecord): void {
   const { ok, unsuccessful } = countRequestsDuring(context, fault)
   context.check(
     `${fault.name} is a total outage`,
@@ -147,7 +147,11 @@ export function checkTotalOutage(context: ScenarioContext, fault: FaultRecord): 
  * Checks that the cluster failed over: customers were served before the fault was healed. Run the fault with
  * `holdUntilServed`.
  */
-export function checkServedDuringFault(context: ScenarioContext, label: string, faults: readonly FaultRecord[]): void {
+export function checkServedDuringFault(
+  context: ScenarioContext,
+  label: string,
+  faults: readonly FaultImpactRecord[]
+): void {
   const served = faults.map(fault => countRequestsDuring(context, fault).ok)
   context.check(
     `${label}: customers are served while the fault lasts`,
@@ -156,11 +160,11 @@ export function checkServedDuringFault(context: ScenarioContext, label: string, 
   )
 }
 
-export interface SurvivalCriteria {
+export interface FaultSurvivalCriteria {
   /** The latency target for gaps and for a shopper's wait. */
   withinMs: number
   /** The requests that may fail. Defaults to none. */
-  mayFail?: FailureAllowance
+  mayFail?: FailedRequestAllowance
   /** The name used in the checks' texts. Defaults to the name of the first fault. */
   label?: string
 }
@@ -171,11 +175,11 @@ export interface SurvivalCriteria {
  */
 export function checkFaultSurvived(
   context: ScenarioContext,
-  fault: FaultRecord | readonly FaultRecord[],
-  { withinMs, mayFail: allowance = 0, label }: SurvivalCriteria
+  fault: FaultImpactRecord | readonly FaultImpactRecord[],
+  { withinMs, mayFail: allowance = 0, label }: FaultSurvivalCriteria
 ): void {
-  const faults = [fault].flat() as FaultRecord[]
-  const [first] = faults as [FaultRecord]
+  const faults = [fault].flat() as FaultImpactRecord[]
+  const [first] = faults as [FaultImpactRecord]
   const name = label ?? first.name
   context.deferChecks(() => {
     const failures = faults.map(record => context.getFailedRequests(record))
@@ -192,8 +196,8 @@ export function checkFaultSurvived(
     checkServedDuringFault(context, name, faults)
     context.check(
       `${name} is survived: ${describeAllowance(allowance)}`,
-      areFailuresAllowed(allowance, failures.flat(), failures, customers),
-      `${counts.join(', ')} of the shoppers' requests failed (${describeFailures(failures.flat())})`
+      areFailuresWithinAllowance(allowance, failures.flat(), failures, customers),
+      `${counts.join(', ')} of the shoppers' requests failed (${describeFailedRequests(failures.flat())})`
     )
     context.checkLatency(
       `${name}: no shopper waits ${withinMs / 1000} s`,
@@ -203,7 +207,7 @@ export function checkFaultSurvived(
   })
 }
 
-const describeAllowance = (allowance: FailureAllowance): string =>
+const describeAllowance = (allowance: FailedRequestAllowance): string =>
   allowance === 0
     ? 'no request fails'
     : allowance === 'in flight'
@@ -214,11 +218,14 @@ const describeAllowance = (allowance: FailureAllowance): string =>
 
 /** The latency target for live updates. The application polls its database once a second. */
 const LIVE_UPDATE_TARGET_MS = 2_000
-/** A change that is closer than this to a fault or to the end of the workload may never be delivered, and is not counted. */
+/**
+ * The time allowed for a live update to arrive. A change that is closer than this to a fault or to the end of the
+ * workload may never be delivered, and is not counted.
+ */
 const DELIVERY_TIMEOUT_MS = 3 * LIVE_UPDATE_TARGET_MS
 
 /** Checks that, outside of faults, every change reaches the list's other members as a live update. */
-export function checkLiveUpdates(context: ScenarioContext): void {
+export function checkLiveUpdateDelivery(context: ScenarioContext): void {
   const { checked, ms } = context.measureLiveUpdates(DELIVERY_TIMEOUT_MS)
   const missed = ms.filter(delay => !Number.isFinite(delay)).length
   const late = ms.filter(delay => delay > LIVE_UPDATE_TARGET_MS).length
@@ -248,7 +255,7 @@ export function checkSteadyState(context: ScenarioContext): void {
   context.check(
     'while nothing is broken no request fails',
     failed.length === 0,
-    `${failed.length} requests failed (${describeFailures(failed)})`
+    `${failed.length} requests failed (${describeFailedRequests(failed)})`
   )
   context.checkLatency(
     `while nothing is broken no shopper waits ${STEADY_STATE_TARGET_MS / 1000} s`,

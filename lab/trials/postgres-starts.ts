@@ -1,20 +1,23 @@
-import { tryQueryPostgres } from '../probes/postgres.ts'
-import { PGPOOL_HOSTS, POSTGRES_HOSTS, queryPostgres } from '../probes/postgres-query.ts'
+import { tryQueryLabPostgresHost } from '../probes/postgres.ts'
+import { PGPOOL_HOSTS, POSTGRES_HOSTS, queryLabPostgresHost } from '../probes/postgres-query.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import { runDocker } from '../runner/docker.ts'
-import { HOST_POLL_INTERVAL_MS, Lab } from '../runner/lab.ts'
-import type { Host } from '../runner/network.ts'
-import { STATE_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { LAB_HOST_POLL_INTERVAL_MS, LabCluster } from '../runner/lab.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 
-/** A separate scenario name gives the hosts their own volumes, which preserves the real scenario's data. */
+/**
+ * The scenario name under which these hosts run. A separate name gives them their own volumes, which preserves the real
+ * scenario's data.
+ */
 const SCENARIO = 'first-start'
 
 /**
  * Stops the PostgreSQL hosts at awkward moments and checks that they form a cluster again. Call it last, because it
  * removes the site's database hosts.
  */
-export async function checkPostgresRestarts(context: ScenarioContext): Promise<void> {
-  const lab = new Lab(context.lab.scenario, { SCENARIO })
+export async function checkPostgresRestartRecovery(context: ScenarioContext): Promise<void> {
+  const lab = new LabCluster(context.lab.scenario, { SCENARIO })
   // Remove the pgpools too, because they would promote hosts on their own.
   const remove = () => lab.compose(['rm', '--stop', '--force', ...PGPOOL_HOSTS, ...POSTGRES_HOSTS])
   await remove()
@@ -29,9 +32,9 @@ export async function checkPostgresRestarts(context: ScenarioContext): Promise<v
 }
 
 /** Kills all hosts while the standbys copy the primary, as Ctrl-C does to a first `docker compose up`. */
-async function interruptFirstStart(context: ScenarioContext, lab: Lab): Promise<boolean> {
+async function interruptFirstStart(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
   await startPostgresHosts(lab)
-  await context.waitFor('a standby copies the primary', STATE_TIMEOUT_MS, async () =>
+  await context.waitFor('a standby copies the primary', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
     (await runDocker(['logs', lab.container('pg02')])).includes('copying')
   )
   await runDocker(['kill', ...POSTGRES_HOSTS.map(host => lab.container(host))])
@@ -42,46 +45,46 @@ async function interruptFirstStart(context: ScenarioContext, lab: Lab): Promise<
  * Promotes pg02 although only pg03 received the primary's last WAL record. That can happen while the whole lab is being
  * stopped.
  */
-async function promoteLaggingStandby(context: ScenarioContext, lab: Lab): Promise<boolean> {
+async function promoteLaggingStandby(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
   await lab.compose(['stop', 'pg02'])
   await lab.compose(['stop', 'pg01'])
   await runDocker(['start', lab.container('pg02')])
   await promote(context, lab, 'pg02')
-  await context.waitFor('pg03 learns of the promotion', STATE_TIMEOUT_MS, async () =>
-    (await queryPostgres(lab, 'pg03', 'select name from pg_ls_waldir()')).includes('.history')
+  await context.waitFor('pg03 learns of the promotion', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
+    (await queryLabPostgresHost(lab, 'pg03', 'select name from pg_ls_waldir()')).includes('.history')
   )
   await lab.compose(['stop', 'pg02', 'pg03'])
   return checkClusterForms(context, lab, 'pg02', 'the hosts start again when a standby is ahead of the promoted one')
 }
 
 /** Makes each host the primary before it stops, so that none restarts as a standby that the others could query. */
-async function promoteEachInTurn(context: ScenarioContext, lab: Lab): Promise<boolean> {
+async function promoteEachInTurn(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
   await lab.compose(['stop', 'pg02'])
   await promote(context, lab, 'pg01')
   // A commit waits for a standby, so pg03 follows pg01 when this returns.
-  await queryPostgres(lab, 'pg01', 'create table followed ()')
+  await queryLabPostgresHost(lab, 'pg01', 'create table followed ()')
   await lab.compose(['stop', 'pg01'])
   await promote(context, lab, 'pg03')
   await lab.compose(['stop', 'pg03'])
   return checkClusterForms(context, lab, 'pg03', 'the hosts start again when each was primary as it stopped')
 }
 
-const startPostgresHosts = (lab: Lab) => lab.compose(['up', '--detach', '--no-deps', ...POSTGRES_HOSTS])
+const startPostgresHosts = (lab: LabCluster) => lab.compose(['up', '--detach', '--no-deps', ...POSTGRES_HOSTS])
 
-async function promote(context: ScenarioContext, lab: Lab, host: Host): Promise<void> {
+async function promote(context: ScenarioContext, lab: LabCluster, host: LabHostName): Promise<void> {
   await context.waitFor(
     `${host} responds`,
-    STATE_TIMEOUT_MS,
-    async () => (await tryQueryPostgres(context, host, 'select 1')) === '1'
+    CLUSTER_STATE_WAIT_TIMEOUT_MS,
+    async () => (await tryQueryLabPostgresHost(context, host, 'select 1')) === '1'
   )
-  await queryPostgres(lab, host, 'select pg_promote()')
+  await queryLabPostgresHost(lab, host, 'select pg_promote()')
 }
 
 /** Starts all hosts, and checks that they form a cluster of `primary` and two standbys. Returns whether they did. */
 async function checkClusterForms(
   context: ScenarioContext,
-  lab: Lab,
-  primary: Host,
+  lab: LabCluster,
+  primary: LabHostName,
   description: string
 ): Promise<boolean> {
   await startPostgresHosts(lab)
@@ -90,9 +93,9 @@ async function checkClusterForms(
   const tookMs = await orUndefined(
     context.waitFor(
       `${primary} is primary and has two standbys`,
-      STATE_TIMEOUT_MS,
-      async () => (await tryQueryPostgres(context, primary, countStandbysSql)) === '2',
-      HOST_POLL_INTERVAL_MS
+      CLUSTER_STATE_WAIT_TIMEOUT_MS,
+      async () => (await tryQueryLabPostgresHost(context, primary, countStandbysSql)) === '2',
+      LAB_HOST_POLL_INTERVAL_MS
     )
   )
   const isCluster = tookMs !== undefined

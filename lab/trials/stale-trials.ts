@@ -1,33 +1,39 @@
-import { checkLedger } from '../checker/ledger.ts'
+import { checkWriteDurability } from '../checker/ledger.ts'
 import { sumMetricByLabel } from '../checker/metrics.ts'
-import { checkReads, describeReads } from '../checker/reads.ts'
-import { countSessions, quantile } from '../checker/statistics.ts'
+import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
+import { measureSessionContinuity, quantile } from '../checker/statistics.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import { WRITES_SPREAD_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { WRITES_VIA_ALL_HOSTS_TIMEOUT_MS } from '../runner/timeouts.ts'
 import type { RequestRecord } from '../workload/history.ts'
-import { checkChangeLogs, checkLedgerCoverage } from './common-checks.ts'
+import { checkChangeLogsOnAllNodes, checkEnoughItemsToVerify } from './common-checks.ts'
 
-/** Both settings run twice in mirrored order, so that drift in the machine's speed affects them equally. */
+/**
+ * The CAUSAL_READS setting of each turn. Both settings run twice in mirrored order, so that drift in the machine's
+ * speed affects them equally.
+ */
 const ORDER = ['off', 'on', 'on', 'off'] as const
-/** The web servers restart for each turn. Reads during this time are checked, but their latency is ignored. */
+/**
+ * The warm-up time of each turn, for which the web servers restart. Reads during this time are checked, but their
+ * latency is ignored.
+ */
 const WARM_UP_MS = 5_000
 const MEASURE_MS = 10_000
 /**
- * On a slow machine, the workload continues until this many reads went through a different web server than the last
- * write.
+ * The minimum number of reads through a different web server than the last write. On a slow machine, the workload
+ * continues until it is reached.
  */
 const MIN_CROSS_SERVER_READS = 100
 /** A short think time, because stale reads happen immediately after a write is acknowledged. */
 const THINK_MS = 30
 const PAGE_COUNT_DURATION_MS = 8_000
-const WEB_SERVERS: readonly Host[] = ['web01', 'web02']
+const WEB_SERVERS: readonly LabHostName[] = ['web01', 'web02']
 const CUSTOMERS = 6
 
 type CausalReadsSetting = (typeof ORDER)[number]
 
 /** A condition, such as replication lag, under which reads are compared with causal reads on and off. */
-export interface ReplicationCondition {
+export interface StaleReadTrialCondition {
   name: string
   begin?(context: ScenarioContext): Promise<void>
   end?(context: ScenarioContext): Promise<void>
@@ -44,11 +50,11 @@ interface SettingResult {
 /**
  * Runs the same workload with CAUSAL_READS on and off under each condition, and reports stale reads and read latency.
  */
-export async function compareCausalReads(
+export async function compareCausalReadsOnAndOff(
   context: ScenarioContext,
   mechanism: string,
-  nodes: readonly Host[],
-  conditions: readonly ReplicationCondition[]
+  nodes: readonly LabHostName[],
+  conditions: readonly StaleReadTrialCondition[]
 ): Promise<void> {
   context.explain(
     `A read just after a write, often on another node: how often does it miss the write? ${mechanism}: off and on in turn (CAUSAL_READS)`
@@ -72,18 +78,18 @@ export async function compareCausalReads(
   }
   await checkCausalReadsPerPage(context)
 
-  await checkChangeLogs(context)
+  await checkChangeLogsOnAllNodes(context)
   for (const { condition, setting, history } of results) {
-    const { ledger, verdict } = checkLedger(history)
-    const reads = checkReads(history)
+    const { ledger, verdict } = checkWriteDurability(history)
+    const reads = checkReadConsistency(history)
     const title = `${condition}, ${setting}`
     context.checkInvariant(
       `${title}: nothing acknowledged is lost`,
       verdict === 'good',
       `${ledger.acknowledged} acknowledged, ${ledger.lost} lost`
     )
-    checkLedgerCoverage(context, history, `${title}: `)
-    const evidence = `${describeReads(reads)}, ${reads.otherServer} of them through another web server. ${reads.examples.join('; ')}`
+    checkEnoughItemsToVerify(context, history, `${title}: `)
+    const evidence = `${describeReadConsistency(reads)}, ${reads.otherServer} of them through another web server. ${reads.examples.join('; ')}`
     if (setting === 'off') {
       context.observe(`${title}: ${evidence}`)
     } else {
@@ -111,7 +117,7 @@ export async function compareCausalReads(
       'read, p99 ms'
     ],
     rows: results.map(({ condition, setting, history, readLatencies }) => {
-      const { checked, otherServer, kinds } = checkReads(history)
+      const { checked, otherServer, kinds } = checkReadConsistency(history)
       const { stale = 0 } = kinds
       return [
         condition,
@@ -120,7 +126,7 @@ export async function compareCausalReads(
         otherServer,
         stale,
         `${((100 * stale) / Math.max(1, checked)).toFixed(2)} %`,
-        countSessions(history).repeatedLogins,
+        measureSessionContinuity(history).repeatedLogins,
         quantile(readLatencies, 0.5),
         quantile(readLatencies, 0.99)
       ]
@@ -168,8 +174,8 @@ async function runWorkloadTurn(context: ScenarioContext, result: SettingResult):
   const warmAt = Date.now() + WARM_UP_MS
   const getRequests = () => context.history.filter(request => request.who.startsWith(prefix))
   await context.pause(WARM_UP_MS + MEASURE_MS)
-  const hasEnoughReads = async () => checkReads(getRequests()).otherServer > MIN_CROSS_SERVER_READS
-  await context.waitFor('enough reads through another web server', WRITES_SPREAD_TIMEOUT_MS, hasEnoughReads)
+  const hasEnoughReads = async () => checkReadConsistency(getRequests()).otherServer > MIN_CROSS_SERVER_READS
+  await context.waitFor('enough reads through another web server', WRITES_VIA_ALL_HOSTS_TIMEOUT_MS, hasEnoughReads)
   await context.stopWorkload()
   const history = getRequests()
   result.history.push(...history)

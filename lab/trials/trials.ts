@@ -1,26 +1,26 @@
-import { areFailuresAllowed, describeFailures, type FailureAllowance } from '../checker/failures.ts'
-import { checkLedger } from '../checker/ledger.ts'
-import { checkReads, describeReads } from '../checker/reads.ts'
+import { areFailuresWithinAllowance, describeFailedRequests, type FailedRequestAllowance } from '../checker/failures.ts'
+import { checkWriteDurability } from '../checker/ledger.ts'
+import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
 import {
   countAcknowledgedWrites,
-  countListsWithSpreadWrites,
-  countSessions,
+  countListsWrittenViaManyHosts,
   countUnconfirmedWrites,
-  describeWrites,
+  describeWriteCountsByKind,
+  measureSessionContinuity,
   median
 } from '../checker/statistics.ts'
 import type { Fault } from '../faults/index.ts'
 import { MachineStallMonitor } from '../probes/machine-watch.ts'
 import { isPostgresHost } from '../probes/postgres-query.ts'
-import type { FaultRecord } from '../report/result.ts'
+import type { FaultImpactRecord } from '../report/result.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import { WRITES_SPREAD_TIMEOUT_MS } from '../runner/timeouts.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { WRITES_VIA_ALL_HOSTS_TIMEOUT_MS } from '../runner/timeouts.ts'
 import type { RequestRecord } from '../workload/history.ts'
 import {
-  checkChangeLogs,
-  checkLedgerCoverage,
-  checkLiveUpdates,
+  checkChangeLogsOnAllNodes,
+  checkEnoughItemsToVerify,
+  checkLiveUpdateDelivery,
   checkServedDuringFault,
   checkSteadyState
 } from './common-checks.ts'
@@ -29,10 +29,10 @@ import {
 export interface FaultTrial {
   name: string
   /** Chooses the host to break before each round. Omit it if `fault` names its own hosts. */
-  selectHost?: (context: ScenarioContext, round: number) => Promise<Host>
-  fault: (host: Host) => Fault
+  selectHost?: (context: ScenarioContext, round: number) => Promise<LabHostName>
+  fault: (host: LabHostName) => Fault
   /** The requests that may fail. If omitted, failures are reported but not checked. */
-  allowedFailures?: FailureAllowance
+  allowedFailures?: FailedRequestAllowance
   /**
    * The latency target for any customer action, including retries. If omitted, the wait is reported but not checked.
    */
@@ -47,7 +47,7 @@ export interface FaultTrial {
 }
 
 /** One round's fault record, plus the machine's longest disk and CPU stalls during it, in milliseconds. */
-type Round = FaultRecord & ReturnType<MachineStallMonitor['getLongestStalls']> & { standstillMs: number }
+type Round = FaultImpactRecord & ReturnType<MachineStallMonitor['getLongestStalls']> & { standstillMs: number }
 
 interface TrialResult {
   trial: FaultTrial
@@ -60,12 +60,18 @@ interface TrialResult {
 const DEFAULT_ROUNDS = 5
 const ROUNDS_WITHOUT_TARGET = 1
 const CUSTOMERS = 20
-/** Customers who share a list, like a household. */
+/** The number of customers who share a list, like a household. */
 const CUSTOMERS_PER_LIST = 2
 const LISTS = CUSTOMERS / CUSTOMERS_PER_LIST
-/** Simulates the poor reception in a supermarket with thick walls. */
+/**
+ * The mean interval between a customer's offline periods, and their maximum length. They simulate the poor reception in
+ * a supermarket with thick walls.
+ */
 const OFFLINE_PERIODS = { everyMs: 60_000, maxMs: 30_000 }
-/** With three requests per action, 20 customers send about 50 requests/s. Twice that would saturate two CPUs. */
+/**
+ * A customer's think time between actions. With three requests per action, 20 customers send about 50 requests/s. Twice
+ * that would saturate two CPUs.
+ */
 const THINK_MS = 1_000
 
 /**
@@ -97,8 +103,8 @@ export async function runFaultTrials(
       checkTrial(context, result)
     }
     checkSteadyState(context)
-    checkLiveUpdates(context)
-    await checkChangeLogs(context)
+    checkLiveUpdateDelivery(context)
+    await checkChangeLogsOnAllNodes(context)
   } finally {
     stallMonitor.end()
     // Report the completed trials even if the run was interrupted.
@@ -127,14 +133,14 @@ async function runTrial(
   // Wait until every list is written through all servers and nodes, so that the fault affects them even on a slow
   // machine.
   const since = Date.now()
-  const deadline = since + WRITES_SPREAD_TIMEOUT_MS
+  const deadline = since + WRITES_VIA_ALL_HOSTS_TIMEOUT_MS
   while (countSpread(context, getCustomerRequests(context, prefix)) < LISTS && Date.now() < deadline)
     await context.pause(250)
   context.observe(`waited ${Date.now() - since} ms for each list to be written through all servers`)
   const rounds: Round[] = []
   const count = Math.min(times, trial.times ?? (hasLatencyTarget(trial) ? times : ROUNDS_WITHOUT_TARGET))
   for (let round = 0; round < count; round += 1) {
-    const fault = trial.fault((await trial.selectHost?.(context, round)) as Host)
+    const fault = trial.fault((await trial.selectHost?.(context, round)) as LabHostName)
     const record = await context.runFault(fault, {
       displayName: trial.name,
       holdMs: trial.holdMs ?? 4_000,
@@ -162,7 +168,7 @@ const getCustomerRequests = (context: ScenarioContext, prefix: string) =>
 /** Returns 1 for PostgreSQL, where the primary takes all writes, and 2 for Galera. */
 const countWritableNodes = ({ lab }: ScenarioContext) => (lab.hosts.some(isPostgresHost) ? 1 : 2)
 const countSpread = (context: ScenarioContext, history: readonly RequestRecord[]) =>
-  countListsWithSpreadWrites(history, countWritableNodes(context)).spread
+  countListsWrittenViaManyHosts(history, countWritableNodes(context)).spread
 
 function describeTargets({ allowedFailures, pauseMs, servingWithinMs }: FaultTrial): string {
   const targets = [
@@ -175,27 +181,27 @@ function describeTargets({ allowedFailures, pauseMs, servingWithinMs }: FaultTri
   return targets.length > 0 ? `Targets: ${targets.join(', ')}` : 'No target is set'
 }
 
-const getRecoveryMs = (round: FaultRecord) => round.servedAgainMs ?? Number.POSITIVE_INFINITY
+const getRecoveryMs = (round: FaultImpactRecord) => round.servedAgainMs ?? Number.POSITIVE_INFINITY
 
 function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialResult): void {
-  const { ledger, verdict, evidence } = checkLedger(history)
-  const reads = checkReads(history)
-  const { repeatedLogins } = countSessions(history)
+  const { ledger, verdict, evidence } = checkWriteDurability(history)
+  const reads = checkReadConsistency(history)
+  const { repeatedLogins } = measureSessionContinuity(history)
   context.checkInvariant(
     `${trial.name}: no write lost, duplicated, resurrected, altered or left undecided, no incorrect read, no login repeated`,
     verdict === 'good' && reads.wrong === 0 && reads.checked > 0 && repeatedLogins === 0 && ledger.unknown === 0,
-    `${describeWrites(history)} acknowledged; ${ledger.lost} lost, ${ledger.twice} twice, ${ledger.back} back, ${ledger.altered} altered; ` +
-      `${countUnconfirmedWrites(history)} writes had an attempt with an unknown outcome, of which ${ledger.unknown} stayed unknown; ${describeReads(reads)}; ${repeatedLogins} logins repeated. ${[...evidence, ...reads.examples].join('; ')}`
+    `${describeWriteCountsByKind(history)} acknowledged; ${ledger.lost} lost, ${ledger.twice} twice, ${ledger.back} back, ${ledger.altered} altered; ` +
+      `${countUnconfirmedWrites(history)} writes had an attempt with an unknown outcome, of which ${ledger.unknown} stayed unknown; ${describeReadConsistency(reads)}; ${repeatedLogins} logins repeated. ${[...evidence, ...reads.examples].join('; ')}`
   )
-  checkLedgerCoverage(context, history, `${trial.name}: `)
+  checkEnoughItemsToVerify(context, history, `${trial.name}: `)
   if (trial.allowedFailures !== undefined) {
     const failures = rounds.map(round => context.getFailedRequests(round))
     // Use the whole trial, so that failures after a round's window also count.
     const failed = history.filter(request => request.outcome !== 'ok')
     context.check(
       `${trial.name}: failed requests`,
-      areFailuresAllowed(trial.allowedFailures, failed, failures, CUSTOMERS),
-      `${failures.map(({ length }) => length).join(', ')} (${describeFailures(failed)})`
+      areFailuresWithinAllowance(trial.allowedFailures, failed, failures, CUSTOMERS),
+      `${failures.map(({ length }) => length).join(', ')} (${describeFailedRequests(failed)})`
     )
   }
   // Check the probes too. Each opens a new connection and reaches any web server, whereas a customer's keep-alive
@@ -262,8 +268,8 @@ function toTable(results: readonly TrialResult[]) {
       'CPU stall, ms'
     ],
     rows: results.map(({ trial, rounds, history }) => {
-      const { ledger } = checkLedger(history)
-      const reads = checkReads(history)
+      const { ledger } = checkWriteDurability(history)
+      const reads = checkReadConsistency(history)
       const isTotalOutage = trial.servingWithinMs !== undefined
       return [
         trial.name,
@@ -277,7 +283,7 @@ function toTable(results: readonly TrialResult[]) {
         countAcknowledgedWrites(history),
         `${ledger.lost} / ${ledger.twice} / ${ledger.back} / ${ledger.altered}`,
         `${reads.wrong} of ${reads.checked}`,
-        countSessions(history).repeatedLogins,
+        measureSessionContinuity(history).repeatedLogins,
         formatSpread(rounds.map(round => round.disk)),
         formatSpread(rounds.map(round => round.processor))
       ]

@@ -1,53 +1,54 @@
 import {
-  crashHaproxy,
-  cutNetwork,
-  cutOffFromDatabase,
-  freezeHosts,
-  jumpClock,
-  killHosts,
-  reloadHaproxy,
-  restartHostsInTurn,
-  rollOutNextRelease,
-  rollOutNextReleaseServerFirst,
-  stopHosts,
-  stopKeepalived
+  createClockJumpFault,
+  createDatabaseUnreachableFault,
+  createHaproxyCrashFault,
+  createHaproxyReloadFault,
+  createHostFreezeFault,
+  createHostKillFault,
+  createHostShutdownFault,
+  createKeepalivedStopFault,
+  createMigrateFirstRolloutFault,
+  createNetworkCutFault,
+  createRollingRestartFault,
+  createServerFirstRolloutFault
 } from '../faults/index.ts'
 import type { ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
+import type { LabHostName } from '../runner/network.ts'
 import type { FaultTrial } from './trials.ts'
 
 /** Returns a host selector for a trial, which finds the host that currently holds the virtual IP address. */
-export const createAddressHolderSelector =
-  (address: 'webVirtualAddress' | 'databaseVirtualAddress', hosts: readonly Host[]) => (context: ScenarioContext) =>
+export const createVirtualIpHolderFinder =
+  (address: 'webVirtualAddress' | 'databaseVirtualAddress', hosts: readonly LabHostName[]) =>
+  (context: ScenarioContext) =>
     context.waitForAddressHolder(context.lab[address], hosts)
 
-const findWebBalancer = createAddressHolderSelector('webVirtualAddress', ['haproxy01', 'haproxy02'])
+const findWebBalancer = createVirtualIpHolderFinder('webVirtualAddress', ['haproxy01', 'haproxy02'])
 /** Selects web01 in even rounds and web02 in odd ones. */
-const alternateWebServers = async (_context: ScenarioContext, round: number): Promise<Host> =>
+const alternateWebServers = async (_context: ScenarioContext, round: number): Promise<LabHostName> =>
   round % 2 === 0 ? 'web01' : 'web02'
 
 /**
  * The trials of the web servers and their balancers, which are the same for every database. The targets are the
  * project's own.
  */
-export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
+export const WEB_TIER_FAULT_TRIALS: readonly FaultTrial[] = [
   {
     name: 'web server: graceful stop',
     selectHost: alternateWebServers,
-    fault: stopHosts,
+    fault: createHostShutdownFault,
     allowedFailures: 0,
     pauseMs: 250
   },
   {
     name: 'web servers: rolling restart',
-    fault: () => restartHostsInTurn('web01', 'web02'),
+    fault: () => createRollingRestartFault('web01', 'web02'),
     allowedFailures: 0,
     pauseMs: 250,
     holdMs: 0
   },
   {
     name: 'a release with a migration: migrate, then the web servers',
-    fault: () => rollOutNextRelease('web01', 'web02'),
+    fault: () => createMigrateFirstRolloutFault('web01', 'web02'),
     allowedFailures: 0,
     pauseMs: 1_000,
     times: 2,
@@ -55,7 +56,7 @@ export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
   },
   {
     name: 'a release with a migration: a web server first',
-    fault: () => rollOutNextReleaseServerFirst('web01', 'web02'),
+    fault: () => createServerFirstRolloutFault('web01', 'web02'),
     allowedFailures: 0,
     pauseMs: 1_000,
     times: 2,
@@ -64,58 +65,63 @@ export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
   {
     name: 'web server: kill -9',
     selectHost: alternateWebServers,
-    fault: killHosts,
+    fault: createHostKillFault,
     allowedFailures: 0,
     pauseMs: 1_000
   },
   {
     name: 'web server: frozen',
     selectHost: alternateWebServers,
-    fault: freezeHosts,
+    fault: createHostFreezeFault,
     allowedFailures: 0,
     pauseMs: 2_500
   },
   {
     name: 'web server: cut from the network',
     selectHost: alternateWebServers,
-    fault: cutNetwork,
+    fault: createNetworkCutFault,
     allowedFailures: 0,
     pauseMs: 2_500
   },
   {
     name: 'web server: it alone loses the database',
     selectHost: alternateWebServers,
-    fault: cutOffFromDatabase,
+    fault: createDatabaseUnreachableFault,
     allowedFailures: 0,
     pauseMs: 2_500,
     // Longer than READY_GRACE_MS and than the request deadline.
     holdMs: 12_000
   },
-  { name: 'web server: its clock 2 h ahead', selectHost: alternateWebServers, fault: jumpClock, allowedFailures: 0 },
+  {
+    name: 'web server: its clock 2 h ahead',
+    selectHost: alternateWebServers,
+    fault: createClockJumpFault,
+    allowedFailures: 0
+  },
   {
     name: 'web balancer: kill -9',
     selectHost: findWebBalancer,
-    fault: killHosts,
+    fault: createHostKillFault,
     allowedFailures: 'in flight',
     pauseMs: 1_000
   },
   {
     name: 'web balancer: its keepalived stopped',
     selectHost: findWebBalancer,
-    fault: stopKeepalived,
+    fault: createKeepalivedStopFault,
     allowedFailures: 'in flight',
     pauseMs: 1_000
   },
   {
     name: 'web balancer: its HAProxy crashes',
     selectHost: findWebBalancer,
-    fault: crashHaproxy,
+    fault: createHaproxyCrashFault,
     allowedFailures: 'in flight',
     pauseMs: 1_000
   },
   {
     name: 'web balancers: HAProxy crashes on both',
-    fault: () => crashHaproxy('haproxy01', 'haproxy02'),
+    fault: () => createHaproxyCrashFault('haproxy01', 'haproxy02'),
     allowedFailures: 'in flight',
     // No host can take over. The address returns when HAProxy and then Keepalived have restarted on either host.
     pauseMs: 3_000
@@ -123,22 +129,27 @@ export const WEB_TIER_TRIALS: readonly FaultTrial[] = [
   {
     name: 'web balancer: reloaded ten times in a row',
     selectHost: findWebBalancer,
-    fault: reloadHaproxy,
+    fault: createHaproxyReloadFault,
     allowedFailures: 0,
     holdMs: 0
   },
   {
     name: 'web balancer: graceful stop',
     selectHost: findWebBalancer,
-    fault: stopHosts,
+    fault: createHostShutdownFault,
     allowedFailures: 'in flight',
     pauseMs: 1_000
   },
-  { name: 'web balancer: frozen', selectHost: findWebBalancer, fault: freezeHosts, allowedFailures: 'in flight' },
+  {
+    name: 'web balancer: frozen',
+    selectHost: findWebBalancer,
+    fault: createHostFreezeFault,
+    allowedFailures: 'in flight'
+  },
   {
     name: 'web balancer: cut from the network',
     selectHost: findWebBalancer,
-    fault: cutNetwork,
+    fault: createNetworkCutFault,
     allowedFailures: 'in flight'
   }
 ]

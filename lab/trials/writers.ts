@@ -1,14 +1,14 @@
-import { checkLedger } from '../checker/ledger.ts'
-import { checkReads, describeReads } from '../checker/reads.ts'
-import { countListsWithSpreadWrites } from '../checker/statistics.ts'
-import { readGaleraConflicts, subtractConflicts } from '../probes/conflicts.ts'
+import { checkWriteDurability } from '../checker/ledger.ts'
+import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
+import { countListsWrittenViaManyHosts } from '../checker/statistics.ts'
+import { diffGaleraConflictCounts, readGaleraConflictCounts } from '../probes/conflicts.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
-import type { Host } from '../runner/network.ts'
-import { WRITES_SPREAD_TIMEOUT_MS } from '../runner/timeouts.ts'
-import { isWriteAction } from '../workload/history.ts'
+import type { LabHostName } from '../runner/network.ts'
+import { WRITES_VIA_ALL_HOSTS_TIMEOUT_MS } from '../runner/timeouts.ts'
+import { isWorkloadWriteKind } from '../workload/history.ts'
 
-const WEB_SERVERS: readonly Host[] = ['web01', 'web02']
-const NODES: readonly Host[] = ['mariadb01', 'mariadb02']
+const WEB_SERVERS: readonly LabHostName[] = ['web01', 'web02']
+const NODES: readonly LabHostName[] = ['mariadb01', 'mariadb02']
 /** The number of customers who write to each list, with almost no pause. */
 const CUSTOMERS_PER_LIST = 4
 const LISTS = 3
@@ -24,7 +24,7 @@ export async function runConcurrentWritersTrial(context: ScenarioContext): Promi
   context.predict(
     `No fault is injected. ${CUSTOMERS_PER_LIST} customers write on each of ${LISTS} lists through both web servers and both nodes. Galera rolls back one of two concurrent writes; the web server retries it, and the shopper does not notice`
   )
-  const before = await readGaleraConflicts(context, NODES, WEB_SERVERS)
+  const before = await readGaleraConflictCounts(context, NODES, WEB_SERVERS)
   const prefix = await context.startWorkload({
     customers: LISTS * CUSTOMERS_PER_LIST,
     perList: CUSTOMERS_PER_LIST,
@@ -33,18 +33,18 @@ export async function runConcurrentWritersTrial(context: ScenarioContext): Promi
   })
   const getRequests = () => context.history.filter(request => request.who.startsWith(prefix))
   const countAcknowledged = () =>
-    getRequests().filter(({ what, outcome }) => isWriteAction(what) && outcome === 'ok').length
+    getRequests().filter(({ what, outcome }) => isWorkloadWriteKind(what) && outcome === 'ok').length
   const isDone = async () =>
-    countAcknowledged() >= MIN_WRITES && countListsWithSpreadWrites(getRequests()).spread === LISTS
-  await orUndefined(context.waitFor(`${MIN_WRITES} writes`, WRITES_SPREAD_TIMEOUT_MS, isDone, 500))
+    countAcknowledged() >= MIN_WRITES && countListsWrittenViaManyHosts(getRequests()).spread === LISTS
+  await orUndefined(context.waitFor(`${MIN_WRITES} writes`, WRITES_VIA_ALL_HOSTS_TIMEOUT_MS, isDone, 500))
   await context.stopWorkload()
-  const { certificationFailures, aborted, replayed, retries } = subtractConflicts(
+  const { certificationFailures, aborted, replayed, retries } = diffGaleraConflictCounts(
     before,
-    await readGaleraConflicts(context, NODES, WEB_SERVERS)
+    await readGaleraConflictCounts(context, NODES, WEB_SERVERS)
   )
 
   const history = getRequests()
-  const { spread } = countListsWithSpreadWrites(history)
+  const { spread } = countListsWrittenViaManyHosts(history)
   context.check(
     'several customers wrote on each list, through both web servers and both database nodes',
     spread === LISTS && countAcknowledged() >= MIN_WRITES,
@@ -68,11 +68,11 @@ export async function runConcurrentWritersTrial(context: ScenarioContext): Promi
     `${conflicts} conflicts at least (${certificationFailures} rejected at commit, ${aborted} aborted earlier), ${replayed} replayed by the node, ` +
       `${retried} retried by the web servers (${retriesByCause.map(([cause, count]) => `${cause}: ${count}`).join(', ') || 'none'}), ${failed} requests failed`
   )
-  const { ledger, verdict, evidence } = checkLedger(history)
-  const reads = checkReads(history)
+  const { ledger, verdict, evidence } = checkWriteDurability(history)
+  const reads = checkReadConsistency(history)
   context.checkInvariant(
     'every concurrent write is applied exactly once, and every read is correct',
     verdict === 'good' && ledger.unknown === 0 && reads.wrong === 0,
-    `${describeReads(reads)}; ${[...evidence, ...reads.examples].join('; ')}`
+    `${describeReadConsistency(reads)}; ${[...evidence, ...reads.examples].join('; ')}`
   )
 }

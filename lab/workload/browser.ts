@@ -2,10 +2,10 @@ import { Agent, type ClientRequestArgs, request as httpRequest } from 'node:http
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import type { Duplex } from 'node:stream'
 
-/** Matches the time that the site's own script waits for a response before it retries. */
+/** The time to wait for a response. It matches the time that the site's own script waits before it retries. */
 const RESPONSE_TIMEOUT_MS = 10_000
 
-export interface HttpResponse {
+export interface SimulatedBrowserResponse {
   status: number
   headers: Record<string, string | string[] | undefined>
   body: string
@@ -14,7 +14,7 @@ export interface HttpResponse {
 }
 
 /** Thrown when a request gets no complete response. `sent` is false only if no byte can have reached a server. */
-export class NoResponseError extends Error {
+export class NoHttpResponseError extends Error {
   readonly sent: boolean
   readonly code: string
 
@@ -28,12 +28,12 @@ export class NoResponseError extends Error {
 const CONNECT_ERROR_CODES = new Set(['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'EHOSTDOWN', 'EADDRNOTAVAIL'])
 
 /** The values of a form, by field name. Checkboxes that share a name give an array. */
-export type FormValues = Record<string, string | readonly string[]>
+export type SubmittedFormValues = Record<string, string | readonly string[]>
 
 /** The URL path and the values that submitting a form sends. */
-export interface FormSubmission {
+export interface SimulatedFormSubmission {
   path: string
-  form: FormValues
+  form: SubmittedFormValues
 }
 
 /** A file to upload with a form's fields. */
@@ -45,7 +45,7 @@ interface UploadFile {
 
 interface RequestOptions {
   method?: 'GET' | 'POST'
-  form?: FormValues
+  form?: SubmittedFormValues
   /** A JSON body, which a page's script sends instead of a form. */
   json?: object
   file?: UploadFile
@@ -122,15 +122,15 @@ export class SimulatedBrowser {
     this.#agent = keepAlive ? new BrowserAgent({ keepAlive: true, maxSockets: 6 }) : false
   }
 
-  get(path: string, options: RequestOptions = {}): Promise<HttpResponse> {
+  get(path: string, options: RequestOptions = {}): Promise<SimulatedBrowserResponse> {
     return this.#send(path, { ...options, method: 'GET' })
   }
 
-  post({ path, form }: FormSubmission, options: RequestOptions = {}): Promise<HttpResponse> {
+  post({ path, form }: SimulatedFormSubmission, options: RequestOptions = {}): Promise<SimulatedBrowserResponse> {
     return this.#send(path, { ...options, method: 'POST', form })
   }
 
-  postJson(path: string, json: object, options: RequestOptions = {}): Promise<HttpResponse> {
+  postJson(path: string, json: object, options: RequestOptions = {}): Promise<SimulatedBrowserResponse> {
     return this.#send(path, { ...options, method: 'POST', json })
   }
 
@@ -178,7 +178,7 @@ export class SimulatedBrowser {
     if (this.#agent) this.#agent.destroy()
   }
 
-  #send(path: string, options: RequestOptions): Promise<HttpResponse> {
+  #send(path: string, options: RequestOptions): Promise<SimulatedBrowserResponse> {
     const { type, body } = encodeBody(options)
     const timeoutMs = options.timeoutMs ?? RESPONSE_TIMEOUT_MS
     const headers: Record<string, string | number> = {
@@ -223,7 +223,7 @@ export class SimulatedBrowser {
           this.#send(path, options).then(resolve, reject)
           return
         }
-        reject(new NoResponseError(code, connected && !CONNECT_ERROR_CODES.has(code)))
+        reject(new NoHttpResponseError(code, connected && !CONNECT_ERROR_CODES.has(code)))
       })
       outgoing.on('response', response => {
         const chunks: Buffer[] = []
@@ -231,11 +231,11 @@ export class SimulatedBrowser {
         // A failure in the middle of a response is emitted here, not on the request.
         response.on('error', (error: NodeJS.ErrnoException) => {
           clearTimeout(timer)
-          reject(new NoResponseError(error.code ?? error.message, true))
+          reject(new NoHttpResponseError(error.code ?? error.message, true))
         })
         response.on('end', () => {
           clearTimeout(timer)
-          if (!response.complete) return reject(new NoResponseError('ECONNRESET', true))
+          if (!response.complete) return reject(new NoHttpResponseError('ECONNRESET', true))
           this.#storeCookies(response.headers['set-cookie'])
           const bytes = Buffer.concat(chunks)
           resolve({

@@ -1,13 +1,19 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { getForm } from './forms.ts'
-import type { LiveUpdateRecord, RequestRecord, WorkloadOptions } from './history.ts'
-import { ItemPage, type ItemRow, ListPage, type NewItem, type WriteRequest } from './list-page.ts'
-import { listenForLiveUpdates } from './listener.ts'
-import { type PendingWrite, SimulatedOutbox } from './outbox.ts'
-import { RecordingSession } from './session.ts'
-import { chooseNextAction } from './shopping.ts'
-import { parseWriteResult, type WriteResult } from './write-result.ts'
+import { getHtmlFormByAction } from './forms.ts'
+import type { LiveUpdateRecord, RequestRecord, ShopperWorkloadOptions } from './history.ts'
+import {
+  type AddItemFormValues,
+  type PreparedWorkloadWrite,
+  ScrapedItemPage,
+  type ScrapedItemRow,
+  ScrapedListPage
+} from './list-page.ts'
+import { simulateLiveUpdateListener } from './listener.ts'
+import { type PendingWorkloadWrite, SimulatedOutbox } from './outbox.ts'
+import { RecordingBrowserSession } from './session.ts'
+import { chooseNextShopperAction } from './shopping.ts'
+import { parseWriteResultFromResponse, type WriteResult } from './write-result.ts'
 
 /** An item as the list's JSON response represents it. */
 interface Item {
@@ -35,7 +41,7 @@ const DOUBLE_CLICK_PROBABILITY = 0.06
 const DUPLICATE_PROBABILITY = 0.2
 
 const SHOP = 'Mercado da Ribeira'
-/** Item names start with a word, so that a number before the name is parsed as a quantity. */
+/** The words with which item names start, so that a number before the name is parsed as a quantity. */
 const ITEM_NAMES = ['arroz', 'leite', 'maçãs', 'café', 'pão'] as const
 
 /** The state that the customers of one list share. */
@@ -58,19 +64,24 @@ const happensWith = (probability: number): boolean => Math.random() < probabilit
 
 /** A simulated shopper who uses the site's pages through a browser, one action at a time. */
 export class SimulatedCustomer {
-  readonly #session: RecordingSession
+  readonly #session: RecordingBrowserSession
   readonly #household: Household
   readonly #name: string
   /** The list's URL path: the first list's for its owner, `/listas/ID` for the other members. */
   #listPath = '/carrinho'
-  readonly #options: WorkloadOptions
+  readonly #options: ShopperWorkloadOptions
   #items: Item[] = []
   #undoable: UndoableWrite | undefined
-  readonly #appliedWrites: PendingWrite[] = []
+  readonly #appliedWrites: PendingWorkloadWrite[] = []
   /** Set while the customer is offline. */
   #outbox: SimulatedOutbox | undefined
 
-  private constructor(name: string, visitor: RecordingSession, household: Household, options: WorkloadOptions) {
+  private constructor(
+    name: string,
+    visitor: RecordingBrowserSession,
+    household: Household,
+    options: ShopperWorkloadOptions
+  ) {
     this.#name = name
     this.#session = visitor
     this.#household = household
@@ -80,7 +91,7 @@ export class SimulatedCustomer {
   /** Creates the customers who share one list, each with their own account. The first is the owner. */
   static createHousehold(
     index: number,
-    options: WorkloadOptions,
+    options: ShopperWorkloadOptions,
     onRecord: (record: RequestRecord) => void
   ): SimulatedCustomer[] {
     const name = `${options.prefix}${String(index + 1).padStart(2, '0')}`
@@ -89,7 +100,7 @@ export class SimulatedCustomer {
       const customerName = memberIndex === 0 ? name : `${name}/${memberIndex + 1}`
       return new SimulatedCustomer(
         customerName,
-        new RecordingSession(customerName, options, onRecord),
+        new RecordingBrowserSession(customerName, options, onRecord),
         household,
         options
       )
@@ -103,7 +114,7 @@ export class SimulatedCustomer {
   /** Creates an invitation link with which the other customers can join this list. */
   async invite(): Promise<string> {
     const action = '/carrinho/partilhar'
-    const form = getForm(await this.#session.open(action), action)
+    const form = getHtmlFormByAction(await this.#session.open(action), action)
     const { body } = await this.#session.submit(form.buildSubmission({ role: 'writer', many: '1' }))
     const link = /\/convite\/[\w-]+/.exec(body)?.[0]
     if (!link) throw new Error(`${this.#name}: the invitation response contains no link`)
@@ -113,7 +124,7 @@ export class SimulatedCustomer {
   /** Signs up, accepts the invitation, and switches to the shared list. */
   async join(link: string): Promise<void> {
     await this.#session.signUp()
-    const form = getForm(await this.#session.open(link), link)
+    const form = getHtmlFormByAction(await this.#session.open(link), link)
     const { headers } = await this.#session.submit(form.buildSubmission())
     const base = /^(\/listas\/\d+)\//.exec(String(headers.location))?.[1]
     if (!base) throw new Error(`${this.#name}: the invitation redirected to ${headers.location}`)
@@ -122,7 +133,7 @@ export class SimulatedCustomer {
 
   /** Receives live updates until `signal` aborts. */
   listen(onUpdate: (update: LiveUpdateRecord) => void, signal: AbortSignal): Promise<void> {
-    return listenForLiveUpdates(this.#session.browser, this.#name, onUpdate, signal)
+    return simulateLiveUpdateListener(this.#session.browser, this.#name, onUpdate, signal)
   }
 
   /**
@@ -189,16 +200,16 @@ export class SimulatedCustomer {
   }
 
   /** Loads the list page. By default, half of the actions use the page's scripts and the other half only its forms. */
-  async #openList(hasScripts = happensWith(0.5)): Promise<ListPage | undefined> {
+  async #openList(hasScripts = happensWith(0.5)): Promise<ScrapedListPage | undefined> {
     if (this.#outbox) return this.#outbox.page
-    let page: ListPage | undefined
+    let page: ScrapedListPage | undefined
     await this.#session.sendWithRetry(
       'page',
       {},
       () => this.#session.browser.get(`${this.#listPath}/`),
       ({ status, body }, record) => {
         if (status !== 200) return
-        page = new ListPage(body, hasScripts)
+        page = new ScrapedListPage(body, hasScripts)
         record.items = page.rows.map(({ name }) => name)
         record.ticked = page.rows.filter(({ done }) => done).map(({ name }) => name)
         record.quantities = page.rows.map(({ thousandths }) => thousandths)
@@ -218,7 +229,7 @@ export class SimulatedCustomer {
     const { added, removed, readded } = this.#household
     const undoable = this.#undoable && { ...this.#undoable, wouldRemove: this.#undoable.wouldRemove.length }
     const state = { open: open.length, ticked: ticked.length, added, removed, undoable, isOffline }
-    const action = chooseNextAction(state, Math.random())
+    const action = chooseNextShopperAction(state, Math.random())
     if (action === 'add') return this.#add(page)
     if (action === 'undo') return this.#undo(page)
     if (action === 'clear') return this.#clear(page, ticked)
@@ -232,7 +243,7 @@ export class SimulatedCustomer {
     return action === 'adjust' ? this.#adjust(page, row) : this.#tick(page, row, action === 'tick')
   }
 
-  async #add(page: ListPage): Promise<void> {
+  async #add(page: ScrapedListPage): Promise<void> {
     const { readded, removedNames } = this.#household
     const duplicate = happensWith(DUPLICATE_PROBABILITY)
       ? pickRandom(this.#items.filter(({ tipo }) => !removedNames.has(tipo)))
@@ -241,7 +252,7 @@ export class SimulatedCustomer {
     else this.#household.added += 1
     const count = this.#household.added
     const inKilos = count % 3 === 0
-    const entry: NewItem = {
+    const entry: AddItemFormValues = {
       name:
         duplicate?.tipo ??
         `${ITEM_NAMES[count % ITEM_NAMES.length]} ${this.#options.run} ${this.#household.name} ${count}`,
@@ -255,17 +266,17 @@ export class SimulatedCustomer {
     await this.#submitNewWrite({ what: 'add', request, recordFields }, { wouldRemove: duplicate ? [] : [entry.name] })
   }
 
-  async #remove(page: ListPage, row: ItemRow): Promise<void> {
+  async #remove(page: ScrapedListPage, row: ScrapedItemRow): Promise<void> {
     this.#tryMarkRemoved([row.name])
     const request = page.hasScripts ? page.remove(row) : (await this.#openItem(row)).remove()
     await this.#submitNewWrite({ what: 'remove', request, recordFields: { item: row.name } }, { wouldRestore: 1 })
   }
 
-  async #tick(page: ListPage, row: ItemRow, done: boolean): Promise<void> {
+  async #tick(page: ScrapedListPage, row: ScrapedItemRow, done: boolean): Promise<void> {
     await this.#submitNewWrite({ what: 'tick', request: page.tick(row, done), recordFields: { item: row.name, done } })
   }
 
-  async #adjust(page: ListPage, row: ItemRow): Promise<void> {
+  async #adjust(page: ScrapedListPage, row: ScrapedItemRow): Promise<void> {
     // Do not decrement offline: if two customers decrement without seeing each other's change, the second could be
     // rejected.
     const delta = !this.#outbox && row.thousandths > 2_000 && happensWith(0.5) ? -1_000 : 1_000
@@ -273,7 +284,7 @@ export class SimulatedCustomer {
     await this.#submitNewWrite({ what: 'adjust', request, recordFields: { item: row.name, delta } })
   }
 
-  async #edit(row: ItemRow): Promise<void> {
+  async #edit(row: ScrapedItemRow): Promise<void> {
     const edit = (await this.#openItem(row)).edit(current => (current === 2_500 ? 3_750 : 2_500))
     if (!edit) return
     const { request, quantity, seen } = edit
@@ -281,11 +292,11 @@ export class SimulatedCustomer {
   }
 
   /** Loads an item's page. If the item no longer exists, the page offers no actions. */
-  async #openItem(row: ItemRow): Promise<ItemPage> {
-    return new ItemPage(await this.#session.open(`${this.#listPath}/artigo/${row.id}`), row, this.#listPath)
+  async #openItem(row: ScrapedItemRow): Promise<ScrapedItemPage> {
+    return new ScrapedItemPage(await this.#session.open(`${this.#listPath}/artigo/${row.id}`), row, this.#listPath)
   }
 
-  async #clear(page: ListPage, rows: readonly ItemRow[]): Promise<void> {
+  async #clear(page: ScrapedListPage, rows: readonly ScrapedItemRow[]): Promise<void> {
     const ticked = new Map(rows.map(({ id, name }) => [id, name]))
     const asked = [...ticked.values()]
     if (!this.#tryMarkRemoved(asked)) return
@@ -296,7 +307,7 @@ export class SimulatedCustomer {
     )
   }
 
-  async #undo(page: ListPage): Promise<void> {
+  async #undo(page: ScrapedListPage): Promise<void> {
     const undoable = this.#undoable
     const request = undoable && page.undo(undoable.version)
     this.#undoable = undefined
@@ -320,7 +331,7 @@ export class SimulatedCustomer {
    * it was applied.
    */
   async #submitNewWrite(
-    { request, ...rest }: Omit<PendingWrite, 'request'> & { request: WriteRequest | undefined },
+    { request, ...rest }: Omit<PendingWorkloadWrite, 'request'> & { request: PreparedWorkloadWrite | undefined },
     { wouldRemove = [], wouldRestore = 0 }: Partial<Pick<UndoableWrite, 'wouldRemove' | 'wouldRestore'>> = {}
   ): Promise<boolean> {
     if (!request) return false
@@ -344,7 +355,7 @@ export class SimulatedCustomer {
   }
 
   /** Sends a write with retries and returns its result, or undefined if it changed nothing. */
-  async #send({ what, request, recordFields, ticked }: PendingWrite): Promise<WriteResult | undefined> {
+  async #send({ what, request, recordFields, ticked }: PendingWorkloadWrite): Promise<WriteResult | undefined> {
     let result: WriteResult = {}
     const lastAttempt = await this.#session.sendWithRetry(
       what,
@@ -352,7 +363,7 @@ export class SimulatedCustomer {
       () => request.send(this.#session.browser),
       (response, record) => {
         if (record.outcome !== 'ok' && response.status !== 404 && response.status !== 409) return
-        result = parseWriteResult(response)
+        result = parseWriteResultFromResponse(response)
         if (result.refused !== undefined) this.#session.recordRejection(record, result.refused)
         if (result.missing) record.missing = true
         if (result.version !== undefined) record.version = result.version

@@ -1,4 +1,4 @@
-import type { FormSubmission, FormValues } from './browser.ts'
+import type { SimulatedFormSubmission, SubmittedFormValues } from './browser.ts'
 
 interface Field {
   name: string
@@ -15,7 +15,7 @@ interface Button {
 }
 
 /** A form parsed from an HTML page. */
-export class PageForm {
+export class ScrapedHtmlForm {
   readonly id: string
   readonly action: string
   readonly fields: Field[] = []
@@ -40,7 +40,7 @@ export class PageForm {
    * `values` replaces the fields' own values.
    * @throws Error if `values` names a field that the form does not have
    */
-  buildSubmission(values: FormValues = {}, button?: Button): FormSubmission {
+  buildSubmission(values: SubmittedFormValues = {}, button?: Button): SimulatedFormSubmission {
     const form: Record<string, string | string[]> = {}
     for (const { name, value, isSent } of this.fields) {
       if (!isSent || name in values) continue
@@ -63,19 +63,22 @@ const FORM_TAG_PATTERN = /<(\/?)(form|input|textarea|button)\b((?:[^>"]|"[^"]*")
  * @param hasScripts simulates the list's script, which removes `form` and `formaction` from the controls outside the
  * rows
  */
-export function parseForms(html: string, hasScripts = false): PageForm[] {
-  const forms: PageForm[] = []
+export function scrapeHtmlForms(html: string, hasScripts = false): ScrapedHtmlForm[] {
+  const forms: ScrapedHtmlForm[] = []
   /** Controls are assigned afterwards, because they may name a form that appears later. */
-  const controls: { owner: PageForm | string | undefined; tag: string; attributes: string; text: string }[] = []
-  let currentForm: PageForm | undefined
+  const controls: { owner: ScrapedHtmlForm | string | undefined; tag: string; attributes: string; text: string }[] = []
+  let currentForm: ScrapedHtmlForm | undefined
   for (const { 0: match, 1: closingSlash, 2: tag = '', 3: attributes = '', index } of html.matchAll(FORM_TAG_PATTERN)) {
     if (tag === 'form') {
       currentForm = closingSlash
         ? undefined
-        : new PageForm(findAttribute(attributes, 'id') ?? '', findAttribute(attributes, 'action') ?? '')
+        : new ScrapedHtmlForm(
+            findHtmlAttributeValue(attributes, 'id') ?? '',
+            findHtmlAttributeValue(attributes, 'action') ?? ''
+          )
       if (currentForm) forms.push(currentForm)
     } else if (!closingSlash) {
-      const owner = (hasScripts ? undefined : findAttribute(attributes, 'form')) ?? currentForm
+      const owner = (hasScripts ? undefined : findHtmlAttributeValue(attributes, 'form')) ?? currentForm
       const start = index + match.length
       const text = tag === 'textarea' ? html.slice(start, html.indexOf('</textarea>', start)) : ''
       controls.push({ owner, tag, attributes, text })
@@ -84,14 +87,14 @@ export function parseForms(html: string, hasScripts = false): PageForm[] {
   for (const { owner, tag, attributes, text } of controls) {
     const form = typeof owner === 'string' ? forms.find(({ id }) => id === owner) : owner
     if (!form) continue
-    const name = findAttribute(attributes, 'name') ?? ''
-    const value = findAttribute(attributes, 'value')
+    const name = findHtmlAttributeValue(attributes, 'name') ?? ''
+    const value = findHtmlAttributeValue(attributes, 'value')
     if (tag === 'button') {
-      const isReassigned = hasScripts && findAttribute(attributes, 'form') !== undefined
-      const action = (isReassigned ? undefined : findAttribute(attributes, 'formaction')) ?? form.action
+      const isReassigned = hasScripts && findHtmlAttributeValue(attributes, 'form') !== undefined
+      const action = (isReassigned ? undefined : findHtmlAttributeValue(attributes, 'formaction')) ?? form.action
       form.buttons.push({ name, value: value ?? '', action })
     } else if (name !== '') {
-      const type = findAttribute(attributes, 'type') ?? ''
+      const type = findHtmlAttributeValue(attributes, 'type') ?? ''
       const isCheckable = type === 'checkbox' || type === 'radio'
       const isChecked = /\schecked(?=[\s=]|$)/.test(attributes.replace(/"[^"]*"/g, '""'))
       // Files are passed to `SimulatedBrowser.post` separately.
@@ -111,11 +114,11 @@ const ADD_FORM_DEFAULTS = { merge: '1', product_type: '', quantity: '1', unit: '
  * Parses the forms of a list page, and adds the detailed add form (id `add`) if the page lacks it. That form is on
  * another page (`/carrinho/novo`), but all its values can be derived from this one.
  */
-export function parseListPageForms(html: string, hasScripts = false): PageForm[] {
-  const forms = parseForms(html, hasScripts)
+export function scrapeListPageForms(html: string, hasScripts = false): ScrapedHtmlForm[] {
+  const forms = scrapeHtmlForms(html, hasScripts)
   const quick = forms.find(({ id }) => id === 'quick')
   if (!quick || forms.some(form => form.has('product_type'))) return forms
-  const add = new PageForm('add', quick.action)
+  const add = new ScrapedHtmlForm('add', quick.action)
   const fields = Object.entries(ADD_FORM_DEFAULTS).map(([name, value]) => ({ name, value, isSent: true }))
   add.fields.push(...quick.fields.filter(({ name }) => name !== 'entry'), ...fields)
   add.buttons.push({ name: '', value: '', action: quick.action })
@@ -123,18 +126,18 @@ export function parseListPageForms(html: string, hasScripts = false): PageForm[]
 }
 
 /** Returns the form whose own action is `action`, ignoring its buttons' `formaction`. */
-export const findForm = (html: string, action: string): PageForm | undefined =>
-  parseForms(html).find(form => form.action === action)
+export const findHtmlFormByAction = (html: string, action: string): ScrapedHtmlForm | undefined =>
+  scrapeHtmlForms(html).find(form => form.action === action)
 
 /** Returns the form whose own action is `action`. Throws if the page has none. */
-export function getForm(html: string, action: string): PageForm {
-  const form = findForm(html, action)
+export function getHtmlFormByAction(html: string, action: string): ScrapedHtmlForm {
+  const form = findHtmlFormByAction(html, action)
   if (!form) throw new Error(`the page has no form that posts to ${action}`)
   return form
 }
 
 /** Returns the unescaped value of an attribute in a tag's attribute text, or undefined if it is absent. */
-export function findAttribute(attributes: string, name: string): string | undefined {
+export function findHtmlAttributeValue(attributes: string, name: string): string | undefined {
   const found = new RegExp(`(?:^|\\s)${name}="([^"]*)"`).exec(attributes)?.[1]
   return found === undefined ? undefined : unescapeHtml(found)
 }

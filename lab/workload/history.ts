@@ -2,10 +2,10 @@
  * The outcome of a request. `fail` means that it was certainly not applied. `unknown` means that a write was sent, but
  * no response shows whether it was applied. Reads are never unknown.
  */
-export type RequestOutcome = 'ok' | 'fail' | 'unknown'
+export type WorkloadRequestOutcome = 'ok' | 'fail' | 'unknown'
 
 /** The kinds of write to a list. Each is sent with an idempotency key. */
-export type WriteAction =
+export type WorkloadWriteKind =
   | 'add'
   | 'remove'
   /** Ticks or unticks an item, depending on `done`. */
@@ -19,8 +19,8 @@ export type WriteAction =
   /** Reverts an earlier write. */
   | 'undo'
 
-export type WorkloadAction =
-  | WriteAction
+export type WorkloadRequestKind =
+  | WorkloadWriteKind
   /** Reads the probe's list as JSON, every 20 ms, each time on a new connection. */
   | 'probe'
   | 'signup'
@@ -50,8 +50,8 @@ export interface RequestRecord {
   ms: number
   /** The customer's name: `c01` for a list's owner, `c01/2` for another member. */
   who: string
-  what: WorkloadAction
-  outcome: RequestOutcome
+  what: WorkloadRequestKind
+  outcome: WorkloadRequestOutcome
   status?: number
   error?: string
   /** The web server named in the response headers. Likewise `node` for the database node, and `balancer`. */
@@ -99,7 +99,7 @@ export interface RequestRecord {
   noted?: true
 }
 
-const WRITE_ACTIONS: ReadonlySet<WorkloadAction> = new Set<WriteAction>([
+const WRITE_ACTIONS: ReadonlySet<WorkloadRequestKind> = new Set<WorkloadWriteKind>([
   'add',
   'remove',
   'tick',
@@ -108,13 +108,15 @@ const WRITE_ACTIONS: ReadonlySet<WorkloadAction> = new Set<WriteAction>([
   'clear',
   'undo'
 ])
-export const isWriteAction = (action: WorkloadAction): action is WriteAction => WRITE_ACTIONS.has(action)
+export const isWorkloadWriteKind = (action: WorkloadRequestKind): action is WorkloadWriteKind =>
+  WRITE_ACTIONS.has(action)
 
 /** Returns the name of the list that a record refers to, which is its owner's name: `c01` for `c01/2`. */
-export const getListName = (record: Pick<RequestRecord, 'who'>): string => record.who.split('/', 1)[0] as string
+export const getWorkloadListOwner = (record: Pick<RequestRecord, 'who'>): string =>
+  record.who.split('/', 1)[0] as string
 
 /** The settings that the runner passes to the workload process. */
-export interface WorkloadOptions {
+export interface ShopperWorkloadOptions {
   site: string
   /** The run's id, which distinguishes its customers and items from those of earlier runs. */
   run: string

@@ -1,13 +1,24 @@
 import { randomUUID } from 'node:crypto'
-import type { FormSubmission, FormValues, HttpResponse, SimulatedBrowser } from './browser.ts'
-import { findAttribute, type PageForm, parseForms, parseListPageForms, unescapeHtml } from './forms.ts'
+import type {
+  SimulatedBrowser,
+  SimulatedBrowserResponse,
+  SimulatedFormSubmission,
+  SubmittedFormValues
+} from './browser.ts'
+import {
+  findHtmlAttributeValue,
+  type ScrapedHtmlForm,
+  scrapeHtmlForms,
+  scrapeListPageForms,
+  unescapeHtml
+} from './forms.ts'
 
 /** The base URL path of an account's first list. */
 const FIRST_LIST_BASE = '/carrinho'
-export const FIRST_LIST_PATH = `${FIRST_LIST_BASE}/`
+export const FIRST_LIST_URL_PATH = `${FIRST_LIST_BASE}/`
 
 /** An item as the list page shows it. */
-export interface ItemRow {
+export interface ScrapedItemRow {
   id: string
   name: string
   done: boolean
@@ -17,7 +28,7 @@ export interface ItemRow {
 }
 
 /** The values that a customer enters to add an item. */
-export interface NewItem {
+export interface AddItemFormValues {
   name: string
   quantity: number
   unit: string
@@ -25,9 +36,9 @@ export interface NewItem {
 }
 
 /** A prepared write request. It contains its idempotency key, so sending it again is a retry of the same write. */
-export interface WriteRequest {
+export interface PreparedWorkloadWrite {
   key: string
-  send: (browser: SimulatedBrowser) => Promise<HttpResponse>
+  send: (browser: SimulatedBrowser) => Promise<SimulatedBrowserResponse>
 }
 
 /**
@@ -42,10 +53,10 @@ const ROW_PATTERN = /<li id="item-[^"]*" data-item="(\d+)"([^>]*)>(.*?)<\/li>/gs
  * A parsed list page: its rows, and methods that prepare its write requests. A method returns undefined if the page
  * does not offer the action.
  */
-export class ListPage {
-  rows: readonly ItemRow[]
+export class ScrapedListPage {
+  rows: readonly ScrapedItemRow[]
   readonly hasScripts: boolean
-  readonly #forms: readonly PageForm[]
+  readonly #forms: readonly ScrapedHtmlForm[]
   readonly #accountId: string
   /** The list's base URL path for the customer who opened it. */
   readonly #base: string
@@ -55,14 +66,14 @@ export class ListPage {
     this.rows = Array.from(html.matchAll(ROW_PATTERN), ([, id = '', attributes = '', row = '']) => ({
       id,
       name: unescapeHtml(/<span class="i">([^<]*)</.exec(row)?.[1] ?? ''),
-      done: findAttribute(attributes, 'data-version') !== undefined,
+      done: findHtmlAttributeValue(attributes, 'data-version') !== undefined,
       thousandths: parseThousandths(/<button name="artigo"[^>]*>([^<]*)</.exec(row)?.[1] ?? ''),
-      version: findAttribute(attributes, 'data-version') ?? ''
+      version: findHtmlAttributeValue(attributes, 'data-version') ?? ''
     }))
-    this.#forms = parseListPageForms(html, hasScripts)
+    this.#forms = scrapeListPageForms(html, hasScripts)
     this.hasScripts = hasScripts
-    this.#accountId = findAttribute(/<body([^>]*)>/.exec(html)?.[1] ?? '', 'data-user') ?? ''
-    this.#base = findAttribute(/<item-list([^>]*)>/.exec(html)?.[1] ?? '', 'base') ?? FIRST_LIST_BASE
+    this.#accountId = findHtmlAttributeValue(/<body([^>]*)>/.exec(html)?.[1] ?? '', 'data-user') ?? ''
+    this.#base = findHtmlAttributeValue(/<item-list([^>]*)>/.exec(html)?.[1] ?? '', 'base') ?? FIRST_LIST_BASE
   }
 
   /**
@@ -70,15 +81,19 @@ export class ListPage {
    * @param asText uses the quick entry field (`2 kg arroz @Lidl`) instead of separate fields
    * @param key replaces the page's idempotency key, to add several items from one page
    */
-  add({ name, quantity, unit, shop }: NewItem, asText: boolean, key?: string): WriteRequest | undefined {
+  add(
+    { name, quantity, unit, shop }: AddItemFormValues,
+    asText: boolean,
+    key?: string
+  ): PreparedWorkloadWrite | undefined {
     const amount = String(quantity).replace('.', ',')
-    const values: FormValues = asText
+    const values: SubmittedFormValues = asText
       ? { entry: [amount, unit, name, shop && `@${shop}`].filter(Boolean).join(' ') }
       : { product_type: name, quantity: amount, unit, local: shop }
     return this.#submitForm(`${this.#base}/`, '', key === undefined ? values : { ...values, operation: key })
   }
 
-  tick({ id }: ItemRow, done: boolean): WriteRequest | undefined {
+  tick({ id }: ScrapedItemRow, done: boolean): PreparedWorkloadWrite | undefined {
     if (this.hasScripts) return this.#postJson('marcar', done ? { done: [id], open: [] } : { done: [], open: [id] })
     const boxes = this.rows.filter(row => (row.id === id ? done : row.done)).map(row => row.id)
     return this.#submitForm(`${this.#base}/marcar`, '', { done: boxes })
@@ -88,29 +103,29 @@ export class ListPage {
    * Prepares a quantity step of `delta` thousandths. Without scripts, stepping and deleting are only on the item's
    * page.
    */
-  adjust({ id }: ItemRow, delta: number): WriteRequest | undefined {
+  adjust({ id }: ScrapedItemRow, delta: number): PreparedWorkloadWrite | undefined {
     return this.hasScripts ? this.#postJson('quantidade', { step: `${id}:${delta}` }) : undefined
   }
 
-  remove({ id }: ItemRow): WriteRequest | undefined {
+  remove({ id }: ScrapedItemRow): PreparedWorkloadWrite | undefined {
     return this.hasScripts ? this.#postJson('apagar', { id }) : undefined
   }
 
   /** Prepares a request that removes all ticked items. */
-  clear(): WriteRequest | undefined {
+  clear(): PreparedWorkloadWrite | undefined {
     const was = this.rows.filter(({ done }) => done).map(({ id, version }) => `${id}:${version}`)
     return this.hasScripts ? this.#postJson('limpar', { was: was.join() }) : this.#submitForm(`${this.#base}/limpar`)
   }
 
   /** Prepares an undo. Without scripts, only the last change can be undone, with the button in its flash message. */
-  undo(version: number): WriteRequest | undefined {
+  undo(version: number): PreparedWorkloadWrite | undefined {
     return this.hasScripts
       ? this.#postJson('anular', { version })
       : this.#submitForm(`${this.#base}/anular`, String(version))
   }
 
   /** Prepares a submission of the form that has these fields and this button. */
-  #submitForm(action: string, value = '', values: FormValues = {}): WriteRequest | undefined {
+  #submitForm(action: string, value = '', values: SubmittedFormValues = {}): PreparedWorkloadWrite | undefined {
     const fields = Object.keys(values)
     const form = this.#forms.find(
       candidate => candidate.findButton(action, value) && fields.every(name => candidate.has(name))
@@ -124,7 +139,7 @@ export class ListPage {
     )
   }
 
-  #postJson(action: string, body: object): WriteRequest {
+  #postJson(action: string, body: object): PreparedWorkloadWrite {
     const operation = randomUUID()
     const token = String(this.#forms.find(form => form.has('csrf_token'))?.buildSubmission().form.csrf_token)
     const { accept, headers } = this.#getScriptOptions()
@@ -149,10 +164,10 @@ export class ListPage {
  * their writes apart.
  */
 const toWriteRequest = (
-  submission: FormSubmission,
+  submission: SimulatedFormSubmission,
   target: string | readonly string[],
   options = {}
-): WriteRequest => ({
+): PreparedWorkloadWrite => ({
   key: `${submission.form.operation} ${submission.path} ${target}`.trim(),
   send: browser => browser.post(submission, options)
 })
@@ -161,23 +176,23 @@ const toWriteRequest = (
  * A parsed item page, which the quantity button opens when scripts are off. A method returns undefined if the page does
  * not offer the action.
  */
-export class ItemPage {
-  readonly #forms: readonly PageForm[]
+export class ScrapedItemPage {
+  readonly #forms: readonly ScrapedHtmlForm[]
   readonly #id: string
   readonly #base: string
 
   /** @param base the base URL path of the item's list */
-  constructor(html: string, { id }: Pick<ItemRow, 'id'>, base = FIRST_LIST_BASE) {
-    this.#forms = parseForms(html)
+  constructor(html: string, { id }: Pick<ScrapedItemRow, 'id'>, base = FIRST_LIST_BASE) {
+    this.#forms = scrapeHtmlForms(html)
     this.#id = id
     this.#base = base
   }
 
-  adjust(delta: number): WriteRequest | undefined {
+  adjust(delta: number): PreparedWorkloadWrite | undefined {
     return this.#submitForm(`${this.#base}/quantidade`, `${this.#id}:${delta}`)
   }
 
-  remove(): WriteRequest | undefined {
+  remove(): PreparedWorkloadWrite | undefined {
     return this.#submitForm(`${this.#base}/apagar`, this.#id)
   }
 
@@ -187,7 +202,7 @@ export class ItemPage {
    */
   edit(
     getNewQuantity: (current: number) => number
-  ): { request: WriteRequest; seen: number; quantity: number } | undefined {
+  ): { request: PreparedWorkloadWrite; seen: number; quantity: number } | undefined {
     const form = this.#forms.find(({ action }) => action === `${this.#base}/artigo/${this.#id}`)
     if (!form) return undefined
     const seen = parseThousandths(form.fields.find(({ name }) => name === 'seen_quantity')?.value ?? '')
@@ -196,7 +211,7 @@ export class ItemPage {
     return { request: toWriteRequest(form.buildSubmission({ quantity: quantityText }), ''), seen, quantity }
   }
 
-  #submitForm(action: string, value: string): WriteRequest | undefined {
+  #submitForm(action: string, value: string): PreparedWorkloadWrite | undefined {
     const form = this.#forms.find(candidate => candidate.findButton(action, value))
     return form && toWriteRequest(form.buildSubmission({}, form.findButton(action, value)), value)
   }

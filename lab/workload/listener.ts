@@ -2,12 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { SimulatedBrowser } from './browser.ts'
 import type { LiveUpdateRecord } from './history.ts'
 
-/** The idle timeout and the reconnect delay match those of the site's own page. */
+/**
+ * The silence after which a stream is reconnected. This timeout and the reconnect delay match those of the site's own
+ * page.
+ */
 const IDLE_TIMEOUT_MS = 8_000
 const RECONNECT_DELAY_MS = 600
 
 /** Receives a customer's live updates as an open list page does, reconnecting until `signal` aborts. */
-export async function listenForLiveUpdates(
+export async function simulateLiveUpdateListener(
   browser: SimulatedBrowser,
   who: string,
   onUpdate: (update: LiveUpdateRecord) => void,

@@ -11,10 +11,10 @@ export interface MachineStall {
   what: 'disk' | 'processor'
 }
 
-/** Shorter delays are normal on any machine. */
+/** The shortest delay that is reported as a stall. Shorter delays are normal on any machine. */
 const MIN_STALL_MS = 20
 const TIMER_MS = 20
-/** Long enough that the writes add no significant load. */
+/** The pause between the writes that test the disk: long enough that they add no significant load. */
 const WRITE_INTERVAL_MS = 50
 const FILE = '/var/tmp/standstill'
 

@@ -2,10 +2,10 @@
 // request, prints {"ready":true} when every customer has signed in, and stops when standard input closes.
 
 import { SimulatedCustomer } from './customer.ts'
-import type { LiveUpdateRecord, RequestRecord, WorkloadOptions } from './history.ts'
+import type { LiveUpdateRecord, RequestRecord, ShopperWorkloadOptions } from './history.ts'
 import { AvailabilityProbe } from './probe.ts'
 
-const options = JSON.parse(process.argv[2] ?? '{}') as WorkloadOptions
+const options = JSON.parse(process.argv[2] ?? '{}') as ShopperWorkloadOptions
 const controller = new AbortController()
 const writeRecord = (record: RequestRecord | LiveUpdateRecord) => {
   process.stdout.write(`${JSON.stringify(record)}\n`)

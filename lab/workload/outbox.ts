@@ -1,10 +1,10 @@
-import type { RequestRecord, WriteAction } from './history.ts'
-import type { ItemRow, ListPage, WriteRequest } from './list-page.ts'
+import type { RequestRecord, WorkloadWriteKind } from './history.ts'
+import type { PreparedWorkloadWrite, ScrapedItemRow, ScrapedListPage } from './list-page.ts'
 
 /** A write that can be sent and resent, with the fields to record in the history for each attempt. */
-export interface PendingWrite {
-  what: WriteAction
-  request: WriteRequest
+export interface PendingWorkloadWrite {
+  what: WorkloadWriteKind
+  request: PreparedWorkloadWrite
   recordFields: Partial<RequestRecord>
   /** For a clear, the names of the ticked items by id. */
   ticked?: ReadonlyMap<string, string>
@@ -12,15 +12,15 @@ export interface PendingWrite {
 
 /** Simulates an offline phone: it applies writes to the open page and queues them until they can be sent. */
 export class SimulatedOutbox {
-  readonly page: ListPage
-  readonly #queue: PendingWrite[] = []
+  readonly page: ScrapedListPage
+  readonly #queue: PendingWorkloadWrite[] = []
 
   /** @param page the list page as last loaded, with scripts */
-  constructor(page: ListPage) {
+  constructor(page: ScrapedListPage) {
     this.page = page
   }
 
-  enqueue(write: PendingWrite): void {
+  enqueue(write: PendingWorkloadWrite): void {
     this.#queue.push(write)
     this.page.rows = this.page.rows.flatMap(row =>
       row.name === write.recordFields.item ? applyToRow(row, write) : row
@@ -31,7 +31,7 @@ export class SimulatedOutbox {
    * Sends the queued writes in order, one at a time.
    * @param send must resolve only when the write has a response
    */
-  async flush(send: (write: PendingWrite) => Promise<unknown>): Promise<void> {
+  async flush(send: (write: PendingWorkloadWrite) => Promise<unknown>): Promise<void> {
     for (let first = this.#queue[0]; first; first = this.#queue[0]) {
       await send(first)
       this.#queue.shift()
@@ -40,6 +40,9 @@ export class SimulatedOutbox {
 }
 
 /** Applies a write to a row optimistically, as the page does. Returns no row for a removal. */
-function applyToRow(row: ItemRow, { what, recordFields: { done = row.done, delta = 0 } }: PendingWrite): ItemRow[] {
+function applyToRow(
+  row: ScrapedItemRow,
+  { what, recordFields: { done = row.done, delta = 0 } }: PendingWorkloadWrite
+): ScrapedItemRow[] {
   return what === 'remove' ? [] : [{ ...row, done, thousandths: row.thousandths + delta }]
 }

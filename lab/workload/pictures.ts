@@ -5,9 +5,9 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { crc32, deflateSync } from 'node:zlib'
-import { type HttpResponse, NoResponseError, SimulatedBrowser } from './browser.ts'
-import { getForm } from './forms.ts'
-import { FIRST_LIST_PATH, ListPage } from './list-page.ts'
+import { NoHttpResponseError, SimulatedBrowser, type SimulatedBrowserResponse } from './browser.ts'
+import { getHtmlFormByAction } from './forms.ts'
+import { FIRST_LIST_URL_PATH, ScrapedListPage } from './list-page.ts'
 import type { FileOperationRecord } from './storage.ts'
 
 export interface PictureWorkloadOptions {
@@ -19,10 +19,13 @@ export interface PictureWorkloadOptions {
 }
 
 const PASSWORD = 'uma palavra-passe de laboratório'
-/** The site allows 500 pictures per account and three per item. */
+/**
+ * The number of pictures uploaded before the workload switches to a new account. The site allows 500 per account and
+ * three per item.
+ */
 const PICTURES_PER_ACCOUNT = 400
 const PICTURES_PER_ITEM = 3
-/** Matches the retries of the site's own script. */
+/** The maximum number of attempts per request, matching the retries of the site's own script. */
 const MAX_ATTEMPTS = 6
 const RETRY_DELAY_MS = 500
 
@@ -66,19 +69,19 @@ function writeRecord(operation: Omit<FileOperationRecord, 'ms' | 'storage'>, end
   process.stdout.write(`${JSON.stringify({ ...operation, ms: Math.round(ms), storage: 'pictures' })}\n`)
 }
 
-const getServerName = (response: HttpResponse) => String(response.headers['x-served-by'] ?? 'client')
+const getServerName = (response: SimulatedBrowserResponse) => String(response.headers['x-served-by'] ?? 'client')
 
 /**
  * Sends a request, and retries after a 5xx status or no response.
  * @param isFinal accepts a 5xx response without a retry
  */
 async function sendWithRetry(
-  send: () => Promise<HttpResponse>,
-  isFinal = (_: HttpResponse) => false
-): Promise<HttpResponse> {
+  send: () => Promise<SimulatedBrowserResponse>,
+  isFinal = (_: SimulatedBrowserResponse) => false
+): Promise<SimulatedBrowserResponse> {
   for (let tries = 1; ; tries += 1) {
     const response = await send().catch(error => {
-      if (error instanceof NoResponseError && tries < MAX_ATTEMPTS) return undefined
+      if (error instanceof NoHttpResponseError && tries < MAX_ATTEMPTS) return undefined
       throw error
     })
     if (response && (response.status < 500 || isFinal(response) || tries === MAX_ATTEMPTS)) return response
@@ -109,7 +112,7 @@ let items = 0
 async function signUp(): Promise<SimulatedBrowser> {
   accounts += 1
   const browser = new SimulatedBrowser(site)
-  const form = getForm((await sendWithRetry(() => browser.get('/signup'))).body, '/signup')
+  const form = getHtmlFormByAction((await sendWithRetry(() => browser.get('/signup'))).body, '/signup')
   // Use another domain than the run's customers, whose lists are compared with their history.
   const email = `photos${accounts}.${run}.${instanceId}@example.net`
   const submission = form.buildSubmission({ name: `Photos ${accounts}`, email, password: PASSWORD })
@@ -122,12 +125,12 @@ async function signUp(): Promise<SimulatedBrowser> {
 async function createItem(browser: SimulatedBrowser): Promise<string> {
   items += 1
   const itemName = `photographed ${run} ${items}`
-  const list = new ListPage((await sendWithRetry(() => browser.get(FIRST_LIST_PATH))).body, true)
+  const list = new ScrapedListPage((await sendWithRetry(() => browser.get(FIRST_LIST_URL_PATH))).body, true)
   const request = list.add({ name: itemName, quantity: 1, unit: '', shop: 'Mercado da Ribeira' }, false)
   if (!request) throw new Error('the list page has no add form')
   await sendWithRetry(() => request.send(browser))
   const listed = JSON.parse(
-    (await sendWithRetry(() => browser.get(FIRST_LIST_PATH, { accept: 'application/json' }))).body
+    (await sendWithRetry(() => browser.get(FIRST_LIST_URL_PATH, { accept: 'application/json' }))).body
   )
   const item = (listed.items as { id: number; tipo: string }[]).find(({ tipo }) => tipo === itemName)
   if (!item) throw new Error(`the item ${itemName} is not on its list`)
@@ -142,10 +145,10 @@ const findPictureHashes = (page: string) =>
  */
 async function uploadPicture(browser: SimulatedBrowser, path: string): Promise<string | undefined> {
   const page = await sendWithRetry(() => browser.get(path))
-  const submission = getForm(page.body, path).buildSubmission()
+  const submission = getHtmlFormByAction(page.body, path).buildSubmission()
   const file = { field: 'fotografia', type: 'image/png', bytes: createRandomPng() }
   const at = now()
-  let response: HttpResponse
+  let response: SimulatedBrowserResponse
   try {
     // Do not retry a 503: it is the application's own response when picture storage is unavailable.
     response = await sendWithRetry(

@@ -1,9 +1,11 @@
 import { SimulatedBrowser } from './browser.ts'
-import type { RequestRecord, WorkloadOptions } from './history.ts'
-import { sendAndRecord } from './recorder.ts'
-import { signUpThroughForm } from './sign-up.ts'
+import type { RequestRecord, ShopperWorkloadOptions } from './history.ts'
+import { sendAndRecordRequest } from './recorder.ts'
+import { signUpSimulatedBrowser } from './sign-up.ts'
 
-/** Limits concurrent probes. During an outage, more would only queue up ahead of the customers' requests. */
+/**
+ * The maximum number of concurrent probes. During an outage, more would only queue up ahead of the customers' requests.
+ */
 const MAX_IN_FLIGHT = 50
 const PASSWORD = 'uma palavra-passe de laboratório'
 
@@ -12,11 +14,11 @@ const PASSWORD = 'uma palavra-passe de laboratório'
  * responses.
  */
 export class AvailabilityProbe {
-  readonly #options: WorkloadOptions
+  readonly #options: ShopperWorkloadOptions
   readonly #onRecord: (record: RequestRecord) => void
   readonly #browser: SimulatedBrowser
 
-  constructor(options: WorkloadOptions, onRecord: (record: RequestRecord) => void) {
+  constructor(options: ShopperWorkloadOptions, onRecord: (record: RequestRecord) => void) {
     this.#options = options
     this.#onRecord = onRecord
     this.#browser = new SimulatedBrowser(options.site, false)
@@ -26,7 +28,7 @@ export class AvailabilityProbe {
   async signUp(): Promise<void> {
     const { prefix, run } = this.#options
     const email = `${prefix}probe.${run}@example.org`
-    await signUpThroughForm(this.#browser, { name: `Probe ${run}`, email, password: PASSWORD })
+    await signUpSimulatedBrowser(this.#browser, { name: `Probe ${run}`, email, password: PASSWORD })
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -34,7 +36,7 @@ export class AvailabilityProbe {
     const startedAt = performance.now()
     for (let count = 0; !signal.aborted; count += 1) {
       if (inFlight.size < MAX_IN_FLIGHT) {
-        const pending = sendAndRecord(this.#onRecord, { who: 'probe', what: 'probe' }, () =>
+        const pending = sendAndRecordRequest(this.#onRecord, { who: 'probe', what: 'probe' }, () =>
           this.#browser.get('/carrinho/', { accept: 'application/json' })
         )
         inFlight.add(pending)

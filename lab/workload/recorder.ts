@@ -1,50 +1,58 @@
-import { type HttpResponse, NoResponseError } from './browser.ts'
-import { isWriteAction, type RequestOutcome, type RequestRecord, type WorkloadAction } from './history.ts'
+import { NoHttpResponseError, type SimulatedBrowserResponse } from './browser.ts'
+import {
+  isWorkloadWriteKind,
+  type RequestRecord,
+  type WorkloadRequestKind,
+  type WorkloadRequestOutcome
+} from './history.ts'
 
 /** The only statuses that mean that a write was applied. */
 const SUCCESS_STATUSES = new Set([200, 201, 204, 302, 303])
 
 /** Classifies a response, or the lack of one, as `ok`, `fail` or `unknown`. */
-export function classifyOutcome(isWrite: boolean, result: HttpResponse | NoResponseError): RequestOutcome {
-  if (result instanceof NoResponseError) return isWrite && result.sent ? 'unknown' : 'fail'
+export function classifyRequestOutcome(
+  isWrite: boolean,
+  result: SimulatedBrowserResponse | NoHttpResponseError
+): WorkloadRequestOutcome {
+  if (result instanceof NoHttpResponseError) return isWrite && result.sent ? 'unknown' : 'fail'
   if (SUCCESS_STATUSES.has(result.status)) return 'ok'
   // A balancer or server that returns 5xx may have lost the response to a write that was applied.
   return isWrite && result.status >= 500 ? 'unknown' : 'fail'
 }
 
-export interface RecordedRequest {
+export interface RequestRecordWithResponse {
   record: RequestRecord
-  response: HttpResponse | undefined
+  response: SimulatedBrowserResponse | undefined
 }
 
-const getHeader = (response: HttpResponse, name: string) => {
+const getHeader = (response: SimulatedBrowserResponse, name: string) => {
   const value = response.headers[name]
   return Array.isArray(value) ? value[0] : value
 }
 
 /** Sends a request once and passes its record to `onRecord`, whether or not it got a response. */
-export async function sendAndRecord(
+export async function sendAndRecordRequest(
   onRecord: (record: RequestRecord) => void,
-  fields: { who: string; what: WorkloadAction } & Partial<RequestRecord>,
-  send: () => Promise<HttpResponse>,
-  onResponse?: (response: HttpResponse, record: RequestRecord) => void
-): Promise<RecordedRequest> {
+  fields: { who: string; what: WorkloadRequestKind } & Partial<RequestRecord>,
+  send: () => Promise<SimulatedBrowserResponse>,
+  onResponse?: (response: SimulatedBrowserResponse, record: RequestRecord) => void
+): Promise<RequestRecordWithResponse> {
   const at = performance.timeOrigin + performance.now()
-  let result: HttpResponse | NoResponseError
+  let result: SimulatedBrowserResponse | NoHttpResponseError
   try {
     result = await send()
   } catch (error) {
-    if (!(error instanceof NoResponseError)) throw error
+    if (!(error instanceof NoHttpResponseError)) throw error
     result = error
   }
   const record: RequestRecord = {
     at: roundToTenth(at),
     ms: roundToTenth(performance.timeOrigin + performance.now() - at),
     ...fields,
-    outcome: classifyOutcome(isWriteAction(fields.what), result)
+    outcome: classifyRequestOutcome(isWorkloadWriteKind(fields.what), result)
   }
-  const response = result instanceof NoResponseError ? undefined : result
-  if (result instanceof NoResponseError) record.error = result.code
+  const response = result instanceof NoHttpResponseError ? undefined : result
+  if (result instanceof NoHttpResponseError) record.error = result.code
   else {
     record.status = result.status
     const server = getHeader(result, 'x-served-by')

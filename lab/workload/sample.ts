@@ -1,9 +1,9 @@
 // Creates the lab guide's sample accounts and items through the site's forms, once the site is ready. Idempotent.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SimulatedBrowser } from './browser.ts'
-import { getForm } from './forms.ts'
-import { FIRST_LIST_PATH, ListPage } from './list-page.ts'
-import { signUpThroughForm } from './sign-up.ts'
+import { getHtmlFormByAction } from './forms.ts'
+import { FIRST_LIST_URL_PATH, ScrapedListPage } from './list-page.ts'
+import { signUpSimulatedBrowser } from './sign-up.ts'
 
 const site = process.env.SITE ?? 'http://localhost:8080'
 const password = 'palavra-passe-do-guia'
@@ -29,14 +29,14 @@ async function isReady(): Promise<boolean> {
 
 async function seedAccount(account: (typeof accounts)[number]): Promise<void> {
   const browser = new SimulatedBrowser(site)
-  const fetchList = async () => browser.get(FIRST_LIST_PATH, { accept: 'application/json' })
-  const login = getForm((await browser.get('/login')).body, '/login')
+  const fetchList = async () => browser.get(FIRST_LIST_URL_PATH, { accept: 'application/json' })
+  const login = getHtmlFormByAction((await browser.get('/login')).body, '/login')
   await browser.post(login.buildSubmission({ email: account.email, password }))
   // Only add items to a new account, so that items that its owner deleted do not return on the next start.
   if ((await fetchList()).status !== 200) {
-    await signUpThroughForm(browser, { name: account.name, email: account.email, password })
+    await signUpSimulatedBrowser(browser, { name: account.name, email: account.email, password })
     for (const [name, quantity, shop] of account.items) {
-      const page = new ListPage((await browser.get(FIRST_LIST_PATH)).body, true)
+      const page = new ScrapedListPage((await browser.get(FIRST_LIST_URL_PATH)).body, true)
       await page.add({ name, quantity, unit: '', shop }, false)?.send(browser)
     }
   }

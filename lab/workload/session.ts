@@ -1,32 +1,33 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type FormSubmission, type HttpResponse, SimulatedBrowser } from './browser.ts'
-import { findForm } from './forms.ts'
-import type { RequestRecord, WorkloadOptions } from './history.ts'
-import { sendAndRecord } from './recorder.ts'
+import { SimulatedBrowser, type SimulatedBrowserResponse, type SimulatedFormSubmission } from './browser.ts'
+import { findHtmlFormByAction } from './forms.ts'
+import type { RequestRecord, ShopperWorkloadOptions } from './history.ts'
+import { sendAndRecordRequest } from './recorder.ts'
 
 /** The maximum retry delay. As in the site's own script, the delay starts at 500 ms and doubles. */
 const MAX_RETRY_DELAY_MS = 2_000
 /**
- * After this time a customer stops retrying, and the write stays unknown. Longer than recovery from a full power cut.
+ * The time after which a customer stops retrying, and the write stays unknown. Longer than recovery from a full power
+ * cut.
  */
 const RETRY_TIMEOUT_MS = 120_000
 const PASSWORD = 'uma palavra-passe de laboratório'
 
 /** Returns whether a response demands a login: a redirect to /login for a page, or 401 for JSON. */
-const requiresLogin = ({ status, headers }: HttpResponse) =>
+const requiresLogin = ({ status, headers }: SimulatedBrowserResponse) =>
   status === 401 || ((status === 302 || status === 303) && String(headers.location ?? '').startsWith('/login'))
 
 /**
  * A customer's browser session. It retries each request until it gets a response, and records every attempt in the
  * history.
  */
-export class RecordingSession {
+export class RecordingBrowserSession {
   readonly browser: SimulatedBrowser
   readonly #name: string
-  readonly #options: WorkloadOptions
+  readonly #options: ShopperWorkloadOptions
   readonly #onRecord: (record: RequestRecord) => void
 
-  constructor(name: string, options: WorkloadOptions, onRecord: (record: RequestRecord) => void) {
+  constructor(name: string, options: ShopperWorkloadOptions, onRecord: (record: RequestRecord) => void) {
     this.browser = new SimulatedBrowser(options.site)
     this.#name = name
     this.#options = options
@@ -41,7 +42,7 @@ export class RecordingSession {
   async signUp(): Promise<void> {
     await this.sendWithRetry('signup', {}, async () => {
       const page = await this.browser.get('/signup')
-      const form = findForm(page.body, '/signup')
+      const form = findHtmlFormByAction(page.body, '/signup')
       if (!form) return page
       const name = `${this.#name} ${this.#options.run}`
       return this.browser.post(form.buildSubmission({ name, email: this.#email, password: PASSWORD }))
@@ -60,19 +61,19 @@ export class RecordingSession {
   }
 
   /** Submits a form with retries, and returns the response. */
-  async submit(submission: FormSubmission): Promise<HttpResponse> {
-    let response: HttpResponse | undefined
+  async submit(submission: SimulatedFormSubmission): Promise<SimulatedBrowserResponse> {
+    let response: SimulatedBrowserResponse | undefined
     await this.sendWithRetry('page', {}, async () => {
       response = await this.browser.post(submission)
       return response
     })
-    return response as HttpResponse
+    return response as SimulatedBrowserResponse
   }
 
   async logIn(): Promise<void> {
     await this.sendWithRetry('login', {}, async () => {
       const page = await this.browser.get('/login')
-      const form = findForm(page.body, '/login')
+      const form = findHtmlFormByAction(page.body, '/login')
       // /login redirects a user who is already signed in.
       if (!form) return page
       return this.browser.post(form.buildSubmission({ email: this.#email, password: PASSWORD }))
@@ -101,13 +102,13 @@ export class RecordingSession {
   async sendWithRetry(
     what: RequestRecord['what'],
     fields: Partial<RequestRecord>,
-    send: () => Promise<HttpResponse>,
-    onResponse?: (response: HttpResponse, record: RequestRecord) => void
+    send: () => Promise<SimulatedBrowserResponse>,
+    onResponse?: (response: SimulatedBrowserResponse, record: RequestRecord) => void
   ): Promise<RequestRecord> {
     const deadline = Date.now() + RETRY_TIMEOUT_MS
     for (let attempt = 1, delayMs = 500; ; attempt += 1, delayMs = Math.min(delayMs * 2, MAX_RETRY_DELAY_MS)) {
       let isLoginRequired = false
-      const { record, response } = await sendAndRecord(
+      const { record, response } = await sendAndRecordRequest(
         this.#onRecord,
         { who: this.#name, what, attempt, ...fields },
         send,

@@ -1,4 +1,4 @@
-import type { WriteAction } from './history.ts'
+import type { WorkloadWriteKind } from './history.ts'
 
 /**
  * The size at which customers stop adding to a list: more than a family buys in a week. Only the soak scenario reaches
@@ -7,7 +7,7 @@ import type { WriteAction } from './history.ts'
 export const MAX_WORKLOAD_LIST_ITEMS = 90
 
 /** The state of a list from which a customer's next action is chosen. */
-export interface ShoppingState {
+export interface SimulatedShopperState {
   open: number
   ticked: number
   /** The number of items added so far. `removed` is the number that were, or may have been, removed. */
@@ -24,15 +24,15 @@ export interface ShoppingState {
  * to check, and many of those get ticked.
  * @param random a random number from 0 to 1
  */
-export function chooseNextAction(
-  { open, ticked, added, removed, undoable, isOffline = false }: ShoppingState,
+export function chooseNextShopperAction(
+  { open, ticked, added, removed, undoable, isOffline = false }: SimulatedShopperState,
   random: number
-): WriteAction | 'untick' {
+): WorkloadWriteKind | 'untick' {
   const itemCount = open + ticked
   if (itemCount >= MAX_WORKLOAD_LIST_ITEMS) return 'remove'
   if (itemCount <= 2) return 'add'
   const canRemove = (count: number) => 2 * (removed + count) <= added
-  const weights: [WriteAction | 'untick', number][] = [
+  const weights: [WorkloadWriteKind | 'untick', number][] = [
     ['remove', canRemove(1) ? 0.12 : 0],
     ['clear', !isOffline && ticked > 0 && canRemove(ticked) ? 0.06 : 0],
     ['undo', undoable && (undoable.wouldRemove === 0 || canRemove(undoable.wouldRemove)) ? getUndoWeight(undoable) : 0],

@@ -65,7 +65,7 @@ const createMountedStorage = (folder: string): Storage => ({
 })
 
 const execFileAsync = promisify(execFile)
-/** Makes libnfs behave like a soft mount. A kernel's hard mount would wait forever. */
+/** The timeout that makes libnfs behave like a soft mount. A kernel's hard mount would wait forever. */
 const NFS_TIMEOUT_MS = 2_000
 
 const createLibnfsStorage = (url: string): Storage => {
@@ -145,7 +145,7 @@ async function repeatUntilStopped(action: () => Promise<void>): Promise<void> {
   }
 }
 
-/** File sizes range from a thumbnail to a small picture. */
+/** The size of the smallest file written. Sizes range from a thumbnail to a small picture. */
 const MIN_FILE_BYTES = 2_000
 const MAX_FILE_BYTES = 60_000
 

@@ -1,4 +1,4 @@
-import type { HttpResponse } from './browser.ts'
+import type { SimulatedBrowserResponse } from './browser.ts'
 
 /** The result of a write, as reported by its JSON response or flash message. */
 export interface WriteResult {
@@ -17,7 +17,7 @@ export interface WriteResult {
 }
 
 /** Extracts a write's result from a JSON response, or from the flash cookie that a plain form submission sets. */
-export function parseWriteResult(response: HttpResponse): WriteResult {
+export function parseWriteResultFromResponse(response: SimulatedBrowserResponse): WriteResult {
   const { status, headers, body } = response
   if (status === 404 || status === 409) return { refused: String(status) }
   if (String(headers['content-type'] ?? '').startsWith('application/json')) return parseJsonResult(JSON.parse(body))

@@ -1,5 +1,5 @@
-import type { AuthLimits, LoginThrottle } from './login/throttle.ts'
-import type { TaskQueue } from './passwords/fair-queue.ts'
+import type { LoginAndSignupLimits, LoginThrottle } from './login/throttle.ts'
+import type { QueuedTaskRunner } from './passwords/fair-queue.ts'
 import type { PasswordHasher } from './passwords/hashing.ts'
 import type { AccountStore } from './store.ts'
 
@@ -8,11 +8,11 @@ export interface AccountDeps {
   store: AccountStore
   passwords: PasswordHasher
   throttle: LoginThrottle
-  limits: AuthLimits
+  limits: LoginAndSignupLimits
   /** Whether mail is configured, so that users get notifications. */
   hasMail: boolean
   /** The queue for all work that hashes a password. */
-  hashQueue: TaskQueue
+  hashQueue: QueuedTaskRunner
   /** Runs password attempts with the same key one at a time. A waiting attempt holds no slot in `hashQueue`. */
   queueAttempt: <R>(kind: string, key: string, attempt: () => Promise<R>) => Promise<R>
 }

@@ -1,7 +1,7 @@
 import { and, count, desc, eq, isNull, notLike, type SQL } from 'drizzle-orm'
-import { toLoginKey } from '../shared/normalize-email.ts'
+import { toEmailLookupKey } from '../shared/normalize-email.ts'
 import type { Db } from '../store/db.ts'
-import { accounts, DELETED_ACCOUNT_MARKER } from '../store/tables.ts'
+import { accounts, DELETED_ACCOUNT_PASSWORD_MARKER } from '../store/tables.ts'
 
 export interface AccountWithPassword {
   id: number
@@ -19,7 +19,7 @@ interface NewAccount {
 }
 
 /** An account's name and e-mail address. */
-export interface AccountIdentity {
+export interface AccountNameAndEmail {
   name: string
   email: string
 }
@@ -30,7 +30,8 @@ export interface AccountIdentity {
  */
 export const buildNoPasswordMarker = (openIdLoginId: string): string => `*openid: ${openIdLoginId}`
 
-export const hasPassword = (stored: string | undefined): boolean => !stored?.startsWith(buildNoPasswordMarker(''))
+export const accountHasPassword = (stored: string | undefined): boolean =>
+  !stored?.startsWith(buildNoPasswordMarker(''))
 
 /** The maximum number of accounts without a login key that one lookup scans. */
 const MAX_UNADOPTED_SCAN = 1000
@@ -77,7 +78,7 @@ export const accountQueries = {
       .where(isNull(accounts.emailKey))
       .orderBy(desc(accounts.id))
       .limit(MAX_UNADOPTED_SCAN)
-    return rows.findLast(row => toLoginKey(row.email ?? '') === key)
+    return rows.findLast(row => toEmailLookupKey(row.email ?? '') === key)
   },
 
   async findPassword(db: Db, id: number): Promise<string | undefined> {
@@ -112,7 +113,7 @@ export const accountQueries = {
     return (await db.update(accounts).set({ emailKey }).where(hasNoKey)).affectedRows > 0
   },
 
-  async findIdentity(db: Db, id: number): Promise<AccountIdentity | undefined> {
+  async findIdentity(db: Db, id: number): Promise<AccountNameAndEmail | undefined> {
     const { name, email } = accounts
     const [found] = await db.select({ name, email }).from(accounts).where(eq(accounts.id, id))
     return found
@@ -140,7 +141,7 @@ export const accountQueries = {
     const placeholder = `deleted ${id}`
     await db
       .update(accounts)
-      .set({ name: placeholder, email: placeholder, emailKey: null, password: DELETED_ACCOUNT_MARKER })
+      .set({ name: placeholder, email: placeholder, emailKey: null, password: DELETED_ACCOUNT_PASSWORD_MARKER })
       .where(eq(accounts.id, id))
   },
 
@@ -149,7 +150,7 @@ export const accountQueries = {
     const rows = await db
       .select({ id: accounts.id })
       .from(accounts)
-      .where(eq(accounts.password, DELETED_ACCOUNT_MARKER))
+      .where(eq(accounts.password, DELETED_ACCOUNT_PASSWORD_MARKER))
       .limit(100)
     return rows.map(({ id }) => id)
   },
@@ -159,7 +160,7 @@ export const accountQueries = {
    * @throws if the account still has items
    */
   async removeClosed(db: Db, id: number): Promise<void> {
-    await db.delete(accounts).where(and(eq(accounts.id, id), eq(accounts.password, DELETED_ACCOUNT_MARKER)))
+    await db.delete(accounts).where(and(eq(accounts.id, id), eq(accounts.password, DELETED_ACCOUNT_PASSWORD_MARKER)))
   },
 
   /** Counts all accounts, and those that cannot log in because they have a plaintext password or no login key. */

@@ -1,36 +1,41 @@
 import Type, { type Static } from 'typebox'
-import { type FieldResult, failField } from '../shared/field-error.ts'
+import { createFieldErrorResult, type FieldValidationResult } from '../shared/field-error.ts'
 import {
   combineFieldResults,
   customTextField,
   defineForm,
-  type RawForm,
+  type FormValidationResult,
+  type RawFormValues,
   rawValue,
-  secretField,
-  textField,
-  type ValidationResult
+  secretTextField,
+  textField
 } from '../shared/form-schema.ts'
-import { cleanEmailAddress, isValidLoginKeyLength, MAX_EMAIL_LENGTH, toLoginKey } from '../shared/normalize-email.ts'
+import {
+  cleanEmailAddress,
+  isValidEmailLookupKeyLength,
+  MAX_EMAIL_LENGTH,
+  toEmailLookupKey
+} from '../shared/normalize-email.ts'
 import {
   countCodePoints,
   hasControlCharacters,
+  hasMoreCodePointsThan,
   hasVisibleCharacters,
-  isFarLongerThan,
-  isLongerThan
+  isTextTooLongToClean
 } from '../shared/text.ts'
-import { findPasswordWeakness, type PasswordOwner } from './passwords/policy.ts'
+import { findPasswordWeakness, type OwnerNameAndEmail } from './passwords/policy.ts'
 
 const MIN_PASSWORD_LENGTH = 8
 const MAX_PASSWORD_LENGTH = 256
 
 const email = customTextField({ label: 'label.email', maxLength: MAX_EMAIL_LENGTH })
-const password = secretField({ label: 'label.password' })
+const password = secretTextField({ label: 'label.password' })
 const newPasswordLimits = { minLength: MIN_PASSWORD_LENGTH, maxLength: MAX_PASSWORD_LENGTH }
 
 const signupSchema = Type.Object({
   name: textField({ label: 'label.name' }),
   email,
-  password: secretField({ label: 'label.password', ...newPasswordLimits })
+  password: secretTextField({ label: 'label.password', ...newPasswordLimits })
 })
 export const signupForm = defineForm(signupSchema, {
   hidden: ['next', 'ask', 'sure'],
@@ -44,56 +49,59 @@ export type SignupInput = Static<typeof signupSchema>
 const loginSchema = Type.Object({ email, password })
 export const loginForm = defineForm(loginSchema, {
   hidden: ['next'],
-  validators: { email: checkEmail, password: checkExistingPassword }
+  validators: { email: checkEmail, password: validateCurrentPasswordField }
 })
 export type LoginInput = Static<typeof loginSchema>
 
 /** A form whose only field is the current password. */
-export const passwordConfirmationForm = defineForm(
-  Type.Object({ current: secretField({ field: 'password', label: 'label.confirmPassword' }) }),
-  { validators: { current: checkExistingPassword } }
+export const currentPasswordForm = defineForm(
+  Type.Object({ current: secretTextField({ field: 'password', label: 'label.confirmPassword' }) }),
+  { validators: { current: validateCurrentPasswordField } }
 )
 
 const identitySchema = Type.Object({
   name: textField({ label: 'label.name' }),
   email,
-  current: secretField({ field: 'password', label: 'label.confirmPassword' })
+  current: secretTextField({ field: 'password', label: 'label.confirmPassword' })
 })
 
 /**
  * The form for changing the name and e-mail address. The `was_…` fields hold the values that the page showed, so that
  * only edited fields change.
  */
-export const identityForm = defineForm(identitySchema, {
+export const nameAndEmailForm = defineForm(identitySchema, {
   hidden: ['was_name', 'was_email', 'ask', 'sure'],
-  validators: { email: checkAndCleanEmail, current: checkExistingPassword }
+  validators: { email: checkAndCleanEmail, current: validateCurrentPasswordField }
 })
 
 /**
  * Validates a name and an e-mail address from an external source by the same rules as the form. An invalid name falls
  * back to the local part of the address. Returns undefined without a valid address.
  */
-export function buildIdentity(name: string | undefined, email: string | undefined): PasswordOwner | undefined {
+export function toValidNameAndEmail(
+  name: string | undefined,
+  email: string | undefined
+): OwnerNameAndEmail | undefined {
   for (const candidate of [name, email?.split('@')[0]]) {
-    const checked = identityForm.check({ name: candidate, email, password: '-' })
+    const checked = nameAndEmailForm.check({ name: candidate, email, password: '-' })
     if (checked.ok) return { name: checked.value.name, email: checked.value.email }
   }
   return undefined
 }
 
 /**
- * Replaces unchanged fields during validation, because their values may come from another application and need not be
- * valid here.
+ * A valid name and e-mail address that replace unchanged fields during validation, because the stored values may come
+ * from another application and need not be valid here.
  */
 const PLACEHOLDER_IDENTITY = { name: '-', email: 'a@b' }
 
 /** Validates the name and e-mail form, and returns only the fields that were changed. */
-export function checkIdentityChange(
-  form: RawForm,
-  existing: PasswordOwner
-): ValidationResult<{ current: string; change: Partial<PasswordOwner> }, string> {
+export function validateNameAndEmailChange(
+  form: RawFormValues,
+  existing: OwnerNameAndEmail
+): FormValidationResult<{ current: string; change: Partial<OwnerNameAndEmail> }, string> {
   const isUnchanged = (name: 'name' | 'email') => rawValue(form, name) === (form[`was_${name}`] ?? existing[name])
-  const checked = identityForm.check({
+  const checked = nameAndEmailForm.check({
     ...form,
     ...(isUnchanged('name') && { name: PLACEHOLDER_IDENTITY.name }),
     ...(isUnchanged('email') && { email: PLACEHOLDER_IDENTITY.email })
@@ -110,11 +118,11 @@ export function checkIdentityChange(
  * The new password and its repetition. They are validated separately below, because the rules depend on the account.
  */
 const newPasswordFields = {
-  next: secretField({ field: 'new_password', label: 'label.newPassword', ...newPasswordLimits }),
-  again: secretField({ field: 'new_password_again', label: 'label.repeatPassword' })
+  next: secretTextField({ field: 'new_password', label: 'label.newPassword', ...newPasswordLimits }),
+  again: secretTextField({ field: 'new_password_again', label: 'label.repeatPassword' })
 }
 export const changePasswordForm = defineForm(
-  Type.Object({ current: secretField({ field: 'password', label: 'label.currentPassword' }), ...newPasswordFields })
+  Type.Object({ current: secretTextField({ field: 'password', label: 'label.currentPassword' }), ...newPasswordFields })
 )
 /** The form that sets a password without the current one, for a user who has authenticated in another way. */
 export const newPasswordForm = defineForm(Type.Object(newPasswordFields))
@@ -127,11 +135,11 @@ export interface PasswordChangeInput {
   next: string
 }
 
-export function checkPasswordChange(
-  form: RawForm,
-  owner: PasswordOwner
-): ValidationResult<PasswordChangeInput, 'password' | 'new_password' | 'new_password_again'> {
-  const current = checkExistingPassword(form.password)
+export function validatePasswordChangeForm(
+  form: RawFormValues,
+  owner: OwnerNameAndEmail
+): FormValidationResult<PasswordChangeInput, 'password' | 'new_password' | 'new_password_again'> {
+  const current = validateCurrentPasswordField(form.password)
   const fields = checkRepeatedPassword(form, owner)
   return combineFieldResults({ password: current, ...fields }, () => ({
     current: current.value ?? '',
@@ -139,17 +147,17 @@ export function checkPasswordChange(
   }))
 }
 
-export function checkNewPasswordForm(
-  form: RawForm,
-  owner: PasswordOwner
-): ValidationResult<string, 'new_password' | 'new_password_again'> {
+export function validateNewPasswordForm(
+  form: RawFormValues,
+  owner: OwnerNameAndEmail
+): FormValidationResult<string, 'new_password' | 'new_password_again'> {
   const fields = checkRepeatedPassword(form, owner)
   return combineFieldResults(fields, () => fields.new_password.value ?? '')
 }
 
-function checkRepeatedPassword(form: RawForm, owner: PasswordOwner) {
+function checkRepeatedPassword(form: RawFormValues, owner: OwnerNameAndEmail) {
   const chosen = checkNewPassword(form.new_password, owner)
-  const repeated: FieldResult<string> =
+  const repeated: FieldValidationResult<string> =
     chosen.value !== undefined && !isSameText(form.new_password_again, chosen.value)
       ? { error: { key: 'field.passwordMismatch' } }
       : { value: chosen.value ?? '' }
@@ -157,23 +165,25 @@ function checkRepeatedPassword(form: RawForm, owner: PasswordOwner) {
 }
 
 const isSameText = (raw: unknown, text: string): boolean =>
-  typeof raw === 'string' && !isFarLongerThan(raw, MAX_PASSWORD_LENGTH) && raw.normalize('NFC') === text
+  typeof raw === 'string' && !isTextTooLongToClean(raw, MAX_PASSWORD_LENGTH) && raw.normalize('NFC') === text
 
 /**
  * Validates an e-mail address and returns it as entered. Invisible characters and surrounding spaces come from pasting,
  * and are tolerated.
  */
-function checkEmail(raw: unknown): FieldResult<string> {
-  if (Array.isArray(raw)) return failField('field.repeated')
-  if (typeof raw !== 'string' || !hasVisibleCharacters(raw)) return failField('field.required')
+function checkEmail(raw: unknown): FieldValidationResult<string> {
+  if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
+  if (typeof raw !== 'string' || !hasVisibleCharacters(raw)) return createFieldErrorResult('field.required')
   const email = cleanEmailAddress(raw)
-  if (isLongerThan(email, MAX_EMAIL_LENGTH) || !isValidLoginKeyLength(toLoginKey(raw)))
-    return failField('field.tooLong', { max: MAX_EMAIL_LENGTH })
-  return !hasControlCharacters(email) && /^[^\s@]+@[^\s@]+$/u.test(email) ? { value: raw } : failField('field.email')
+  if (hasMoreCodePointsThan(email, MAX_EMAIL_LENGTH) || !isValidEmailLookupKeyLength(toEmailLookupKey(raw)))
+    return createFieldErrorResult('field.tooLong', { max: MAX_EMAIL_LENGTH })
+  return !hasControlCharacters(email) && /^[^\s@]+@[^\s@]+$/u.test(email)
+    ? { value: raw }
+    : createFieldErrorResult('field.email')
 }
 
 /** Validates an e-mail address and returns it in its stored form. */
-function checkAndCleanEmail(raw: unknown): FieldResult<string> {
+function checkAndCleanEmail(raw: unknown): FieldValidationResult<string> {
   const checked = checkEmail(raw)
   return checked.error ? checked : { value: cleanEmailAddress(checked.value) }
 }
@@ -182,27 +192,31 @@ function checkAndCleanEmail(raw: unknown): FieldResult<string> {
 const ALLOWED_JOINERS = /(?<=[\p{Emoji}\p{M}\u200d]|(?!\p{Script=Latin})\p{L})(?:\u200c|\u200d|\ufe0e|\ufe0f)/gu
 const FORBIDDEN_CHARACTERS = /[\p{Cc}\p{Cf}\p{Cs}\u2028\u2029\p{Default_Ignorable_Code_Point}]/u
 
-function checkNewPassword(raw: unknown, owner: PasswordOwner): FieldResult<string> {
-  if (Array.isArray(raw)) return failField('field.repeated')
-  if (typeof raw !== 'string' || raw === '') return failField('field.required')
-  if (isFarLongerThan(raw, MAX_PASSWORD_LENGTH)) return failField('field.passwordLong', { max: MAX_PASSWORD_LENGTH })
-  if (FORBIDDEN_CHARACTERS.test(raw.replace(ALLOWED_JOINERS, ''))) return failField('field.controlCharacters')
+function checkNewPassword(raw: unknown, owner: OwnerNameAndEmail): FieldValidationResult<string> {
+  if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
+  if (typeof raw !== 'string' || raw === '') return createFieldErrorResult('field.required')
+  if (isTextTooLongToClean(raw, MAX_PASSWORD_LENGTH))
+    return createFieldErrorResult('field.passwordLong', { max: MAX_PASSWORD_LENGTH })
+  if (FORBIDDEN_CHARACTERS.test(raw.replace(ALLOWED_JOINERS, '')))
+    return createFieldErrorResult('field.controlCharacters')
   const password = raw.normalize('NFC')
   if (countCodePoints(password) < MIN_PASSWORD_LENGTH)
-    return failField('field.passwordShort', { min: MIN_PASSWORD_LENGTH })
-  if (isLongerThan(password, MAX_PASSWORD_LENGTH)) return failField('field.passwordLong', { max: MAX_PASSWORD_LENGTH })
+    return createFieldErrorResult('field.passwordShort', { min: MIN_PASSWORD_LENGTH })
+  if (hasMoreCodePointsThan(password, MAX_PASSWORD_LENGTH))
+    return createFieldErrorResult('field.passwordLong', { max: MAX_PASSWORD_LENGTH })
   const weakness = findPasswordWeakness(password, owner)
-  return weakness ? failField(weakness) : { value: password }
+  return weakness ? createFieldErrorResult(weakness) : { value: password }
 }
 
 /** Returns the start of another field, to compare a password with. That field is validated separately. */
 const toBoundedText = (raw: unknown): string => (typeof raw === 'string' ? raw.slice(0, MAX_EMAIL_LENGTH) : '')
 
 /** Validates a password that will be verified rather than set. Rejects only input that is not worth hashing. */
-export function checkExistingPassword(raw: unknown): FieldResult<string> {
-  if (Array.isArray(raw)) return failField('field.repeated')
-  if (typeof raw !== 'string' || raw === '') return failField('field.required')
-  return isFarLongerThan(raw, MAX_PASSWORD_LENGTH) || isLongerThan(raw.normalize('NFC'), MAX_PASSWORD_LENGTH)
-    ? failField('field.passwordLong', { max: MAX_PASSWORD_LENGTH })
+export function validateCurrentPasswordField(raw: unknown): FieldValidationResult<string> {
+  if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
+  if (typeof raw !== 'string' || raw === '') return createFieldErrorResult('field.required')
+  return isTextTooLongToClean(raw, MAX_PASSWORD_LENGTH) ||
+    hasMoreCodePointsThan(raw.normalize('NFC'), MAX_PASSWORD_LENGTH)
+    ? createFieldErrorResult('field.passwordLong', { max: MAX_PASSWORD_LENGTH })
     : { value: raw }
 }

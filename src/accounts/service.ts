@@ -1,15 +1,15 @@
 import { type Config, PASSWORD_HASH_CONCURRENCY } from '../config/config.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { AccountDeps } from './deps.ts'
-import { findAccount } from './find-account.ts'
-import { loginOperations } from './login/service.ts'
-import type { AuthLimits, LoginThrottle } from './login/throttle.ts'
-import { openIdOperations } from './openid/service.ts'
+import { findAccountByEmail } from './find-account.ts'
+import { createLoginOperations } from './login/service.ts'
+import type { LoginAndSignupLimits, LoginThrottle } from './login/throttle.ts'
+import { createOpenIdOperations } from './openid/service.ts'
 import { createFairQueue, createPerKeyQueue } from './passwords/fair-queue.ts'
 import type { PasswordHasher } from './passwords/hashing.ts'
-import { resetOperations } from './passwords/reset.ts'
-import { settingsOperations } from './settings.ts'
-import { signupOperations } from './signup.ts'
+import { createPasswordResetOperations } from './passwords/reset.ts'
+import { createAccountSettingsOperations } from './settings.ts'
+import { createSignupOperations } from './signup.ts'
 import type { AccountStore } from './store.ts'
 
 export type AccountService = ReturnType<typeof createAccountService>
@@ -19,7 +19,7 @@ export function createAccountService(
   store: AccountStore,
   passwords: PasswordHasher,
   throttle: LoginThrottle,
-  config: AuthLimits & Partial<Pick<Config, 'mail'>>
+  config: LoginAndSignupLimits & Partial<Pick<Config, 'mail'>>
 ) {
   // The queue has one more slot than there are concurrent hashes, so one task can query the database while another is
   // hashing.
@@ -35,13 +35,13 @@ export function createAccountService(
     queueAttempt: (kind, key, attempt) => perKeyQueue(key, () => hashQueue(kind, attempt))
   }
   return {
-    ...loginOperations(deps),
-    ...signupOperations(deps),
-    ...settingsOperations(deps),
-    ...resetOperations(deps),
-    ...openIdOperations(deps),
+    ...createLoginOperations(deps),
+    ...createSignupOperations(deps),
+    ...createAccountSettingsOperations(deps),
+    ...createPasswordResetOperations(deps),
+    ...createOpenIdOperations(deps),
 
     /** Finds an account by e-mail address, without authenticating anyone. */
-    findByEmail: (db: DbSession, email: string) => findAccount(store, db, email)
+    findByEmail: (db: DbSession, email: string) => findAccountByEmail(store, db, email)
   }
 }

@@ -1,26 +1,26 @@
-import { toLoginKey } from '../shared/normalize-email.ts'
+import { toEmailLookupKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { revokeAccountAccess } from './data/purge.ts'
 import type { AccountDeps } from './deps.ts'
-import { findAccount } from './find-account.ts'
+import { findAccountByEmail } from './find-account.ts'
 import { type ClientInfo, getPasswordFingerprint } from './login/device-token.ts'
 import {
   getAccountThrottleSubjects,
   type ThrottledResult,
-  throttleSubjects,
+  throttleSubjectBuilders,
   toThrottledResult
 } from './login/throttle.ts'
-import { buildNotifications, type MailNotification } from './notifications.ts'
-import { replacePassword } from './passwords/change-password.ts'
-import { type AccountIdentity, hasPassword } from './queries.ts'
+import { buildNotificationMails, type NotificationMailRow } from './notifications.ts'
+import { setPasswordAndEndSessions } from './passwords/change-password.ts'
+import { type AccountNameAndEmail, accountHasPassword } from './queries.ts'
 import type { PasswordChangeInput } from './schema.ts'
-import { claimEmailThrottled } from './signup.ts'
+import { claimEmailWithSignupThrottle } from './signup.ts'
 
 /**
  * Creates the part of the account service with which signed-in users change their own account. Each change requires
  * re-authentication.
  */
-export function settingsOperations(deps: AccountDeps) {
+export function createAccountSettingsOperations(deps: AccountDeps) {
   const { store, passwords, throttle, queueAttempt } = deps
   const { accounts, sessions } = store
 
@@ -33,8 +33,8 @@ export function settingsOperations(deps: AccountDeps) {
   ) => {
     const hash = await passwords.hash(newPassword)
     const { email = '' } = (await accounts.findIdentity(db, accountId)) ?? {}
-    const notifications = buildNotifications(deps, { accountId, language }, [{ kind: 'password', address: email }])
-    const ended = await replacePassword(store, db, { accountId, hash, notifications, keepSessionHash })
+    const notifications = buildNotificationMails(deps, { accountId, language }, [{ kind: 'password', address: email }])
+    const ended = await setPasswordAndEndSessions(store, db, { accountId, hash, notifications, keepSessionHash })
     return { passwordFingerprint: getPasswordFingerprint(hash), ended }
   }
 
@@ -46,7 +46,7 @@ export function settingsOperations(deps: AccountDeps) {
     action: () => Promise<R>
   ): Promise<R | 'wrong' | ThrottledResult> =>
     queueAttempt('session', `session ${accountId}`, async () => {
-      const outcome = await throttle.attempt(db, [throttleSubjects.session(accountId)], async () =>
+      const outcome = await throttle.attempt(db, [throttleSubjectBuilders.session(accountId)], async () =>
         passwords.verify(await accounts.findPassword(db, accountId), currentPassword)
       )
       if (typeof outcome === 'object') return toThrottledResult(outcome.waitMs)
@@ -60,8 +60,8 @@ export function settingsOperations(deps: AccountDeps) {
   const setIdentity = (
     db: DbSession,
     id: number,
-    { name, email }: Partial<AccountIdentity>,
-    notifications?: MailNotification[]
+    { name, email }: Partial<AccountNameAndEmail>,
+    notifications?: NotificationMailRow[]
   ) =>
     db.withRetry(async (): Promise<true | undefined> => {
       try {
@@ -69,7 +69,7 @@ export function settingsOperations(deps: AccountDeps) {
           if (name !== undefined) await accounts.setName(tx, id, name)
           if (email === undefined) return
           if (!notifications) return accounts.setEmailSpelling(tx, id, email)
-          await accounts.changeEmail(tx, id, email, toLoginKey(email))
+          await accounts.changeEmail(tx, id, email, toEmailLookupKey(email))
           // Outstanding reset links went to the old mailbox.
           await store.resets.invalidateAll(tx, id, Date.now())
           for (const notification of notifications) await store.mails.add(tx, notification)
@@ -113,14 +113,14 @@ export function settingsOperations(deps: AccountDeps) {
       keepSessionHash: string,
       client: ClientInfo
     ): Promise<{ passwordFingerprint: string; ended: number } | undefined> {
-      return hasPassword(await accounts.findPassword(db, accountId))
+      return accountHasPassword(await accounts.findPassword(db, accountId))
         ? undefined
         : setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
     },
 
     /** Checks whether the account has a password. An account created through OpenID Connect starts without one. */
     hasPassword: async (db: DbSession, accountId: number): Promise<boolean> =>
-      hasPassword(await accounts.findPassword(db, accountId)),
+      accountHasPassword(await accounts.findPassword(db, accountId)),
 
     /** Checks the password, then ends the account's other sessions. */
     endOtherSessions: (
@@ -141,21 +141,21 @@ export function settingsOperations(deps: AccountDeps) {
       db: DbSession,
       accountId: number,
       currentPassword: string,
-      { name, email }: Partial<AccountIdentity>,
+      { name, email }: Partial<AccountNameAndEmail>,
       { network, language }: ClientInfo
     ): Promise<
       { isEmailChanged: boolean } | 'wrong' | 'taken' | ThrottledResult | { tooManyEmails: ThrottledResult }
     > =>
       withPasswordConfirmation(db, accountId, currentPassword, async () => {
         const before = await accounts.findIdentity(db, accountId)
-        const isEmailChanged = email !== undefined && toLoginKey(email) !== toLoginKey(before?.email ?? '')
+        const isEmailChanged = email !== undefined && toEmailLookupKey(email) !== toEmailLookupKey(before?.email ?? '')
         if (!isEmailChanged) return (await setIdentity(db, accountId, { name, email })) ? { isEmailChanged } : 'taken'
-        const notifications = buildNotifications(deps, { accountId, language }, [
+        const notifications = buildNotificationMails(deps, { accountId, language }, [
           { kind: 'email', address: email },
           { kind: 'formerEmail', address: before?.email ?? '' }
         ])
-        const result = await claimEmailThrottled(deps, db, network, async () => {
-          const owner = await findAccount(store, db, email)
+        const result = await claimEmailWithSignupThrottle(deps, db, network, async () => {
+          const owner = await findAccountByEmail(store, db, email)
           if (owner !== undefined && owner.id !== accountId) return undefined
           return setIdentity(db, accountId, { name, email }, notifications)
         })

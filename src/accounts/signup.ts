@@ -1,9 +1,9 @@
-import { toLoginKey } from '../shared/normalize-email.ts'
+import { toEmailLookupKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { deleteAccountRows } from './data/purge.ts'
 import type { AccountDeps } from './deps.ts'
 import { type Account, type Authenticated, type ClientInfo, getPasswordFingerprint } from './login/device-token.ts'
-import { type ThrottledResult, throttleSubjects, toThrottledResult } from './login/throttle.ts'
+import { type ThrottledResult, throttleSubjectBuilders, toThrottledResult } from './login/throttle.ts'
 import type { SignupInput } from './schema.ts'
 import type { AccountStore } from './store.ts'
 
@@ -11,14 +11,14 @@ import type { AccountStore } from './store.ts'
  * Runs `claim` under the network's sign-up throttle. `claim` returns undefined if the e-mail address is taken. That
  * outcome is throttled much sooner, because it reveals who has an account.
  */
-export async function claimEmailThrottled<R>(
+export async function claimEmailWithSignupThrottle<R>(
   { throttle, limits }: AccountDeps,
   db: DbSession,
   network: string,
   claim: () => Promise<R | undefined>
 ): Promise<R | 'taken' | ThrottledResult> {
-  const signupSubject = throttleSubjects.signup(network, limits)
-  const takenSubject = throttleSubjects.takenEmail(network, limits)
+  const signupSubject = throttleSubjectBuilders.signup(network, limits)
+  const takenSubject = throttleSubjectBuilders.takenEmail(network, limits)
   const waitMs = await throttle.getWaitMs(db, [signupSubject, takenSubject])
   if (waitMs > 0) return toThrottledResult(waitMs)
   await throttle.record(db, [signupSubject])
@@ -38,7 +38,7 @@ export async function addAccount(
   { name, email, password }: SignupInput
 ): Promise<Account | undefined> {
   const { accounts } = store
-  const key = toLoginKey(email)
+  const key = toEmailLookupKey(email)
   if (await accounts.findUnadopted(db, key)) return undefined
   const added = await db.withRetry(async maybeDone => {
     try {
@@ -58,7 +58,7 @@ export async function addAccount(
 }
 
 /** Creates the sign-up part of the account service. */
-export function signupOperations(deps: AccountDeps) {
+export function createSignupOperations(deps: AccountDeps) {
   const { store, passwords, hashQueue } = deps
 
   const create = async (db: DbSession, { name, email, password }: SignupInput): Promise<Authenticated | undefined> => {
@@ -75,7 +75,7 @@ export function signupOperations(deps: AccountDeps) {
       input: SignupInput,
       { network }: ClientInfo
     ): Promise<Authenticated | 'taken' | ThrottledResult> =>
-      hashQueue('signup', () => claimEmailThrottled(deps, db, network, () => create(db, input))),
+      hashQueue('signup', () => claimEmailWithSignupThrottle(deps, db, network, () => create(db, input))),
 
     /** Creates an account without throttling, for the operator. Returns undefined if the e-mail address is taken. */
     create

@@ -3,27 +3,27 @@ import type { Db, DbSession } from '../store/db-session.ts'
 import type { mails } from '../store/tables.ts'
 import { accountDataQueries } from './data/queries.ts'
 import { loginFailureQueries } from './login/queries.ts'
-import { openIdLoginQueries } from './openid/queries.ts'
-import { resetQueries } from './passwords/reset-queries.ts'
+import { openIdAccountLinkQueries } from './openid/queries.ts'
+import { passwordResetQueries } from './passwords/reset-queries.ts'
 import { accountQueries } from './queries.ts'
-import { createSessionQueries } from './sessions/queries.ts'
-import { probeDatabaseWrite } from './sessions/write-probe.ts'
-import { tokenQueries } from './tokens/queries.ts'
+import { createLoginSessionQueries } from './sessions/queries.ts'
+import { probeDatabaseDiskSpace } from './sessions/write-probe.ts'
+import { apiTokenQueries } from './tokens/queries.ts'
 
 /** Collects the queries on accounts and their credentials. */
 export function createAccountQueries() {
-  const sessions = createSessionQueries()
+  const sessions = createLoginSessionQueries()
   return {
     accounts: accountQueries,
     accountData: accountDataQueries,
     sessions,
     loginFailures: loginFailureQueries,
-    tokens: tokenQueries,
-    openIdLogins: openIdLoginQueries,
-    resets: resetQueries,
+    tokens: apiTokenQueries,
+    openIdLogins: openIdAccountLinkQueries,
+    resets: passwordResetQueries,
 
     /** Checks whether the database accepts writes, by making one. */
-    probeWrite: (db: DbSession): Promise<void> => probeDatabaseWrite(sessions, db)
+    probeWrite: (db: DbSession): Promise<void> => probeDatabaseDiskSpace(sessions, db)
   }
 }
 

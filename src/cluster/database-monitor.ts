@@ -1,14 +1,14 @@
 import type { Database } from '../store/database.ts'
 import type { DbSession } from '../store/db-session.ts'
-import { getErrorLabel, getRootCause } from '../store/errors.ts'
+import { getErrorCodeOrName, getRootCause } from '../store/errors.ts'
 import { NoConnection } from '../store/pool/errors.ts'
 import type { PeerRegistry } from './peers.ts'
 import type { ServerState } from './server-state.ts'
 
 const POLL_INTERVAL_MS = 1000
 /**
- * After a failed poll, retries start quickly, because a database starts in under a second, and then back off: the
- * servers that wait for an overloaded database must not keep it from coming up.
+ * The delay before the first retry of a failed poll. It is short, because a database starts in under a second. Later
+ * retries back off: the servers that wait for an overloaded database must not keep it from coming up.
  */
 const INITIAL_RETRY_MS = 100
 const BACKOFF_FACTOR = 1.5
@@ -16,9 +16,12 @@ const POLL_TIMEOUT_MS = 1000
 const WRITE_PROBE_TIMEOUT_MS = 3000
 
 const SILENCE_CHECK_INTERVAL_MS = 100
-/** The pool's watchdog gets a response from each node four times a second. */
+/**
+ * How long without a response before the database counts as silent. The pool's watchdog normally gets a response from
+ * each node four times a second.
+ */
 const SILENCE_THRESHOLD_MS = 350
-/** The peers are checked after this much silence, by which time the database has been polled once more. */
+/** How long the database must be silent before the peers are checked. By then it has been polled once more. */
 const PEER_CHECK_DELAY_MS = 500
 const PEER_CHECK_INTERVAL_MS = 500
 
@@ -75,7 +78,7 @@ export function startDatabaseMonitor(
       }
     } catch (error) {
       const root = getRootCause(error)
-      const failure = getErrorLabel(root)
+      const failure = getErrorCodeOrName(root)
       serverState.recordDatabaseFailure(failure)
       if (reachable !== false) reported.clear()
       // Each kind of failure is logged once: the first may be a timeout, and only a later one names the cause.

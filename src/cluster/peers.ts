@@ -1,12 +1,12 @@
 import { get } from 'node:http'
 import { json } from 'node:stream/consumers'
-import { getHeartbeatIntervalMs, PEER_EXPIRY_MS } from '../config/heartbeat-intervals.ts'
+import { getServerHeartbeatIntervalMs, PEER_SERVER_EXPIRY_MS } from '../config/heartbeat-intervals.ts'
 import type { Database } from '../store/database.ts'
-import type { ServerRow, serverQueries } from './queries.ts'
+import type { WebServerRow, webServerQueries } from './queries.ts'
 import type { ServerState } from './server-state.ts'
 
 const SCHEMA_WAIT_INTERVAL_MS = 500
-/** After a failed heartbeat the next comes this many times sooner, so that peers soon learn of a recovery. */
+/** The factor by which the interval is shortened after a failed heartbeat, so that peers soon learn of a recovery. */
 const RETRY_SPEEDUP = 6
 const HEARTBEAT_TIMEOUT_MS = 2000
 const DEREGISTER_TIMEOUT_MS = 500
@@ -31,13 +31,13 @@ export interface PeerRegistry {
  * Writes this server's heartbeat to the `servers` table at intervals, and reads the other servers' rows to discover its
  * peers.
  */
-export function startPeerRegistry(
-  store: Database & { servers: typeof serverQueries },
+export function startPeerDiscovery(
+  store: Database & { servers: typeof webServerQueries },
   serverState: ServerState,
   onError: (error: unknown) => void
 ): PeerRegistry {
   /** Restarts leave several rows for one address; the peer's response shows which is current. */
-  let peersByAddress = new Map<string, ServerRow[]>()
+  let peersByAddress = new Map<string, WebServerRow[]>()
   let stopped = false
   let timer: NodeJS.Timeout | undefined
   let pendingHeartbeat: Promise<void> = Promise.resolve()
@@ -61,14 +61,14 @@ export function startPeerRegistry(
         error => ({ error })
       )
     // The peers are read even if the heartbeat failed: a server that cannot write has to know which peer can.
-    const recentServers = await store.servers.findSeenSince(db, now - PEER_EXPIRY_MS)
+    const recentServers = await store.servers.findSeenSince(db, now - PEER_SERVER_EXPIRY_MS)
     peersByAddress = groupByAddress(
       recentServers.filter(other => other.id !== id && other.address !== '' && other.address !== address)
     )
     serverState.peerCount = peersByAddress.size
     if (failure) throw failure.error
   }
-  const intervalMs = getHeartbeatIntervalMs(store.dialect.engine)
+  const intervalMs = getServerHeartbeatIntervalMs(store.dialect.engine)
   const schedule = (delayMs: number) => {
     timer = setTimeout(() => {
       // A failure keeps the known peers, because they are needed most while the database is unavailable.
@@ -103,8 +103,8 @@ export function startPeerRegistry(
   }
 }
 
-function groupByAddress(servers: ServerRow[]): Map<string, ServerRow[]> {
-  const grouped = new Map<string, ServerRow[]>()
+function groupByAddress(servers: WebServerRow[]): Map<string, WebServerRow[]> {
+  const grouped = new Map<string, WebServerRow[]>()
   for (const server of servers) grouped.set(server.address, [...(grouped.get(server.address) ?? []), server])
   return grouped
 }
@@ -116,7 +116,7 @@ interface PeerDatabaseHealth {
 }
 
 const findFirstPeer = (
-  peersByAddress: ReadonlyMap<string, readonly ServerRow[]>,
+  peersByAddress: ReadonlyMap<string, readonly WebServerRow[]>,
   matches: (health: PeerDatabaseHealth) => boolean
 ): Promise<string | undefined> =>
   Promise.any(Array.from(peersByAddress, ([address, servers]) => queryPeer(address, servers, matches))).catch(
@@ -129,7 +129,7 @@ const findFirstPeer = (
  */
 function queryPeer(
   address: string,
-  servers: readonly ServerRow[],
+  servers: readonly WebServerRow[],
   matches: (health: PeerDatabaseHealth) => boolean
 ): Promise<string> {
   return new Promise((resolve, reject) => {

@@ -3,22 +3,22 @@ import type { Db } from '../store/db.ts'
 import { servers } from '../store/tables.ts'
 
 /** A web server's row in the `servers` table. Times are milliseconds since 1970. */
-export type ServerRow = typeof servers.$inferSelect
+export type WebServerRow = typeof servers.$inferSelect
 
 /** Queries on the `servers` table, which lists the web servers that use this database. */
-export const serverQueries = {
+export const webServerQueries = {
   /**
    * Updates or inserts a server's row.
    * @throws an error of class `duplicate` if an earlier attempt inserted it
    */
-  async heartbeat(db: Db, row: ServerRow): Promise<void> {
+  async heartbeat(db: Db, row: WebServerRow): Promise<void> {
     const { id, address, seenAt } = row
     const { affectedRows } = await db.update(servers).set({ address, seenAt }).where(eq(servers.id, id))
     if (affectedRows === 0) await db.insert(servers).values(row)
   },
 
   /** Returns at most 100 servers with a heartbeat since the given time, the latest first. */
-  findSeenSince: async (db: Db, since: number): Promise<ServerRow[]> =>
+  findSeenSince: async (db: Db, since: number): Promise<WebServerRow[]> =>
     db
       .select()
       .from(servers)

@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto'
 import { RELEASE_VERSION } from '../shared/release.ts'
-import type { SchemaStatus } from '../store/migrations/compatibility.ts'
+import type { SchemaCompatibility } from '../store/migrations/compatibility.ts'
 
-/** Storage is reported as full for at least this long, because a full disk still accepts a small write now and then. */
+/**
+ * The minimum time for which storage is reported as full, because a full disk still accepts a small write now and then.
+ */
 const MIN_STORAGE_FULL_MS = 3000
 
 /** The shortened timeout of a request, once a database outage has lasted longer than the normal one. */
@@ -36,7 +38,7 @@ export class ServerState {
   peerCount = 0
   readonly #readyGraceMs: number
   #phase: 'starting' | 'serving' | 'draining' = 'starting'
-  #schema: SchemaStatus | undefined
+  #schema: SchemaCompatibility | undefined
   #respondedAt: number | undefined
   #failure = 'not asked yet'
   #storageFull: { cause: string; lastAt: number } | undefined
@@ -75,7 +77,7 @@ export class ServerState {
     this.#phase = 'draining'
   }
 
-  recordDatabaseResponse(schema: SchemaStatus): void {
+  recordDatabaseResponse(schema: SchemaCompatibility): void {
     this.#wasDown = false
     this.#respondedAt = performance.now()
     this.#schema = schema

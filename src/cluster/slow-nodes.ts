@@ -1,6 +1,6 @@
 import type { Database } from '../store/database.ts'
 
-/** Refreshes are rate-limited, because each opens connections to all database nodes. */
+/** The minimum time between two refreshes of the slow nodes, because each opens connections to all database nodes. */
 const REFRESH_INTERVAL_MS = 5000
 const MAX_AGE_MS = 15_000
 
@@ -8,7 +8,7 @@ const MAX_AGE_MS = 15_000
  * Returns a function that lists the database nodes that recently slowed down all writes. The result is cached, and a
  * call refreshes it in the background.
  */
-export function createSlowNodeFinder({ dialect }: Database): () => string[] {
+export function createSlowDbNodeFinder({ dialect }: Database): () => string[] {
   let slowNodes: string[] = []
   let refreshedAt = Number.NEGATIVE_INFINITY
   let isRefreshing = false

@@ -9,26 +9,31 @@ import {
   parseTokenLifetimeDays,
   TOKEN_SCOPES
 } from '../accounts/tokens/schema.ts'
-import { createTokenService, MAX_TOKENS_PER_ACCOUNT, revokeAllTokens } from '../accounts/tokens/service.ts'
+import { createTokenService, MAX_TOKENS_PER_ACCOUNT, revokeAccountApiTokens } from '../accounts/tokens/service.ts'
 import { readAdminCommandConfig } from '../config/config.ts'
-import { getHeartbeatTimeoutMs } from '../config/heartbeat-intervals.ts'
+import { getServerHeartbeatTimeoutMs } from '../config/heartbeat-intervals.ts'
 import { getTranslatorForLanguage } from '../i18n/index.ts'
-import { findLivePictureFolders } from '../lists/pictures/folder-watch.ts'
+import { findLiveServerPictureFolders } from '../lists/pictures/folder-watch.ts'
 import { openStore, type Store } from '../open-store.ts'
 import { AppError, CliError, ConfigError } from '../shared/errors.ts'
 import type { FieldErrors } from '../shared/form-schema.ts'
 import { RELEASE_VERSION } from '../shared/release.ts'
-import { hasControlCharacters, hasVisibleCharacters, isLongerThan, MAX_TEXT_LENGTH } from '../shared/text.ts'
+import {
+  hasControlCharacters,
+  hasMoreCodePointsThan,
+  hasVisibleCharacters,
+  MAX_TEXT_FIELD_LENGTH
+} from '../shared/text.ts'
 import { advanceCountersAfterRestore } from '../store/after-restore.ts'
-import { findDriverCode, getRootCause, isMissingSchemaObject } from '../store/errors.ts'
+import { findDbDriverErrorCode, getRootCause, isMissingTableOrColumnError } from '../store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../store/events.ts'
 import { inspectSchema, migrate, migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
-import { countStuckLists } from '../store/migrations/stuck-lists.ts'
+import { countListsWithStuckVersion } from '../store/migrations/stuck-lists.ts'
 
 const print = (line: string) => process.stdout.write(`${line}\n`)
 const warn = (line: string) => process.stderr.write(`${line}\n`)
 
-export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean }) =>
+export const handleMigrateCommand = ({ afterRestore = false }: { afterRestore?: boolean }) =>
   withStore(async store => {
     const report = await migrate(store.dialect, warn)
     const { repaired, applied, repairedLists, deferred, newer, version, adopted, rekeyed, idsWithoutKey } = report
@@ -45,7 +50,7 @@ export const migrateSchema = ({ afterRestore = false }: { afterRestore?: boolean
     }
     for (const { name, serves, servers } of deferred) {
       print(
-        `held back ${name}, which serves releases from ${serves} on: ${servers.join(', ')} still serving; run carrinho migrate again when there is none (one that died counts for ${getHeartbeatTimeoutMs(store.dialect.engine) / 1000} s)`
+        `held back ${name}, which serves releases from ${serves} on: ${servers.join(', ')} still serving; run carrinho migrate again when there is none (one that died counts for ${getServerHeartbeatTimeoutMs(store.dialect.engine) / 1000} s)`
       )
     }
     if (newer.length > 0) {
@@ -67,7 +72,7 @@ const DUMP_COMMANDS = { mysql: 'mariadb-dump --single-transaction', postgres: 'p
  * Copies the embedded database to a new file. Does not migrate first: a backup made before an upgrade has to keep the
  * old schema.
  */
-export async function backUpDatabase(target: string): Promise<void> {
+export async function handleBackupCommand(target: string): Promise<void> {
   const { database } = readAdminCommandConfig()
   if (database.engine !== 'sqlite') {
     throw new CliError(
@@ -81,7 +86,7 @@ export async function backUpDatabase(target: string): Promise<void> {
   print(`wrote ${path}: ${bytes} bytes, ${accounts} account(s), ${items} item(s)`)
 }
 
-export const createUserAccount = (email: string, name: string, password: string) =>
+export const handleCreateUserCommand = (email: string, name: string, password: string) =>
   withCompatibleSchema(async store => {
     const value = validateAccountFields({ name, email, password })
     const created = await buildAccountService(store).create(store.createSession(), value)
@@ -89,7 +94,7 @@ export const createUserAccount = (email: string, name: string, password: string)
     print(`created account ${created.account.id}`)
   })
 
-export const setUserPassword = (email: string, password: string) =>
+export const handleSetPasswordCommand = (email: string, password: string) =>
   withCompatibleSchema(async store => {
     const value = validateAccountFields({ name: 'unchanged', email, password })
     const result = await buildAccountService(store).setPassword(store.createSession(), email, value.password)
@@ -102,7 +107,7 @@ export const setUserPassword = (email: string, password: string) =>
   })
 
 /** Creates a password reset link. Prints nothing else on standard output, so that scripts can capture it. */
-export const printResetLink = (email: string) =>
+export const printPasswordResetLink = (email: string) =>
   withCompatibleSchema(async store => {
     const token = await buildAccountService(store).createResetToken(store.createSession(), email)
     if (token === undefined) throw new CliError(`there is no account with the e-mail ${email}`)
@@ -112,7 +117,10 @@ export const printResetLink = (email: string) =>
   })
 
 /** Creates an API token for an account. Prints nothing but the token, so that scripts can capture it. */
-export const createApiToken = (email: string, { scope, name, days }: { scope: string; name: string; days: string }) =>
+export const handleCreateTokenCommand = (
+  email: string,
+  { scope, name, days }: { scope: string; name: string; days: string }
+) =>
   withCompatibleSchema(async store => {
     const validDays = parseTokenLifetimeDays(days)
     const problems = [
@@ -120,9 +128,11 @@ export const createApiToken = (email: string, { scope, name, days }: { scope: st
       ...(validDays === undefined
         ? [`--days: expects a whole number from 0 (never expires) to ${MAX_TOKEN_LIFETIME_DAYS}`]
         : []),
-      ...(hasVisibleCharacters(name) && !hasControlCharacters(name) && !isLongerThan(name, MAX_TEXT_LENGTH)
+      ...(hasVisibleCharacters(name) &&
+      !hasControlCharacters(name) &&
+      !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH)
         ? []
-        : [`--name: expects 1 to ${MAX_TEXT_LENGTH} characters`])
+        : [`--name: expects 1 to ${MAX_TEXT_FIELD_LENGTH} characters`])
     ]
     if (problems.length > 0 || !isTokenScope(scope) || validDays === undefined)
       throw new CliError(problems.join('\n'), 2)
@@ -137,14 +147,14 @@ export const createApiToken = (email: string, { scope, name, days }: { scope: st
     print(created.token)
   })
 
-export const revokeApiTokens = (email: string): Promise<void> =>
+export const handleRevokeTokensCommand = (email: string): Promise<void> =>
   withCompatibleSchema(async store => {
     const { id } = await getAccount(store, email)
     const db = store.createSession()
-    print(`revoked ${await db.withRetry(() => revokeAllTokens(store, db, id))} token(s)`)
+    print(`revoked ${await db.withRetry(() => revokeAccountApiTokens(store, db, id))} token(s)`)
   })
 
-export const showStatus = () =>
+export const printDeploymentStatus = () =>
   withStore(async store => {
     await migrateIfEmptySqlite(store.dialect)
     const info = await store.dialect.fetchNodeInfo(3000)
@@ -169,7 +179,7 @@ export const showStatus = () =>
     if (problem !== undefined) throw new CliError(problem)
     for (const name of pendingContracts)
       print(`pending migration; run carrinho migrate when all servers are upgraded: ${name}`)
-    const stuckListCount = await store.dialect.migrator.withConnection(countStuckLists)
+    const stuckListCount = await store.dialect.migrator.withConnection(countListsWithStuckVersion)
     if (stuckListCount > 0) print(`lists with a broken version counter: ${stuckListCount} (carrinho migrate)`)
     const { accounts, plaintext, withoutKey } = await store.accounts.count(store.createSession())
     print(`accounts: ${accounts}`)
@@ -186,9 +196,9 @@ export const showStatus = () =>
 /** Returns the servers with a recent heartbeat, sorted by name; none if the `servers` table does not exist yet. */
 const findServers = async (store: Store, now: number) => {
   const servers = await store.servers
-    .findSeenSince(store.createSession(), now - getHeartbeatTimeoutMs(store.dialect.engine))
+    .findSeenSince(store.createSession(), now - getServerHeartbeatTimeoutMs(store.dialect.engine))
     .catch(error => {
-      if (isMissingSchemaObject('table', error)) return []
+      if (isMissingTableOrColumnError('table', error)) return []
       throw error
     })
   return servers.toSorted((a, b) => a.name.localeCompare(b.name))
@@ -200,8 +210,8 @@ const findServers = async (store: Store, now: number) => {
 async function describePictureFolders(store: Store): Promise<string[]> {
   const { files, database } = readAdminCommandConfig()
   if (database.engine === 'sqlite') return [`pictures: in ${files?.path}`]
-  const folders = await findLivePictureFolders(store, store.createSession()).catch(error => {
-    if (isMissingSchemaObject('table', error)) return []
+  const folders = await findLiveServerPictureFolders(store, store.createSession()).catch(error => {
+    if (isMissingTableOrColumnError('table', error)) return []
     throw error
   })
   if (folders.length === 0) return ['pictures: no server has FILES_DIR set']
@@ -232,7 +242,8 @@ async function withStore(work: (store: Store) => Promise<void>): Promise<void> {
     const reason = cause instanceof Error ? cause.message : String(cause)
     const location =
       config.database.engine === 'sqlite' ? config.database.file : `${config.database.host}:${config.database.port}`
-    if (error instanceof AppError || findDriverCode(cause) !== undefined) throw new CliError(`${location}: ${reason}`)
+    if (error instanceof AppError || findDbDriverErrorCode(cause) !== undefined)
+      throw new CliError(`${location}: ${reason}`)
     throw new CliError(reason)
   } finally {
     await store.dialect.close(0)

@@ -8,7 +8,7 @@ const TIMEOUT_MS = 3000
  * Requests a health endpoint and prints the status that it reports.
  * @throws CliError if the server does not respond with 200
  */
-export async function checkHealth(url: string): Promise<void> {
+export async function handleHealthcheckCommand(url: string): Promise<void> {
   const response = await fetchHealth(url).catch(error => {
     throw new CliError(`no response from ${url}: ${error.code ?? error.message}`)
   })

@@ -2,13 +2,20 @@ import { availableParallelism, hostname } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import { ConfigError } from '../shared/errors.ts'
 import { type DatabaseConfig, readDatabaseConfig } from './database-url.ts'
-import { EnvReader, type EnvVariables, isIpAddress, isValidHost, quoteUrlSafely, quoteValue } from './env-reader.ts'
+import {
+  EnvReader,
+  type EnvVariables,
+  isHostNameOrIpAddress,
+  isIpAddress,
+  quoteEnvValueForError,
+  quoteUrlHidingCredentials
+} from './env-reader.ts'
 import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
-import { MIN_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
+import { MIN_SESSION_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
 
 /** The connection pool size and the database timeouts, in milliseconds. */
-export interface DatabaseLimits {
+export interface DatabasePoolAndTimeouts {
   /** The maximum number of connections per web server. */
   poolSize: number
   connectMs: number
@@ -34,7 +41,7 @@ export interface Config {
   host: string
   port: number
   database: DatabaseConfig
-  limits: DatabaseLimits
+  limits: DatabasePoolAndTimeouts
   clientLimits: ClientLimits
   /**
    * Set to false only to measure what stale reads would cost: a list may then lack an item just added on another node.
@@ -148,7 +155,7 @@ export function readConfig(env: EnvVariables = process.env): Config {
 
 /** Reads the configuration like `readConfig`, for commands that serve no requests and so need no SESSION_SECRET. */
 export function readAdminCommandConfig(env: EnvVariables = process.env): Config {
-  return readConfig({ ...env, SESSION_SECRET: env.SESSION_SECRET || 'x'.repeat(MIN_SECRET_LENGTH) })
+  return readConfig({ ...env, SESSION_SECRET: env.SESSION_SECRET || 'x'.repeat(MIN_SESSION_SECRET_LENGTH) })
 }
 
 /** Returns the base URL that `carrinho healthcheck` requests. A wildcard `HOST` is replaced by the loopback address. */
@@ -163,7 +170,8 @@ export function readLocalServerUrl(env: EnvVariables = process.env): string {
 
 function readHost(reader: EnvReader): string {
   const host = reader.text('HOST') ?? '0.0.0.0'
-  if (!isValidHost(host)) reader.fail(`HOST: got ${quoteValue(host)}, expects an address or a host name to listen on`)
+  if (!isHostNameOrIpAddress(host))
+    reader.fail(`HOST: got ${quoteEnvValueForError(host)}, expects an address or a host name to listen on`)
   return host
 }
 
@@ -180,7 +188,7 @@ function readPublicUrl(reader: EnvReader): string | undefined {
     !url.username
   if (isOrigin) return url.origin
   reader.fail(
-    `PUBLIC_URL: got ${quoteUrlSafely(value)}, expects the public URL of the site, as in https://lista.example`
+    `PUBLIC_URL: got ${quoteUrlHidingCredentials(value)}, expects the public URL of the site, as in https://lista.example`
   )
   return undefined
 }
@@ -193,7 +201,9 @@ function readFilesDir(reader: EnvReader, { engine }: DatabaseConfig, dataDir: st
   }
   // A relative path would depend on where each server was started.
   if (engine !== 'sqlite' && !isAbsolute(path)) {
-    reader.fail(`FILES_DIR: got ${quoteValue(path)}, expects an absolute path, of a folder that all web servers share`)
+    reader.fail(
+      `FILES_DIR: got ${quoteEnvValueForError(path)}, expects an absolute path, of a folder that all web servers share`
+    )
   }
   return { path: resolve(path), isOwn: false, limitMs }
 }
@@ -201,7 +211,9 @@ function readFilesDir(reader: EnvReader, { engine }: DatabaseConfig, dataDir: st
 function readServerName(reader: EnvReader): string {
   const name = reader.text('SERVER_NAME') ?? hostname()
   if (!/^[\w.-]{1,64}$/.test(name)) {
-    reader.fail(`SERVER_NAME: got ${quoteValue(name)}, expects 1 to 64 letters, digits, dots, dashes or underscores`)
+    reader.fail(
+      `SERVER_NAME: got ${quoteEnvValueForError(name)}, expects 1 to 64 letters, digits, dots, dashes or underscores`
+    )
   }
   return name
 }
@@ -209,7 +221,9 @@ function readServerName(reader: EnvReader): string {
 function readServerRoute(reader: EnvReader): string | undefined {
   const route = reader.text('SERVER_ROUTE')
   if (route !== undefined && !/^[\w-]{1,64}$/.test(route)) {
-    reader.fail(`SERVER_ROUTE: got ${quoteValue(route)}, expects 1 to 64 letters, digits, dashes or underscores`)
+    reader.fail(
+      `SERVER_ROUTE: got ${quoteEnvValueForError(route)}, expects 1 to 64 letters, digits, dashes or underscores`
+    )
   }
   return route
 }
@@ -217,9 +231,9 @@ function readServerRoute(reader: EnvReader): string | undefined {
 function readMetricsToken(reader: EnvReader): string | undefined {
   const token = reader.text('METRICS_TOKEN')
   // The bearer token syntax of RFC 6750.
-  if (token !== undefined && !(token.length >= MIN_SECRET_LENGTH && /^[\w.~+/-]+=*$/.test(token))) {
+  if (token !== undefined && !(token.length >= MIN_SESSION_SECRET_LENGTH && /^[\w.~+/-]+=*$/.test(token))) {
     reader.fail(
-      `METRICS_TOKEN: got one of ${token.length} characters, expects at least ${MIN_SECRET_LENGTH}, of letters, digits and -._~+/=`
+      `METRICS_TOKEN: got one of ${token.length} characters, expects at least ${MIN_SESSION_SECRET_LENGTH}, of letters, digits and -._~+/=`
     )
   }
   return token
@@ -239,7 +253,7 @@ function readTrustProxy(reader: EnvReader): string[] {
     const length = Number(prefix ?? bits)
     if (!isNamedRange && !(isWellFormed && length >= 1 && length <= bits)) {
       reader.fail(
-        `TRUST_PROXY: got ${quoteValue(entry)}, expects addresses or networks of balancers, as in 172.30.1.183 or 172.30.1.0/24`
+        `TRUST_PROXY: got ${quoteEnvValueForError(entry)}, expects addresses or networks of balancers, as in 172.30.1.183 or 172.30.1.0/24`
       )
     }
   }

@@ -43,7 +43,7 @@ const toKebabCase = (text: string) => text.toLowerCase().replaceAll('_', '-')
  * Parses the TLS parameters of a database URL; undefined means plain text. Errors go to `reader`, without the
  * parameter's value.
  */
-export function readDatabaseTls(reader: EnvReader, params: URLSearchParams): DatabaseTlsConfig | undefined {
+export function parseDatabaseTlsParams(reader: EnvReader, params: URLSearchParams): DatabaseTlsConfig | undefined {
   let mode: ReturnType<typeof SSL_MODES.get>
   const files: TlsFiles = { caFile: undefined, certFile: undefined, keyFile: undefined }
   let position = 0
@@ -93,7 +93,7 @@ function checkTlsFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): vo
   }
   if (!isReadable || !areUsed) return
   try {
-    readTlsFiles(files)
+    readDatabaseTlsFiles(files)
   } catch (error) {
     reader.fail(
       `DB_HOST: its ssl-ca, ssl-cert or ssl-key file cannot be used (${(error as NodeJS.ErrnoException).code}), expects PEM, and the key of that certificate`
@@ -105,7 +105,7 @@ function checkTlsFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): vo
  * Loads the CA, certificate and key files as options for Node's TLS.
  * @throws Error if a file is unreadable or invalid
  */
-export function readTlsFiles({ caFile, certFile, keyFile }: TlsFiles) {
+export function readDatabaseTlsFiles({ caFile, certFile, keyFile }: TlsFiles) {
   const read = (file: string | undefined) => (file === undefined ? undefined : readFileSync(file))
   const files = { ca: read(caFile), cert: read(certFile), key: read(keyFile) }
   // Fails here rather than in a driver's socket listener, where the error would end the process.

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { type DatabaseTlsConfig, readDatabaseTls } from './database-tls.ts'
-import { type EnvReader, isValidHost, quoteValue } from './env-reader.ts'
+import { type DatabaseTlsConfig, parseDatabaseTlsParams } from './database-tls.ts'
+import { type EnvReader, isHostNameOrIpAddress, quoteEnvValueForError } from './env-reader.ts'
 
 export interface ServerDatabaseConfig {
   engine: 'mysql' | 'postgres'
@@ -56,7 +56,7 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabaseConfig {
   const scheme = match?.[1]?.toLowerCase() ?? ''
   const engine = ENGINES.get(scheme)
   if (!match || engine === undefined) {
-    const got = match ? `got the scheme ${quoteValue(scheme)}` : 'begins with no scheme'
+    const got = match ? `got the scheme ${quoteEnvValueForError(scheme)}` : 'begins with no scheme'
     reader.fail(`DB_HOST: ${got}, expects mysql, mariadb, postgres or postgresql, each also with a +driver`)
     return placeholder
   }
@@ -96,7 +96,7 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabaseConfig {
   if (user === '') reader.fail(`DB_HOST: names no user, expects ${EXPECTED_FORMAT}`)
   if (port === 0) reader.fail('DB_HOST: got port 0, expects 1 to 65535')
   if (name.includes('/')) reader.fail('DB_HOST: has a slash in its database name, expects one name without')
-  return { engine, host, port, user, password, name, tls: readDatabaseTls(reader, new URLSearchParams(query)) }
+  return { engine, host, port, user, password, name, tls: parseDatabaseTlsParams(reader, new URLSearchParams(query)) }
 }
 
 function readBareHost(reader: EnvReader, host: string): ServerDatabaseConfig {
@@ -107,7 +107,7 @@ function readBareHost(reader: EnvReader, host: string): ServerDatabaseConfig {
   const password = reader.password('DB_PW')
   // Kubernetes sets DB_PORT itself if a service is named db, in the form tcp://10.96.0.10:3306.
   const [, servicePort] = /^tcp:\/\/.+:(\d+)$/.exec(reader.text('DB_PORT') ?? '') ?? []
-  if (!isValidHost(hostname))
+  if (!isHostNameOrIpAddress(hostname))
     reader.fail(`DB_HOST: is neither a URL nor a host name or address, expects ${EXPECTED_FORMAT}`)
   if (user === '') reader.fail('DB_USER: missing, expects the database user, as DB_HOST is a bare host')
   if (password === undefined) reader.fail('DB_PW: missing, expects the database password, as DB_HOST is a bare host')

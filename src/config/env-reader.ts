@@ -39,7 +39,7 @@ export class EnvReader {
   path(name: string): string | undefined {
     const value = this.text(name)
     if (value !== undefined && /^["'~]/.test(value) && !existsSync(value)) {
-      this.fail(`${name}: got ${quoteValue(value)}, expects a path without ~, which only shells know`)
+      this.fail(`${name}: got ${quoteEnvValueForError(value)}, expects a path without ~, which only shells know`)
     }
     return value
   }
@@ -48,7 +48,7 @@ export class EnvReader {
     const value = this.text(name)
     if (value === undefined) return fallback
     if (/^\d{1,15}$/.test(value) && Number(value) >= min && Number(value) <= max) return Number(value)
-    this.fail(`${name}: got ${quoteValue(value)}, expects a whole number from ${min} to ${max}`)
+    this.fail(`${name}: got ${quoteEnvValueForError(value)}, expects a whole number from ${min} to ${max}`)
     return fallback
   }
 
@@ -57,16 +57,18 @@ export class EnvReader {
     if (value === undefined) return fallback
     const found = allowed.find(option => option === value.toLowerCase())
     if (found) return found
-    this.fail(`${name}: got ${quoteValue(value)}, expects ${allowed.join(', ')}`)
+    this.fail(`${name}: got ${quoteEnvValueForError(value)}, expects ${allowed.join(', ')}`)
     return fallback
   }
 }
 
-export const quoteValue = (value: string) => JSON.stringify(value.length > 80 ? `${value.slice(0, 80)}…` : value)
+export const quoteEnvValueForError = (value: string) =>
+  JSON.stringify(value.length > 80 ? `${value.slice(0, 80)}…` : value)
 
 /** Quotes a URL for an error message, but hides one that may contain a password. */
-export const quoteUrlSafely = (value: string) => (value.includes('@') ? 'one with a user name' : quoteValue(value))
+export const quoteUrlHidingCredentials = (value: string) =>
+  value.includes('@') ? 'one with a user name' : quoteEnvValueForError(value)
 
 export const isIpAddress = (text: string) => isIP(text) !== 0
-export const isValidHost = (text: string) =>
+export const isHostNameOrIpAddress = (text: string) =>
   isIpAddress(text) || /^[a-z0-9_]([a-z0-9._-]{0,251}[a-z0-9_])?$/i.test(text)

@@ -1,5 +1,5 @@
 import { hasControlCharacters } from '../shared/text.ts'
-import { type EnvReader, quoteValue } from './env-reader.ts'
+import { type EnvReader, quoteEnvValueForError } from './env-reader.ts'
 
 export interface MailConfig {
   server: {
@@ -75,6 +75,6 @@ function readSender(reader: EnvReader, raw: string): MailConfig['from'] | undefi
   if (!hasControlCharacters(raw) && /^[^\s@<>,;:"]+@[^\s@<>,;:"]+$/.test(address)) {
     return { name: name.replace(/^"(.*)"$/, '$1'), address }
   }
-  reader.fail(`MAIL_FROM: got ${quoteValue(raw)}, expects an address, ${MAIL_FROM_EXAMPLE}`)
+  reader.fail(`MAIL_FROM: got ${quoteEnvValueForError(raw)}, expects an address, ${MAIL_FROM_EXAMPLE}`)
   return undefined
 }

@@ -1,4 +1,4 @@
-import { type EnvReader, quoteUrlSafely, quoteValue } from './env-reader.ts'
+import { type EnvReader, quoteEnvValueForError, quoteUrlHidingCredentials } from './env-reader.ts'
 
 /** The settings of the OpenID Connect provider that users may sign in with. */
 export interface OpenIdConfig {
@@ -22,7 +22,7 @@ export function readOpenIdConfig(reader: EnvReader, siteUrl: string | undefined)
   const name = reader.text('OIDC_NAME')
   if (name !== undefined && (name.length > MAX_PROVIDER_NAME_LENGTH || /\p{C}/u.test(name))) {
     reader.fail(
-      `OIDC_NAME: got ${quoteValue(name)}, expects the display name of the provider, up to ${MAX_PROVIDER_NAME_LENGTH} characters`
+      `OIDC_NAME: got ${quoteEnvValueForError(name)}, expects the display name of the provider, up to ${MAX_PROVIDER_NAME_LENGTH} characters`
     )
   }
   const issuer = reader.text('OIDC_ISSUER')
@@ -50,7 +50,7 @@ function readIssuer(reader: EnvReader, issuer: string): URL | undefined {
   const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopbackHost(url.hostname))
   if (url && isSafe && !url.username && !url.search && !url.hash) return url
   reader.fail(
-    `OIDC_ISSUER: got ${quoteUrlSafely(issuer)}, expects the provider's address, as in https://id.example/realms/familia`
+    `OIDC_ISSUER: got ${quoteUrlHidingCredentials(issuer)}, expects the provider's address, as in https://id.example/realms/familia`
   )
   return undefined
 }

@@ -5,7 +5,7 @@ import { ConfigError } from '../shared/errors.ts'
 import type { DatabaseConfig } from './database-url.ts'
 import type { EnvReader } from './env-reader.ts'
 
-export const MIN_SECRET_LENGTH = 16
+export const MIN_SESSION_SECRET_LENGTH = 16
 
 /**
  * Parses SESSION_SECRET. The first secret signs, and all verify. Returns none if it is unset: an installation with the
@@ -22,9 +22,9 @@ export function readSessionSecrets(reader: EnvReader, database: DatabaseConfig):
     return []
   }
   const secrets = raw.split(',').map(secret => secret.trim())
-  if (secrets.some(secret => secret.length < MIN_SECRET_LENGTH)) {
+  if (secrets.some(secret => secret.length < MIN_SESSION_SECRET_LENGTH)) {
     reader.fail(
-      `SESSION_SECRET: one of its ${secrets.length} comma-separated secrets is too short, expects at least ${MIN_SECRET_LENGTH} characters each`
+      `SESSION_SECRET: one of its ${secrets.length} comma-separated secrets is too short, expects at least ${MIN_SESSION_SECRET_LENGTH} characters each`
     )
   }
   return secrets
@@ -39,9 +39,9 @@ export function loadOrCreateSessionSecret(dataDir: string): string {
   const file = join(dataDir, 'session-secret')
   const read = () => {
     const secret = readFileSync(file, 'utf8').trim()
-    if (secret.length < MIN_SECRET_LENGTH)
+    if (secret.length < MIN_SESSION_SECRET_LENGTH)
       throw new ConfigError([
-        `DATA_DIR: its file session-secret is damaged, expects one line of ${MIN_SECRET_LENGTH} characters or more`
+        `DATA_DIR: its file session-secret is damaged, expects one line of ${MIN_SESSION_SECRET_LENGTH} characters or more`
       ])
     return secret
   }

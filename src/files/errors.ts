@@ -6,14 +6,14 @@
  * - `full`: the disk is full.
  * - `busy`: too many jobs are waiting.
  */
-export type FileStoreProblem = 'off' | 'away' | 'foreign' | 'full' | 'busy'
+export type FileStoreFailureReason = 'off' | 'away' | 'foreign' | 'full' | 'busy'
 
 export class FileStoreError extends Error {
-  readonly problem: FileStoreProblem
+  readonly problem: FileStoreFailureReason
   /** The system error code, for the log. */
   readonly code: string | undefined
 
-  constructor(problem: FileStoreProblem, code?: string) {
+  constructor(problem: FileStoreFailureReason, code?: string) {
     super(code === undefined ? problem : `${problem}: ${code}`)
     this.name = 'FileStoreError'
     this.problem = problem

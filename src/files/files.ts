@@ -1,8 +1,8 @@
-import { FileStoreError, type FileStoreProblem } from './errors.ts'
-import type { FileJobName, JobInput, JobResult, PictureRejection, ScaledPicture } from './jobs.ts'
+import { FileStoreError, type FileStoreFailureReason } from './errors.ts'
+import type { FileJobName, JobInput, JobResult, PictureRejectionReason, ScaledPicture } from './jobs.ts'
 import { createFileWorkerPool, type FileWorkerPool } from './worker-pool.ts'
 
-/** Writing and listing may take this many times the read timeout. */
+/** The timeout for writing and listing files, as a multiple of the read timeout. */
 const SLOW_JOB_TIMEOUT_FACTOR = 3
 const SCALE_TIMEOUT_MS = 30_000
 /** While the folder is unavailable, one job probes it at this interval. All other jobs fail immediately. */
@@ -21,7 +21,7 @@ interface FileStoreFolder {
 
 interface FileStoreEvents {
   /** Called when the folder becomes unusable, and with `problem` undefined when it recovers. */
-  onStatusChange(problem: FileStoreProblem | undefined, code: string | undefined): void
+  onStatusChange(problem: FileStoreFailureReason | undefined, code: string | undefined): void
   /** Called when a file's content does not match its hash. */
   onCorruptFile(hash: string): void
 }
@@ -93,7 +93,7 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
     folder,
 
     /** The last known reason why files are unavailable, or undefined if there is none. Does no I/O. */
-    get problem(): FileStoreProblem | undefined {
+    get problem(): FileStoreFailureReason | undefined {
       return !folder ? 'off' : isUnshared ? 'foreign' : outage ? 'away' : undefined
     },
 
@@ -101,7 +101,7 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
      * Creates the picture and its thumbnail from an upload. Needs no folder.
      * @throws FileStoreError
      */
-    scale: (upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejection }> =>
+    scale: (upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejectionReason }> =>
       scalePool.run('scale', { upload }, SCALE_TIMEOUT_MS).catch(error => {
         // An upload that crashes the worker counts as broken.
         if (error instanceof FileStoreError && error.code === 'EENDED') return { refused: 'broken' as const }

@@ -20,13 +20,15 @@ import { dirname, join } from 'node:path'
  */
 
 const HASH_PATTERN = /^[0-9a-f]{64}$/
-/** Marks a file that is being swept. The file is restored if it turns out to be in use. */
+/**
+ * The name suffix of a file that is staged for deletion by a sweep. The file is restored if it turns out to be in use.
+ */
 const ASIDE_SUFFIX = '.aside'
 const TEMP_SUFFIX = '.draft'
 const MARKER_FOLDER = '.servers'
 const MARKER_TTL_MS = 24 * 60 * 60_000
 
-export const hashContent = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex')
+export const hashFileContent = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex')
 
 const getErrorCode = (error: unknown) => (error as NodeJS.ErrnoException).code
 
@@ -98,11 +100,11 @@ const assertMounted = (folder: string): void => void statSync(join(folder, MARKE
  * Stores files and returns their hashes. An existing file is rewritten, which repairs it and stops the sweep from
  * treating it as old.
  */
-export function storeFiles(folder: string, contents: readonly Uint8Array[], createFolder: boolean): string[] {
+export function storeFilesByHash(folder: string, contents: readonly Uint8Array[], createFolder: boolean): string[] {
   if (createFolder) ensureFolder(folder)
   else assertMounted(folder)
   return contents.map(content => {
-    const hash = hashContent(content)
+    const hash = hashFileContent(content)
     const path = getFilePath(folder, hash)
     ensureFolder(dirname(path))
     writeAtomically(path, content)
@@ -122,7 +124,7 @@ export function readStoredFile(folder: string, hash: string, isShared: boolean):
     return undefined
   }
   // Corrupt content must not be served as the picture.
-  if (hashContent(content) !== hash) throw Object.assign(new Error('file checksum mismatch'), { code: 'EDAMAGED' })
+  if (hashFileContent(content) !== hash) throw Object.assign(new Error('file checksum mismatch'), { code: 'EDAMAGED' })
   return content
 }
 
@@ -130,7 +132,7 @@ export function readStoredFile(folder: string, hash: string, isShared: boolean):
  * Lists the hashes of old files in one of the 256 subfolders, so that each call is short. Also deletes old temporary
  * files.
  */
-export function listOldFiles(folder: string, shard: number, olderThanMs: number, limit: number): string[] {
+export function listOldFileHashes(folder: string, shard: number, olderThanMs: number, limit: number): string[] {
   const hashes = new Set<string>()
   const shardPath = join(folder, shard.toString(16).padStart(2, '0'))
   for (const name of ignoreMissing(() => readdirSync(shardPath)) ?? []) {
@@ -151,7 +153,7 @@ export function listOldFiles(folder: string, shard: number, olderThanMs: number,
  * Starts a sweep: renames old files so that they can still be restored, and returns their hashes. A file that is
  * rewritten meanwhile stays in place.
  */
-export function setFilesAside(folder: string, hashes: readonly string[], olderThanMs: number): string[] {
+export function stageFilesForDeletion(folder: string, hashes: readonly string[], olderThanMs: number): string[] {
   return hashes.filter(hash => {
     const path = getFilePath(folder, hash)
     const moved = ignoreMissing(() => {
@@ -172,7 +174,7 @@ export function setFilesAside(folder: string, hashes: readonly string[], olderTh
 /**
  * Finishes a sweep: restores the files in `toRestore`, and deletes those in `hashes` that are set aside and still old.
  */
-export function finishFileSweep(
+export function deleteOrRestoreStagedFiles(
   folder: string,
   hashes: readonly string[],
   toRestore: readonly string[],
@@ -204,7 +206,12 @@ const getMarkerPath = (folder: string, id: string): string => {
  * Writes this server's marker file, and returns the `peerIds` whose markers are missing. With `isNew`, it also creates
  * the marker folder.
  */
-export function writeServerMarker(folder: string, ownId: string, peerIds: readonly string[], isNew: boolean): string[] {
+export function writeMarkerAndFindMissingPeers(
+  folder: string,
+  ownId: string,
+  peerIds: readonly string[],
+  isNew: boolean
+): string[] {
   if (isNew) ensureFolder(join(folder, MARKER_FOLDER))
   else assertMounted(folder)
   const path = getMarkerPath(folder, ownId)

@@ -3,7 +3,7 @@
 /**
  * The reason why an uploaded picture is rejected. `kind` is an unsupported format, and `pixels` too high a resolution.
  */
-export type PictureRejection = 'empty' | 'kind' | 'heic' | 'broken' | 'pixels'
+export type PictureRejectionReason = 'empty' | 'kind' | 'heic' | 'broken' | 'pixels'
 
 export interface ScaledPicture {
   /** The picture and its thumbnail are both upright JPEGs without metadata. */
@@ -17,7 +17,7 @@ export interface ScaledPicture {
 
 interface Jobs {
   /** Creates the picture and its thumbnail from an upload. */
-  scale: { input: { upload: Uint8Array }; result: ScaledPicture | { refused: PictureRejection } }
+  scale: { input: { upload: Uint8Array }; result: ScaledPicture | { refused: PictureRejectionReason } }
   /** Stores files under the hashes of their content, and flushes them to disk before it returns. */
   write: { input: { folder: string; contents: Uint8Array[]; createFolder: boolean }; result: string[] }
   /** Reads a file. Returns undefined if it does not exist. */
@@ -49,7 +49,7 @@ export interface JobMessage {
  * A message from a file worker. It first reports that the job has started, so that process start-up does not count
  * against the job's timeout.
  */
-export type WorkerMessage =
+export type FileWorkerReply =
   | { id: number; started: true }
   | { id: number; result: unknown }
   | { id: number; failure: { code: string; message: string } }

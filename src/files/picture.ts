@@ -1,10 +1,10 @@
 import sharp from 'sharp'
-import { hashContent } from './folder.ts'
-import type { PictureRejection, ScaledPicture } from './jobs.ts'
+import { hashFileContent } from './folder.ts'
+import type { PictureRejectionReason, ScaledPicture } from './jobs.ts'
 
 /**
- * Enough for 50-megapixel cameras. The limit bounds memory use, because a progressive or interlaced picture is decoded
- * in full.
+ * The maximum number of pixels in an uploaded picture: enough for 50-megapixel cameras. The limit bounds memory use,
+ * because a progressive or interlaced picture is decoded in full.
  */
 const MAX_PIXELS = 8192 * 6144
 const MAX_SIDE_PX = 1600
@@ -19,7 +19,7 @@ sharp.cache(false)
 sharp.concurrency(1)
 
 /** Detects the format from the first bytes, because the client controls the file name and content type. */
-function checkFormat(upload: Uint8Array): 'supported' | PictureRejection {
+function checkFormat(upload: Uint8Array): 'supported' | PictureRejectionReason {
   if (upload.length === 0) return 'empty'
   const head = Buffer.from(upload.subarray(0, 12)).toString('latin1')
   if (head.startsWith('\xff\xd8\xff') || head.startsWith('\x89PNG\r\n\x1a\n')) return 'supported'
@@ -28,7 +28,7 @@ function checkFormat(upload: Uint8Array): 'supported' | PictureRejection {
 }
 
 /** Converts an upload to an upright JPEG of at most 1,600 px per side, and a square thumbnail. Metadata is dropped. */
-export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejection }> {
+export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejectionReason }> {
   const format = checkFormat(upload)
   if (format !== 'supported') return { refused: format }
   const open = (input: Uint8Array) =>
@@ -52,7 +52,7 @@ export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | 
       .resize({ width: THUMBNAIL_SIDE_PX, height: THUMBNAIL_SIDE_PX, fit: 'cover' })
       .jpeg({ quality: 75 })
       .toBuffer()
-    return { picture: data, thumbnail, width: info.width, height: info.height, uploadHash: hashContent(upload) }
+    return { picture: data, thumbnail, width: info.width, height: info.height, uploadHash: hashFileContent(upload) }
   } catch {
     return { refused: 'broken' }
   }

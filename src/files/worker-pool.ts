@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { FileStoreError } from './errors.ts'
-import type { FileJobName, JobInput, JobResult, WorkerMessage } from './jobs.ts'
+import type { FileJobName, FileWorkerReply, JobInput, JobResult } from './jobs.ts'
 
 const WORKER_SCRIPT = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './worker.js', import.meta.url)
@@ -133,7 +133,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
     worker.currentJob = job
     const id = ++lastMessageId
     const { child } = worker
-    const onMessage = (message: WorkerMessage) => {
+    const onMessage = (message: FileWorkerReply) => {
       if (message.id !== id) return
       if ('started' in message) return startJobTimeout(job)
       child.off('message', onMessage)

@@ -1,28 +1,28 @@
 import {
-  finishFileSweep,
-  listOldFiles,
+  deleteOrRestoreStagedFiles,
+  listOldFileHashes,
   readStoredFile,
-  setFilesAside,
-  storeFiles,
-  writeServerMarker
+  stageFilesForDeletion,
+  storeFilesByHash,
+  writeMarkerAndFindMissingPeers
 } from './folder.ts'
-import type { FileJobName, JobInput, JobMessage, JobResult, WorkerMessage } from './jobs.ts'
+import type { FileJobName, FileWorkerReply, JobInput, JobMessage, JobResult } from './jobs.ts'
 
 // A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process hangs.
 
 const handlers: { [J in FileJobName]: (input: JobInput<J>) => JobResult<J> | Promise<JobResult<J>> } = {
   // Imported on first use, because the image library is large.
   scale: async ({ upload }) => (await import('./picture.ts')).scalePicture(upload),
-  write: ({ folder, contents, createFolder }) => storeFiles(folder, contents, createFolder),
+  write: ({ folder, contents, createFolder }) => storeFilesByHash(folder, contents, createFolder),
   read: ({ folder, hash, isShared }) => readStoredFile(folder, hash, isShared),
-  listOld: ({ folder, shard, olderThanMs, limit }) => listOldFiles(folder, shard, olderThanMs, limit),
-  setAside: ({ folder, hashes, olderThanMs }) => setFilesAside(folder, hashes, olderThanMs),
+  listOld: ({ folder, shard, olderThanMs, limit }) => listOldFileHashes(folder, shard, olderThanMs, limit),
+  setAside: ({ folder, hashes, olderThanMs }) => stageFilesForDeletion(folder, hashes, olderThanMs),
   finishSweep: ({ folder, hashes, toRestore, olderThanMs }) =>
-    void finishFileSweep(folder, hashes, toRestore, olderThanMs),
-  writeMarker: ({ folder, ownId, peerIds, isNew }) => writeServerMarker(folder, ownId, peerIds, isNew)
+    void deleteOrRestoreStagedFiles(folder, hashes, toRestore, olderThanMs),
+  writeMarker: ({ folder, ownId, peerIds, isNew }) => writeMarkerAndFindMissingPeers(folder, ownId, peerIds, isNew)
 }
 
-const send = (workerMessage: WorkerMessage) => process.send?.(workerMessage)
+const send = (workerMessage: FileWorkerReply) => process.send?.(workerMessage)
 
 process.on('message', async ({ id, job, input }: JobMessage) => {
   send({ id, started: true })

@@ -3,18 +3,18 @@ import type { ptCatalogue } from './pt/index.ts'
 /**
  * A translated text with `{name}` placeholders, or a singular and plural pair that is chosen by the parameter `count`.
  */
-export type MessageTemplate = string | { readonly one: string; readonly other: string }
+export type I18nMessageTemplate = string | { readonly one: string; readonly other: string }
 /** A translation of a set of Portuguese texts, which must have the same keys. */
-export type Translations<Portuguese> = { readonly [K in keyof Portuguese]: MessageTemplate }
+export type Translations<Portuguese> = { readonly [K in keyof Portuguese]: I18nMessageTemplate }
 
-export type MessageParams = Record<string, string | number>
+export type I18nMessageParams = Record<string, string | number>
 export type MessageKey = keyof typeof ptCatalogue
 export type MessageCatalogue = Translations<typeof ptCatalogue>
 
 /** A message key with its parameters, to be translated later, when the reader's language is known. */
 export interface MessageDescriptor {
   key: MessageKey
-  params?: MessageParams
+  params?: I18nMessageParams
   /** Further messages, which are appended as separate sentences. */
   also?: MessageDescriptor[] | undefined
 }

@@ -1,24 +1,35 @@
 import { isolateBidi } from '../shared/text.ts'
-import type { MessageCatalogue, MessageDescriptor, MessageKey, MessageParams, MessageTemplate } from './catalogue.ts'
+import type {
+  I18nMessageParams,
+  I18nMessageTemplate,
+  MessageCatalogue,
+  MessageDescriptor,
+  MessageKey
+} from './catalogue.ts'
 import { enCatalogue } from './en/index.ts'
 import { esCatalogue } from './es/index.ts'
 import { ptCatalogue } from './pt/index.ts'
 import { TIME_FORMATS, type TimeFormatName } from './times.ts'
 
-export type { MessageDescriptor, MessageKey, MessageParams } from './catalogue.ts'
+export type { I18nMessageParams, MessageDescriptor, MessageKey } from './catalogue.ts'
 export type Language = 'pt' | 'en' | 'es'
-export type Translate = (key: MessageKey, params?: MessageParams) => string
+export type TranslateFunction = (key: MessageKey, params?: I18nMessageParams) => string
 
 /** The interface languages, in the order in which they are offered. The first is the default. */
 export const SUPPORTED_LANGUAGES: readonly Language[] = ['pt', 'en', 'es']
 
 /** Each language's name, in that language. */
-export const languageNames: Readonly<Record<Language, string>> = { pt: 'Português', en: 'English', es: 'Español' }
+export const NATIVE_LANGUAGE_NAMES: Readonly<Record<Language, string>> = {
+  pt: 'Português',
+  en: 'English',
+  es: 'Español'
+}
 
 const catalogues: Readonly<Record<Language, MessageCatalogue>> = { pt: ptCatalogue, en: enCatalogue, es: esCatalogue }
 const locales: Readonly<Record<Language, string>> = { pt: 'pt-PT', en: 'en-GB', es: 'es-ES' }
 
-export const isLanguage = (value: unknown): value is Language => SUPPORTED_LANGUAGES.includes(value as Language)
+export const isSupportedLanguage = (value: unknown): value is Language =>
+  SUPPORTED_LANGUAGES.includes(value as Language)
 
 export const isMessageKey = (value: unknown): value is MessageKey =>
   typeof value === 'string' && Object.hasOwn(ptCatalogue, value)
@@ -27,7 +38,9 @@ export const isMessageKey = (value: unknown): value is MessageKey =>
  * Returns a function that serialises the texts with the given key prefixes for a page's scripts, as JSON that is safe
  * inside a `<script>`. A parameter that is not given stays as `{name}`, for the script to fill in.
  */
-export function createScriptTextSerializer(t: Translate): (prefixes: string[], params?: MessageParams) => string {
+export function createBrowserI18nSerializer(
+  t: TranslateFunction
+): (prefixes: string[], params?: I18nMessageParams) => string {
   const cache = new Map<string, string>()
   return (prefixes, params) => {
     if (params) return serializeTexts(t, prefixes, params)
@@ -38,7 +51,7 @@ export function createScriptTextSerializer(t: Translate): (prefixes: string[], p
   }
 }
 
-function serializeTexts(t: Translate, prefixes: string[], params?: MessageParams): string {
+function serializeTexts(t: TranslateFunction, prefixes: string[], params?: I18nMessageParams): string {
   const keys = prefixes.flatMap(prefix => {
     const matching = (Object.keys(ptCatalogue) as MessageKey[]).filter(key => key.startsWith(prefix))
     if (matching.length === 0) throw new Error(`Unknown message keys: ${prefix}`)
@@ -61,13 +74,13 @@ function compileText(text: string): Pattern {
   return parts.length === 1 ? text : parts
 }
 
-function compile(message: MessageTemplate): Compiled {
+function compile(message: I18nMessageTemplate): Compiled {
   return typeof message === 'string'
     ? compileText(message)
     : { one: compileText(message.one), other: compileText(message.other) }
 }
 
-function fill(pattern: Pattern, params: MessageParams): string {
+function fill(pattern: Pattern, params: I18nMessageParams): string {
   if (typeof pattern === 'string') return pattern
   let text = ''
   for (const [index, part] of pattern.entries()) {
@@ -79,7 +92,7 @@ function fill(pattern: Pattern, params: MessageParams): string {
 
 const isPattern = (message: Compiled): message is Pattern => typeof message === 'string' || Array.isArray(message)
 
-function createTranslator(language: Language): Translate {
+function createTranslator(language: Language): TranslateFunction {
   const messages = new Map<string, Compiled>()
   for (const [key, message] of Object.entries(catalogues[language])) messages.set(key, compile(message))
   const plural = new Intl.PluralRules(locales[language])
@@ -94,19 +107,21 @@ function createTranslator(language: Language): Translate {
   }
 }
 
-const translators: Readonly<Record<Language, Translate>> = {
+const translators: Readonly<Record<Language, TranslateFunction>> = {
   pt: createTranslator('pt'),
   en: createTranslator('en'),
   es: createTranslator('es')
 }
 
 /** Returns the translate function of a language, always the same instance. That function throws on an unknown key. */
-export const getTranslatorForLanguage = (language: Language): Translate => translators[language]
+export const getTranslatorForLanguage = (language: Language): TranslateFunction => translators[language]
 
-export const translateMessage = (t: Translate, { key, params, also = [] }: MessageDescriptor): string =>
+export const translateMessage = (t: TranslateFunction, { key, params, also = [] }: MessageDescriptor): string =>
   [t(key, params), ...also.map(message => translateMessage(t, message))].join(' ')
 
-/** No browser sends a longer Accept-Language header, so anything beyond this length is ignored. */
+/**
+ * The number of characters of an Accept-Language header that are read. No browser sends more, so the rest is ignored.
+ */
 const MAX_HEADER_LENGTH = 512
 
 /** Returns the supported language that an `Accept-Language` header prefers most; Portuguese if none matches. */
@@ -117,7 +132,7 @@ export function negotiateLanguage(acceptLanguage: string | undefined): Language 
     const [tag = '', ...parameters] = range.split(';')
     const primary = tag.trim().toLowerCase().split('-')[0]
     const language = primary === '*' ? 'pt' : primary
-    if (!isLanguage(language)) continue
+    if (!isSupportedLanguage(language)) continue
     const quality = parameters.find(parameter => /^\s*q\s*=/i.test(parameter))?.split('=')[1]
     const weight = quality === undefined ? 1 : Number(quality.trim() || Number.NaN)
     if (weight <= 1 && weight > bestQuality) {
@@ -144,7 +159,7 @@ const timeFormats = createFormats({ timeStyle: 'long' })
 export const formatDateTime = (language: Language, date: Date): string => dateTimeFormats[language].format(date)
 
 /** Formats a date in full, as `quinta-feira, 20 de novembro de 2025`. */
-export const formatDate = (language: Language, date: Date): string => dateFormats[language].format(date)
+export const formatLongDate = (language: Language, date: Date): string => dateFormats[language].format(date)
 
 /** Formats a time with seconds and the time zone, as `23:01:05 UTC`. */
 export const formatTime = (language: Language, date: Date): string => timeFormats[language].format(date)
@@ -165,7 +180,7 @@ export const createTimeElementFormatter =
       moment: () => formatDateTime(language, date),
       hour: () => hourFormats[language].format(date),
       date: () => `${shortDateFormats[language].format(date)} (${getTimeZoneName(language, date)})`,
-      day: () => `${formatDate(language, date)} (${getTimeZoneName(language, date)})`
+      day: () => `${formatLongDate(language, date)} (${getTimeZoneName(language, date)})`
     }[format]()
     return `<time datetime="${date.toISOString()}" data-look="${format}">${text}</time>`
   }

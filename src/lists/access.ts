@@ -37,7 +37,7 @@ export interface ListAccess extends ListRef {
 export const GUEST_ACTOR_ID = 0
 
 /** Builds the `ListAccess` of an account to one of its own lists, by default its first list. */
-export const createOwnerAccess = (accountId: number, id: ListId = 'first'): ListAccess => ({
+export const createOwnerListAccess = (accountId: number, id: ListId = 'first'): ListAccess => ({
   ownerId: accountId,
   id,
   actorId: accountId,
@@ -55,13 +55,13 @@ export const isFirstList = (list: ListId | Placeholder): list is 'first' | 0 => 
 type ListRefParams = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
 
 /** Builds the SQL condition that selects the referenced list from `lists`. Deleted lists do not match. */
-export const matchesList = ({ ownerId, id }: ListRefParams): SQL | undefined =>
+export const matchesListSql = ({ ownerId, id }: ListRefParams): SQL | undefined =>
   isFirstList(id)
     ? eq(lists.firstOf, ownerId)
     : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
 
 /** Builds the SQL condition that an invitation or guest link is not revoked, expired or used up. */
-export const isValidLink = (now: number): SQL | undefined =>
+export const isInvitationValidSql = (now: number): SQL | undefined =>
   and(
     isNull(invitations.revokedAt),
     gt(invitations.expiresAt, now),
@@ -72,7 +72,7 @@ export const isValidLink = (now: number): SQL | undefined =>
  * Builds the SQL condition that the actor may write to the current row of `lists`; undefined for the owner. The writing
  * transaction checks this again, because a member may have been removed or a link revoked since the request began.
  */
-export function canWriteList(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
+export function canWriteListSql(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
   if (actorId === ownerId) return undefined
   if (guestLink !== undefined) {
     const isWriterLink = and(
@@ -80,7 +80,7 @@ export function canWriteList(tx: Db, { ownerId, actorId = ownerId, guestLink }: 
       eq(invitations.listId, lists.id),
       eq(invitations.role, 'writer')
     )
-    const isValid = and(isWriterLink, isValidLink(Date.now()))
+    const isValid = and(isWriterLink, isInvitationValidSql(Date.now()))
     return exists(tx.select({ role: invitations.role }).from(invitations).where(isValid))
   }
   const isWriter = and(eq(members.listId, lists.id), eq(members.accountId, actorId), eq(members.role, 'writer'))
@@ -88,7 +88,7 @@ export function canWriteList(tx: Db, { ownerId, actorId = ownerId, guestLink }: 
 }
 
 /** Builds the SQL condition that the current row of `lists` has a member or a guest link. */
-export const isListShared = (db: Db): SQL => {
+export const isListSharedSql = (db: Db): SQL => {
   const isGuestLink = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
   const hasMember = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))
   return sql`(${hasMember} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuestLink))})`

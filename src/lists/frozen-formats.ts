@@ -2,10 +2,15 @@
 // an upgrade, so what this module produces for existing data must never change; test/http/stored-formats.test.ts pins
 // it. In all of them an item's `name` is called `type`.
 
-import { computeDigest } from '../shared/crypto.ts'
+import { computeSha256Digest } from '../shared/crypto.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
 import type { ListData } from './import-export/types.ts'
-import { getFieldSpec, type ItemFieldKey, LATER_FIELD_KEYS, type SubmittedFields } from './items/fields.ts'
+import {
+  getItemFieldSpec,
+  type ItemFieldKey,
+  POST_V1_ITEM_FIELD_KEYS,
+  type SubmittedItemFields
+} from './items/fields.ts'
 
 const renameKey = (object: object, from: string, to: string): object =>
   from in object
@@ -13,21 +18,21 @@ const renameKey = (object: object, from: string, to: string): object =>
     : object
 
 /** Renames an item's `name` to `type`, keeping the order of its members. */
-export const toStoredItem = (item: object): object => renameKey(item, 'name', 'type')
+export const renameItemNameToType = (item: object): object => renameKey(item, 'name', 'type')
 const fromStoredItem = (item: object): object => renameKey(item, 'type', 'name')
 
-const hasDefaultValue = (item: Partial<SubmittedFields>, key: ItemFieldKey): boolean =>
-  item[key] === undefined || item[key] === getFieldSpec(key).default
+const hasDefaultValue = (item: Partial<SubmittedItemFields>, key: ItemFieldKey): boolean =>
+  item[key] === undefined || item[key] === getItemFieldSpec(key).default
 
 /** Drops the later fields that have their default, so that such an item looks as it did in release 1.0. */
-function omitLaterDefaults(item: Partial<SubmittedFields>): object {
-  const omitted: string[] = LATER_FIELD_KEYS.filter(key => hasDefaultValue(item, key))
+function omitLaterDefaults(item: Partial<SubmittedItemFields>): object {
+  const omitted: string[] = POST_V1_ITEM_FIELD_KEYS.filter(key => hasDefaultValue(item, key))
   return omitted.length === 0
     ? item
     : Object.fromEntries(Object.entries(item).filter(([key]) => !omitted.includes(key)))
 }
 
-const LATER_DEFAULTS = Object.fromEntries(LATER_FIELD_KEYS.map(key => [key, getFieldSpec(key).default]))
+const LATER_DEFAULTS = Object.fromEntries(POST_V1_ITEM_FIELD_KEYS.map(key => [key, getItemFieldSpec(key).default]))
 
 // `changes.detail`
 
@@ -55,8 +60,8 @@ function mapDetail(detail: ChangeDetail, mapping: DetailMapping): ChangeDetail {
 }
 
 const TO_STORED: DetailMapping = {
-  fields: toStoredItem,
-  item: item => toStoredItem(omitLaterDefaults(item)),
+  fields: renameItemNameToType,
+  item: item => renameItemNameToType(omitLaterDefaults(item)),
   fieldKey: key => (key === 'name' ? 'type' : key)
 }
 
@@ -105,13 +110,15 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
 // Idempotency digests. They take items as the client sent them, before the server fills in or guesses any value.
 
 /** Returns the index, key and value of each later field that was sent with a value other than its default. */
-const listLaterFields = (items: readonly SubmittedFields[]): string[] =>
+const listLaterFields = (items: readonly SubmittedItemFields[]): string[] =>
   items.flatMap((item, index) =>
-    LATER_FIELD_KEYS.filter(key => !hasDefaultValue(item, key)).map(key => JSON.stringify([index, key, item[key]]))
+    POST_V1_ITEM_FIELD_KEYS.filter(key => !hasDefaultValue(item, key)).map(key =>
+      JSON.stringify([index, key, item[key]])
+    )
   )
 
 /** Returns the digest input for the fields of added items. */
-export function toAddDigestInput(items: readonly SubmittedFields[]): (string | number)[] {
+export function toAddItemsDigestInput(items: readonly SubmittedItemFields[]): (string | number)[] {
   const later = listLaterFields(items)
   return [
     ...items.flatMap(({ name, thousandths, unit, shop, note }) => [name, thousandths, unit, shop, note]),
@@ -123,20 +130,22 @@ export function toAddDigestInput(items: readonly SubmittedFields[]): (string | n
  * Computes the digest that release 0.2.0 computed for the same form. During a rolling upgrade, a form may reach an old
  * server and its retry a new one. Returns undefined for additions that 0.2.0 had no form for.
  */
-export function computeLegacyAddDigest(items: readonly (SubmittedFields & { done?: boolean })[]): string | undefined {
+export function computeLegacyAddDigest(
+  items: readonly (SubmittedItemFields & { done?: boolean })[]
+): string | undefined {
   const [item] = items
   if (items.length !== 1 || !item || listLaterFields(items).length > 0) return undefined
   const { name, thousandths, unit, shop, note, done } = item
   if (unit !== '' || done || thousandths % 1000 !== 0) return undefined
-  return computeDigest(name, thousandths / 1000, shop, ...(note === '' ? [] : ['note', note]))
+  return computeSha256Digest(name, thousandths / 1000, shop, ...(note === '' ? [] : ['note', note]))
 }
 
 /** Returns the digest input for the edits of an item, which hold only the fields that the client sent. */
-export const toEditDigestInput = (edits: object): string => JSON.stringify(toStoredItem(edits))
+export const toItemEditDigestInput = (edits: object): string => JSON.stringify(renameItemNameToType(edits))
 
 /** Returns imported lists as they enter the import's digest, and as the import page returns them in JSON. */
-export const toStoredListData = (lists: readonly ListData[]): object[] =>
-  lists.map(list => ({ ...list, items: list.items.map(item => toStoredItem(omitLaterDefaults(item))) }))
+export const toFrozenImportFormat = (lists: readonly ListData[]): object[] =>
+  lists.map(list => ({ ...list, items: list.items.map(item => renameItemNameToType(omitLaterDefaults(item))) }))
 
 // JSON for clients that predate the API
 

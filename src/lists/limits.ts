@@ -4,7 +4,7 @@ import { UNDO_WINDOW_MS } from './history/undo.ts'
 import { listQueries } from './queries.ts'
 
 /** The maximum number of lists that an account may own, including archived ones. */
-export const MAX_LISTS = 200
+export const MAX_OWNED_LISTS = 200
 /**
  * The maximum number of an account's lists, including deleted ones that can still be restored. Deleting is always
  * allowed, so this limits only new lists.
@@ -14,25 +14,25 @@ export const MAX_LISTS_WITH_DELETED = 1000
 export const MAX_JOINED_LISTS = 200
 
 export type ListLimitExceeded = { status: 'tooManyLists' | 'tooManyDeleted' }
-export type JoinLimitExceeded = { status: 'tooManyJoined' }
+export type JoinedListLimitExceeded = { status: 'tooManyJoined' }
 
 /**
  * Locks an account and checks that it may own `count` more lists.
  * @throws `Rollback` with ListLimitExceeded
  */
-export async function assertCanOwnLists(tx: Db, accountId: number, count: number, now: number): Promise<void> {
+export async function assertCanOwnMoreLists(tx: Db, accountId: number, count: number, now: number): Promise<void> {
   const { present, deleted } = await listQueries.count(tx, accountId, now - UNDO_WINDOW_MS)
-  if (present + count > MAX_LISTS) throw new Rollback<ListLimitExceeded>({ status: 'tooManyLists' })
+  if (present + count > MAX_OWNED_LISTS) throw new Rollback<ListLimitExceeded>({ status: 'tooManyLists' })
   if (present + deleted + count > MAX_LISTS_WITH_DELETED)
     throw new Rollback<ListLimitExceeded>({ status: 'tooManyDeleted' })
 }
 
 /**
  * Locks an account and checks that it may join one more list.
- * @throws `Rollback` with JoinLimitExceeded
+ * @throws `Rollback` with JoinedListLimitExceeded
  */
 export async function assertCanJoinList(tx: Db, accountId: number): Promise<void> {
   if ((await listQueries.countJoined(tx, accountId)) >= MAX_JOINED_LISTS) {
-    throw new Rollback<JoinLimitExceeded>({ status: 'tooManyJoined' })
+    throw new Rollback<JoinedListLimitExceeded>({ status: 'tooManyJoined' })
   }
 }

@@ -13,14 +13,14 @@ import {
   type SQL,
   sql
 } from 'drizzle-orm'
-import { type Db, padToPowerOfTwo } from '../store/db.ts'
-import { lockAccount } from '../store/lock-account.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from '../store/db.ts'
+import { lockAccountRow } from '../store/lock-account.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
-import { itemListIdSql, type ListRef, matchesList } from './access.ts'
-import { type ListRow, type LockedList, withItemListId } from './changes/list-writer.ts'
+import { itemListIdSql, type ListRef, matchesListSql } from './access.ts'
+import { type ListRow, type LockedList, toLockedList } from './changes/list-writer.ts'
 
 /** A list row with its numbers of unticked (`open`) and ticked (`done`) items. */
-export interface ListWithCounts extends ListRow {
+export interface ListRowWithItemCounts extends ListRow {
   open: number
   done: number
 }
@@ -31,7 +31,7 @@ const isRemoved = (accountId: number, id: number) =>
 /** Queries for the `lists` table. Writes to a locked list are in `listWriter`. */
 export const listQueries = {
   /** Returns an account's own lists, starting with its first list if that has a row. */
-  async findOwned(db: Db, accountId: number): Promise<ListWithCounts[]> {
+  async findOwned(db: Db, accountId: number): Promise<ListRowWithItemCounts[]> {
     const counts = db
       .select({ place: items.listId, n: count().as('n'), done: count(items.doneAt).as('done') })
       .from(items)
@@ -48,7 +48,10 @@ export const listQueries = {
   },
 
   /** Returns the lists that other users share with an account. */
-  findShared: async (db: Db, accountId: number): Promise<(ListWithCounts & { role: MemberRole; owner: string })[]> =>
+  findShared: async (
+    db: Db,
+    accountId: number
+  ): Promise<(ListRowWithItemCounts & { role: MemberRole; owner: string })[]> =>
     db
       .select({ ...columnsWithCounts(db), role: members.role, owner: accounts.name })
       .from(lists)
@@ -62,7 +65,7 @@ export const listQueries = {
     db: Db,
     accountIds: readonly number[]
   ): Promise<{ accountId: number; list: number; version: number }[]> => {
-    const paddedIds = padToPowerOfTwo(accountIds)
+    const paddedIds = padSqlParamsToPowerOfTwo(accountIds)
     return db
       .select({ accountId: lists.ownerId, list: lists.id, version: lists.version })
       .from(lists)
@@ -77,10 +80,10 @@ export const listQueries = {
   },
 
   /** Returns undefined for a deleted list, and for a first list that has no row yet. */
-  find: (db: Db, list: ListRef): Promise<ListWithCounts | undefined> => findWithCounts(db, matchesList(list)),
+  find: (db: Db, list: ListRef): Promise<ListRowWithItemCounts | undefined> => findWithCounts(db, matchesListSql(list)),
 
   /** Finds an account's list by id, even if it is deleted. */
-  findIncludingRemoved: (db: Db, accountId: number, listId: number): Promise<ListWithCounts | undefined> =>
+  findIncludingRemoved: (db: Db, accountId: number, listId: number): Promise<ListRowWithItemCounts | undefined> =>
     findWithCounts(db, and(eq(lists.id, listId), eq(lists.ownerId, accountId))),
 
   /** Counts the items of an account's first list, for use while that list has no row. */
@@ -104,7 +107,7 @@ export const listQueries = {
    * commit.
    */
   async count(tx: Db, accountId: number, deletedSince: number): Promise<{ present: number; deleted: number }> {
-    await lockAccount(tx, accountId)
+    await lockAccountRow(tx, accountId)
     const [{ all, deleted } = { all: 0, deleted: 0 }] = await tx
       .select({ all: count(), deleted: count(lists.removedAt) })
       .from(lists)
@@ -114,7 +117,7 @@ export const listQueries = {
 
   /** Locks an account and counts the lists that it is a member of. */
   async countJoined(tx: Db, accountId: number): Promise<number> {
-    await lockAccount(tx, accountId)
+    await lockAccountRow(tx, accountId)
     const [found] = await tx
       .select({ n: count() })
       .from(members)
@@ -129,7 +132,7 @@ export const listQueries = {
     { isTemplate, ...list }: Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> & { isTemplate: boolean }
   ): Promise<LockedList> {
     const row = { ...list, isTemplate: Number(isTemplate), firstOf: null, putAwayAt: null, removedAt: null }
-    return withItemListId({ ...row, id: await tx.insertReturningId(lists, row) })
+    return toLockedList({ ...row, id: await tx.insertReturningId(lists, row) })
   },
 
   /** Locks a deleted list by incrementing its version. Returns undefined if there is no such list. */
@@ -137,11 +140,11 @@ export const listQueries = {
     const incremented = { version: sql`${lists.version} + 1` }
     if ((await tx.update(lists).set(incremented).where(isRemoved(accountId, id))).affectedRows === 0) return undefined
     const [list] = await tx.select().from(lists).where(isRemoved(accountId, id))
-    return list && withItemListId(list)
+    return list && toLockedList(list)
   }
 }
 
-async function findWithCounts(db: Db, condition: SQL | undefined): Promise<ListWithCounts | undefined> {
+async function findWithCounts(db: Db, condition: SQL | undefined): Promise<ListRowWithItemCounts | undefined> {
   const [found] = await db.select(columnsWithCounts(db)).from(lists).where(condition)
   return found
 }

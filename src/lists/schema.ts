@@ -1,12 +1,12 @@
 import Type from 'typebox'
 import { defineForm, textField } from '../shared/form-schema.ts'
-import { parseId } from './ids.ts'
+import { parseNumericId } from './ids.ts'
 
 /** The maximum number of characters in a list's name. */
 export const MAX_LIST_NAME_LENGTH = 80
 
 /** The form for naming a list. `template` identifies which of its two buttons was pressed. */
-export const listForm = defineForm(
+export const listNameForm = defineForm(
   Type.Object({ name: textField({ label: 'label.listName', maxLength: MAX_LIST_NAME_LENGTH }) }),
   {
     hidden: ['operation', 'template']
@@ -17,4 +17,5 @@ export const listForm = defineForm(
 export const listActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'template', 'from', 'to', 'do'] })
 
 /** Parses a list id from a form: `first` or a number. Returns undefined for anything else. */
-export const parseListIdField = (raw: unknown): 'first' | number | undefined => (raw === 'first' ? raw : parseId(raw))
+export const parseListIdField = (raw: unknown): 'first' | number | undefined =>
+  raw === 'first' ? raw : parseNumericId(raw)

@@ -1,23 +1,23 @@
 import type { DbSession } from '../store/db-session.ts'
 import { Rollback } from '../store/errors.ts'
-import type { ChangeKind } from '../store/tables.ts'
+import type { ListChangeKind } from '../store/tables.ts'
 import { isFirstList, type ListAccess, type ListRole } from './access.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
   createChangeRequest,
-  isStale,
+  failsVersionPrecondition,
   type Precondition,
   toChangeResult,
   toPreconditionDigestInput
 } from './changes/change-log.ts'
-import { invertItemChanges, type ListContent } from './changes/diff.ts'
-import { type LockedList, listWriter, placeholderFirstList, toListContent } from './changes/list-writer.ts'
+import { invertItemChanges, type ListSettings } from './changes/diff.ts'
+import { type LockedList, listWriter, placeholderFirstList, toListSettings } from './changes/list-writer.ts'
 import { UNDO_WINDOW_MS } from './history/service.ts'
 import { type ListInfo, toListInfo } from './items/service.ts'
 import { dropConflictingUids } from './items/uids.ts'
-import { assertCanOwnLists, type ListLimitExceeded, MAX_LISTS_WITH_DELETED } from './limits.ts'
-import type { ListWithCounts } from './queries.ts'
+import { assertCanOwnMoreLists, type ListLimitExceeded, MAX_LISTS_WITH_DELETED } from './limits.ts'
+import type { ListRowWithItemCounts } from './queries.ts'
 import type { ListStore } from './store.ts'
 
 export type ListService = ReturnType<typeof createListService>
@@ -48,7 +48,7 @@ type StaleList = { status: 'stale' }
  * compared.
  */
 function assertNotStale({ version }: LockedList, precondition: Precondition): void {
-  if (isStale(precondition, version - 1)) throw new Rollback({ status: 'stale' } satisfies StaleList)
+  if (failsVersionPrecondition(precondition, version - 1)) throw new Rollback({ status: 'stale' } satisfies StaleList)
 }
 
 export function createListService({ lists, changes, history, members }: ListStore) {
@@ -56,8 +56,8 @@ export function createListService({ lists, changes, history, members }: ListStor
   const updateSettings = async (
     db: DbSession,
     list: ListAccess,
-    kind: ChangeKind,
-    getSettings: (at: number) => Partial<ListContent>,
+    kind: ListChangeKind,
+    getSettings: (at: number) => Partial<ListSettings>,
     key?: string,
     precondition: Precondition = {}
   ): Promise<ChangeResult | FirstListRejection | StaleList> => {
@@ -79,10 +79,12 @@ export function createListService({ lists, changes, history, members }: ListStor
         assertNotStale(list, precondition)
         const isFirst = list.firstOf !== null
         if (isFirst && (kind === 'away' || kind === 'back')) throw new Rollback({ status: 'firstList' })
-        const current = toListContent(list)
+        const current = toListSettings(list)
         const after = getSettings(at)
         await listWriter.updateList(tx, list, after)
-        const before = Object.fromEntries(Object.keys(after).map(field => [field, current[field as keyof ListContent]]))
+        const before = Object.fromEntries(
+          Object.keys(after).map(field => [field, current[field as keyof ListSettings]])
+        )
         return { kind, detail: { items: [], list: { before, after } } }
       }
     )
@@ -90,7 +92,7 @@ export function createListService({ lists, changes, history, members }: ListStor
   }
 
   const toSummary = (
-    { open, done, ...list }: ListWithCounts,
+    { open, done, ...list }: ListRowWithItemCounts,
     access: Pick<ListAccess, 'actorId' | 'role' | 'owner'>
   ): ListSummary => ({ ...toListInfo(list, access), open, done, role: access.role })
   /** Returns the summary of a first list that has no row yet. */
@@ -170,7 +172,7 @@ export function createListService({ lists, changes, history, members }: ListStor
     ): Promise<ChangeResult | ListLimitExceeded> {
       const changeRequest = createChangeRequest(accountId, key, 'make', name, String(isTemplate))
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
-        await assertCanOwnLists(tx, accountId, 1, changeRequest.at)
+        await assertCanOwnMoreLists(tx, accountId, 1, changeRequest.at)
         const list = await lists.add(tx, {
           ownerId: accountId,
           name,

@@ -1,9 +1,9 @@
-import type { serverQueries } from '../cluster/queries.ts'
+import type { webServerQueries } from '../cluster/queries.ts'
 import type { Database } from '../store/database.ts'
 import type { Db } from '../store/db.ts'
-import { changeQueries } from './changes/change-log.ts'
+import { createChangeLogQueries } from './changes/change-log.ts'
 import { historyQueries } from './history/queries.ts'
-import { itemQueries } from './items/queries.ts'
+import { createItemQueries } from './items/queries.ts'
 import { pictureQueries } from './pictures/queries.ts'
 import { listQueries } from './queries.ts'
 import { searchQueries } from './search/queries.ts'
@@ -15,20 +15,20 @@ import { suggestionQueries } from './suggestions/queries.ts'
  * Collects the queries on lists and their contents.
  * @param historyLimitBytes how much history an account may write in a day
  */
-export const createListQueries = (historyLimitBytes: number) => ({
-  items: itemQueries(),
+export const createListDomainQueries = (historyLimitBytes: number) => ({
+  items: createItemQueries(),
   search: searchQueries,
   lists: listQueries,
   members: memberQueries,
   history: historyQueries,
   pictures: pictureQueries,
-  changes: changeQueries(historyLimitBytes),
+  changes: createChangeLogQueries(historyLimitBytes),
   suggestions: suggestionQueries,
   shopOrders: shopOrderQueries
 })
 
 /** The part of the store that list services may use. Of accounts, which are a higher layer, they read only the name. */
-export interface ListStore extends Database, ReturnType<typeof createListQueries> {
-  servers: typeof serverQueries
+export interface ListStore extends Database, ReturnType<typeof createListDomainQueries> {
+  servers: typeof webServerQueries
   accounts: { findIdentity(db: Db, accountId: number): Promise<{ name: string } | undefined> }
 }

@@ -5,11 +5,11 @@ const POLL_INTERVAL_MS = 1000
 const POLL_TIMEOUT_MS = 3000
 
 /** A list's id and current version. The version is null if the list was deleted or the watching account lost access. */
-export interface ListVersion {
+export interface WatchedListVersion {
   list: number
   version: number | null
 }
-type Listener = (updates: ListVersion[]) => void
+type Listener = (updates: WatchedListVersion[]) => void
 
 interface WatchedAccount {
   /** The versions by list id; undefined until the first poll. */
@@ -17,13 +17,13 @@ interface WatchedAccount {
   listeners: Set<Listener>
 }
 
-export type ListWatcher = ReturnType<typeof createListWatcher>
+export type ListVersionWatcher = ReturnType<typeof createListVersionWatcher>
 
 /**
  * Creates a watcher that notifies listeners of each new version of their account's lists, whichever server wrote it. It
  * polls the database once a second, with one query for all listeners, and not at all while there are none.
  */
-export function createListWatcher({ lists, createJobSession }: ListStore, onError: (error: unknown) => void) {
+export function createListVersionWatcher({ lists, createJobSession }: ListStore, onError: (error: unknown) => void) {
   const accounts = new Map<number, WatchedAccount>()
   let timer: NodeJS.Timeout | undefined
 
@@ -58,7 +58,7 @@ export function createListWatcher({ lists, createJobSession }: ListStore, onErro
 
   return {
     /** Returns the current version of each list that an account can access. */
-    async getVersions(db: DbSession, accountId: number): Promise<ListVersion[]> {
+    async getVersions(db: DbSession, accountId: number): Promise<WatchedListVersion[]> {
       return (await lists.findVersions(db, [accountId])).map(({ list, version }) => ({ list, version }))
     },
 
@@ -83,8 +83,8 @@ export function createListWatcher({ lists, createJobSession }: ListStore, onErro
   }
 }
 
-function diffVersions(before: ReadonlyMap<number, number>, current: ReadonlyMap<number, number>): ListVersion[] {
-  const updates: ListVersion[] = []
+function diffVersions(before: ReadonlyMap<number, number>, current: ReadonlyMap<number, number>): WatchedListVersion[] {
+  const updates: WatchedListVersion[] = []
   for (const [list, version] of current) if (before.get(list) !== version) updates.push({ list, version })
   for (const list of before.keys()) if (!current.has(list)) updates.push({ list, version: null })
   return updates

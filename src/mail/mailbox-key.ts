@@ -1,5 +1,5 @@
 import { domainToUnicode } from 'node:url'
-import { toLoginKey } from '../shared/normalize-email.ts'
+import { toEmailLookupKey } from '../shared/normalize-email.ts'
 
 /** Comments, quotes and angle brackets, which mail servers ignore in an address. */
 const DECORATION = /\([^()]*\)|["<>\\]/g
@@ -18,8 +18,8 @@ function toCanonical(email: string): string {
  * Returns the key under which mail to an address is rate-limited. All aliases of a mailbox share one key. The canonical
  * address has a separate key, so that accounts with aliases cannot delay its mail.
  */
-export function getMailboxKey(address: string): string {
-  const email = toLoginKey(address)
+export function getMailboxRateLimitKey(address: string): string {
+  const email = toEmailLookupKey(address)
   const canonical = toCanonical(email)
   return canonical === email ? email : `alias of ${canonical}`
 }

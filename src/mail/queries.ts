@@ -3,7 +3,7 @@ import type { Db } from '../store/db.ts'
 import { loginFailures, mails } from '../store/tables.ts'
 
 /** A queued mail. Times are milliseconds since the Unix epoch. */
-export type MailRow = typeof mails.$inferSelect
+export type QueuedMailRow = typeof mails.$inferSelect
 
 /** A unit of a mailbox's rate limit. It is stored in `login_failures`, so it outlives the mail and its account. */
 interface RateLimitSlot {
@@ -13,9 +13,9 @@ interface RateLimitSlot {
 }
 
 /** Queries on `mails`, the outgoing mail queue that all web servers work on. */
-export const mailQueries = {
+export const mailQueueQueries = {
   /** Queues a mail. Idempotent. */
-  async add(db: Db, mail: MailRow): Promise<void> {
+  async add(db: Db, mail: QueuedMailRow): Promise<void> {
     await db.insertIfAbsent(mails, mail)
   },
 
@@ -23,15 +23,15 @@ export const mailQueries = {
    * Lists the mails that are due. Among those due together, such as for the same slot, the oldest account comes first,
    * so that new accounts cannot starve it.
    */
-  listDue: async (db: Db, now: number, limit: number): Promise<MailRow[]> =>
+  listDue: async (db: Db, now: number, limit: number): Promise<QueuedMailRow[]> =>
     db.select().from(mails).where(lte(mails.dueAt, now)).orderBy(asc(mails.dueAt), asc(mails.accountId)).limit(limit),
 
   /** Lists an account's mails of one kind that no server has claimed or tried, newest first. */
   listUntried: async (
     db: Db,
-    { accountId, kind }: Pick<MailRow, 'accountId' | 'kind'>,
+    { accountId, kind }: Pick<QueuedMailRow, 'accountId' | 'kind'>,
     limit: number
-  ): Promise<MailRow[]> =>
+  ): Promise<QueuedMailRow[]> =>
     db
       .select()
       .from(mails)
@@ -43,7 +43,11 @@ export const mailQueries = {
    * Reschedules a mail unless its due time has changed meanwhile, so that only one server can claim it. Returns whether
    * it did.
    */
-  async reschedule(db: Db, mail: MailRow, { dueAt, tries }: Pick<MailRow, 'dueAt' | 'tries'>): Promise<boolean> {
+  async reschedule(
+    db: Db,
+    mail: QueuedMailRow,
+    { dueAt, tries }: Pick<QueuedMailRow, 'dueAt' | 'tries'>
+  ): Promise<boolean> {
     const isUnchanged = and(eq(mails.id, mail.id), eq(mails.dueAt, mail.dueAt))
     return (await db.update(mails).set({ dueAt, tries }).where(isUnchanged)).affectedRows > 0
   },

@@ -1,11 +1,11 @@
-import { createResetToken } from '../accounts/passwords/reset-links.ts'
+import { createPasswordResetToken } from '../accounts/passwords/reset-links.ts'
 import type { AccountStore } from '../accounts/store.ts'
 import type { ServerState } from '../cluster/server-state.ts'
 import type { MailConfig } from '../config/mail.ts'
 import { AppError } from '../shared/errors.ts'
 import type { DbSession } from '../store/db-session.ts'
-import type { MailRow, mailQueries } from './queries.ts'
-import { mergeDuplicateMails, reserveMailSlot } from './rate-limit.ts'
+import type { mailQueueQueries, QueuedMailRow } from './queries.ts'
+import { mergeDuplicateMails, reserveMailRateLimitSlot } from './rate-limit.ts'
 import { classifySmtpError, createSmtpSender } from './smtp.ts'
 import { renderMail, toSafeRecipientName } from './templates.ts'
 
@@ -32,13 +32,13 @@ const getRetryDelayMs = (tries: number): number =>
 
 /** A mail that this server is about to send, with its recipient. */
 interface ClaimedMail {
-  row: MailRow
+  row: QueuedMailRow
   name: string
   address: string
 }
 
 interface MailWorkerDeps {
-  store: AccountStore & { mails: typeof mailQueries }
+  store: AccountStore & { mails: typeof mailQueueQueries }
   serverState: Pick<ServerState, 'isSchemaCompatible'>
   mail: MailConfig
   log: (level: 'debug' | 'info' | 'warn', fields: object, message: string) => void
@@ -56,10 +56,10 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
   let timer: NodeJS.Timeout | undefined
   let currentRun: Promise<void> = Promise.resolve()
 
-  const buildLink = async (db: DbSession, { kind, accountId }: MailRow): Promise<string | undefined> => {
+  const buildLink = async (db: DbSession, { kind, accountId }: QueuedMailRow): Promise<string | undefined> => {
     switch (kind) {
       case 'reset':
-        return `${config.siteUrl}/recuperar/${await createResetToken(store, db, accountId)}`
+        return `${config.siteUrl}/recuperar/${await createPasswordResetToken(store, db, accountId)}`
       case 'password':
         return `${config.siteUrl}/recuperar`
       case 'email':
@@ -70,7 +70,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
   }
 
   /** Claims a mail and counts it against the rate limit. Returns undefined if this server should not send it now. */
-  const claim = async (queued: MailRow): Promise<ClaimedMail | undefined> => {
+  const claim = async (queued: QueuedMailRow): Promise<ClaimedMail | undefined> => {
     const row = { ...queued, dueAt: Date.now() + CLAIM_MS, tries: queued.tries + 1 }
     const db = store.createJobSession('mail')
     // If the update's response was lost, this server may hold the claim after all. The mail then waits until the claim
@@ -79,14 +79,14 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
     const account = await store.accounts.findIdentity(db, row.accountId)
     if (!account) return void (await db.withRetry(() => store.mails.remove(db, row.id)))
     const address = row.address ?? account.email
-    const slot = await reserveMailSlot(store, db, row, address)
+    const slot = await reserveMailRateLimitSlot(store, db, row, address)
     if (slot === 'reserved') return { row, name: account.name, address }
     await postpone(db, row, slot.freeAt)
     return undefined
   }
 
   /** Postpones a rate-limited mail until `dueAt`, which does not count as an attempt. Drops it if it is too old. */
-  const postpone = async (db: DbSession, row: MailRow, dueAt: number): Promise<void> => {
+  const postpone = async (db: DbSession, row: QueuedMailRow, dueAt: number): Promise<void> => {
     const fields = { mail: row.id, kind: row.kind, account: row.accountId }
     if (Date.now() - row.queuedAt >= MAX_MAIL_AGE_MS) {
       await db.withRetry(() => store.mails.remove(db, row.id))

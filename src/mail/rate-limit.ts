@@ -1,19 +1,19 @@
 import { LOGIN_FAILURE_WINDOW_MS } from '../accounts/login/throttle.ts'
-import { computeDigest } from '../shared/crypto.ts'
-import { toLoginKey } from '../shared/normalize-email.ts'
+import { computeSha256Digest } from '../shared/crypto.ts'
+import { toEmailLookupKey } from '../shared/normalize-email.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { MailKind } from '../store/tables.ts'
-import { getMailboxKey } from './mailbox-key.ts'
-import type { MailRow, mailQueries } from './queries.ts'
+import { getMailboxRateLimitKey } from './mailbox-key.ts'
+import type { mailQueueQueries, QueuedMailRow } from './queries.ts'
 
 /**
- * The limit per mailbox. Twelve is the most that the `/recuperar` throttle allows for one address, so only aliases are
- * delayed.
+ * The maximum number of mails of each kind per mailbox and hour. Twelve is the most that the `/recuperar` throttle
+ * allows for one address, so only aliases are delayed.
  */
 const MAILS_PER_HOUR: Readonly<Record<MailKind, number>> = { reset: 12, password: 3, email: 3, formerEmail: 3 }
-/** Slots are pruned with the login failures, so they cannot last longer. */
+/** How long a mail holds its rate limit slot. Slots are pruned with the login failures, so they cannot last longer. */
 const SLOT_MS = LOGIN_FAILURE_WINDOW_MS
-/** The length of `login_failures.id`. */
+/** The length of a slot's id, which is that of `login_failures.id`. */
 const SLOT_ID_LENGTH = 22
 const MAX_MERGED = 100
 
@@ -22,15 +22,15 @@ const MAX_MERGED = 100
  * for an hour. Taking a slot is atomic across web servers, and a retried mail renews the slot that it holds.
  * @returns `reserved`, or the time at which the next slot is free
  */
-export async function reserveMailSlot(
-  { mails }: { mails: typeof mailQueries },
+export async function reserveMailRateLimitSlot(
+  { mails }: { mails: typeof mailQueueQueries },
   db: DbSession,
-  { id: mailId, kind }: Pick<MailRow, 'id' | 'kind'>,
+  { id: mailId, kind }: Pick<QueuedMailRow, 'id' | 'kind'>,
   address: string
 ): Promise<'reserved' | { freeAt: number }> {
-  const mailbox = getMailboxKey(address)
+  const mailbox = getMailboxRateLimitKey(address)
   const ids = Array.from({ length: MAILS_PER_HOUR[kind] }, (_, n) =>
-    computeDigest('mail', kind, mailbox, n).slice(0, SLOT_ID_LENGTH)
+    computeSha256Digest('mail', kind, mailbox, n).slice(0, SLOT_ID_LENGTH)
   )
   return db.withRetry(async () => {
     const slots = await mails.findSlots(db, ids)
@@ -54,13 +54,13 @@ export async function reserveMailSlot(
  * latest change.
  */
 export async function mergeDuplicateMails(
-  { mails }: { mails: typeof mailQueries },
+  { mails }: { mails: typeof mailQueueQueries },
   db: DbSession,
-  mail: MailRow
+  mail: QueuedMailRow
 ): Promise<void> {
   const untried = await mails.listUntried(db, mail, MAX_MERGED)
   const duplicates = untried.filter(
-    ({ id, address }) => id !== mail.id && toLoginKey(address ?? '') === toLoginKey(mail.address ?? '')
+    ({ id, address }) => id !== mail.id && toEmailLookupKey(address ?? '') === toEmailLookupKey(mail.address ?? '')
   )
   // Ties are broken by id, so that two servers never remove each other's newest.
   const [, ...older] = [mail, ...duplicates].sort((a, b) => b.queuedAt - a.queuedAt || (a.id < b.id ? -1 : 1))

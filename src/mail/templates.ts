@@ -1,5 +1,5 @@
 import { formatDateTime, getTranslatorForLanguage } from '../i18n/index.ts'
-import type { MailRow } from './queries.ts'
+import type { QueuedMailRow } from './queries.ts'
 
 export interface RenderedMail {
   subject: string
@@ -24,7 +24,7 @@ export const toSafeRecipientName = (name: string): string => (/[/@]|\.\S/.test(n
 
 /** Renders a mail's subject, plain text and HTML in the recipient's language. */
 export function renderMail(
-  { kind, language, accountId, queuedAt }: Pick<MailRow, 'kind' | 'language' | 'accountId' | 'queuedAt'>,
+  { kind, language, accountId, queuedAt }: Pick<QueuedMailRow, 'kind' | 'language' | 'accountId' | 'queuedAt'>,
   { name, site, link }: MailContext
 ): RenderedMail {
   const t = getTranslatorForLanguage(language)

@@ -1,4 +1,4 @@
-import type { MessageKey, MessageParams } from '../i18n/index.ts'
+import type { I18nMessageParams, MessageKey } from '../i18n/index.ts'
 
 /** Selects the texts of an error page: the message keys `<page>.title` and `<page>.text`. */
 type ErrorPage =
@@ -38,7 +38,7 @@ export class AppError extends Error {
   /** Additional headers for the error response. */
   readonly headers: Readonly<Record<string, string>>
   /** Values for the placeholders in the error page's text. */
-  readonly params: MessageParams
+  readonly params: I18nMessageParams
 
   constructor(
     code: string,
@@ -47,7 +47,7 @@ export class AppError extends Error {
     options: ErrorOptions & {
       retryAfterSeconds?: number
       headers?: Record<string, string>
-      params?: MessageParams
+      params?: I18nMessageParams
     } = {}
   ) {
     super(code, options)
@@ -86,7 +86,7 @@ export const storageFullError = (cause?: unknown) =>
  * Creates the 429 for an account that has used up its daily history quota. Nothing was written, and the request may be
  * retried.
  */
-export const historyLimitError = (retryAfterSeconds: number) =>
+export const dailyHistoryQuotaError = (retryAfterSeconds: number) =>
   new AppError('history_limit', 429, 'historyFull', {
     retryAfterSeconds,
     params: { count: Math.ceil(retryAfterSeconds / 3600) }
@@ -103,7 +103,7 @@ export const databaseReadOnlyError = (cause?: unknown) =>
  * request there. The status is 504 because a balancer that retried every 503 would also do so when no server reaches
  * the database.
  */
-export const retryOnPeerError = (server: string) =>
+export const retryOnOtherServerError = (server: string) =>
   new AppError('database_elsewhere', 504, 'unavailable', {
     retryAfterSeconds: 1,
     headers: { 'x-carrinho-elsewhere': server }
@@ -115,14 +115,17 @@ export const clientDisconnectedError = () => new AppError('client_left', 499, 'b
 /**
  * Creates the 503 for a picture folder that is unresponsive or missing. Other features do not depend on that folder.
  */
-export const picturesUnavailableError = (cause?: unknown) =>
+export const pictureStorageUnavailableError = (cause?: unknown) =>
   new AppError('pictures_away', 503, 'picturesAway', { cause, retryAfterSeconds: 5 })
 
 /** Creates the 503 for a site that has no picture folder configured. */
 export const picturesDisabledError = () =>
   new AppError('pictures_off', 503, 'picturesAway', { retryAfterSeconds: 3600 })
 
-/** Creates the 503 for when more password checks are queued than can finish within the deadline. */
+/**
+ * Creates the 503 for a server that has no capacity for the request, as when too many password checks or uploads are in
+ * progress.
+ */
 export const serverBusyError = () => new AppError('busy', 503, 'busy', { retryAfterSeconds: 5 })
 
 export const csrfExpiredError = () => new AppError('csrf', 403, 'csrf.expired')
@@ -139,7 +142,10 @@ export const invalidUtf8Error = () => new AppError('not_utf8', 400, 'notUtf8')
 export const notFoundError = () => new AppError('not_found', 404, 'notFound')
 /** Creates the 404 shown to the owner of a missing list, who can restore it if it was deleted. */
 export const ownListNotFoundError = () => new AppError('not_found', 404, 'listGone')
-/** Creates the 404 for a list that the user does not own. It does not reveal whether the list exists. */
+/**
+ * Creates the 404 for a list that the user cannot access, or a missing one that the user does not own. It does not
+ * reveal whether the list exists.
+ */
 export const listNotAccessibleError = () => new AppError('not_found', 404, 'listClosed')
 export const itemNotFoundError = () => new AppError('not_found', 404, 'itemGone')
 export const nothingToUndoError = () => new AppError('not_found', 404, 'nothingToUndo')
@@ -152,7 +158,7 @@ export const insufficientRoleError = (owner: string) =>
 /** Creates the 403 for a write through a read-only guest link. The page shows guests no names. */
 export const guestLinkReadOnlyError = () => new AppError('not_allowed', 403, 'linkReads')
 /** Creates the 410 for a guest link that was revoked or has expired. */
-export const guestLinkExpiredError = () => new AppError('link_closed', 410, 'linkClosed')
+export const guestLinkExpiredOrRevokedError = () => new AppError('link_closed', 410, 'linkClosed')
 export const methodNotAllowedError = () => new AppError('method_not_allowed', 405, 'methodNotAllowed')
 
 /** Reports every problem in the configuration, one per line. */

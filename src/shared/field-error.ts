@@ -1,13 +1,13 @@
-import type { MessageKey, MessageParams } from '../i18n/catalogue.ts'
+import type { I18nMessageParams, MessageKey } from '../i18n/catalogue.ts'
 
 /** A form field's validation error: a message key and its parameters. */
 export interface FieldError {
   key: MessageKey
-  params?: MessageParams
+  params?: I18nMessageParams
 }
 
-export type FieldResult<V> = { value: V; error?: undefined } | { value?: undefined; error: FieldError }
+export type FieldValidationResult<V> = { value: V; error?: undefined } | { value?: undefined; error: FieldError }
 
-export const failField = (key: MessageKey, params?: MessageParams): { error: FieldError } => ({
+export const createFieldErrorResult = (key: MessageKey, params?: I18nMessageParams): { error: FieldError } => ({
   error: params ? { key, params } : { key }
 })

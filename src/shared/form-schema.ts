@@ -1,19 +1,19 @@
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv'
 import Type, { type Static, type TObject, type TProperties, type TSchema } from 'typebox'
 import type { MessageKey } from '../i18n/index.ts'
-import { type FieldError, type FieldResult, failField } from './field-error.ts'
+import { createFieldErrorResult, type FieldError, type FieldValidationResult } from './field-error.ts'
 import {
-  CONTROL_CHARACTER_CLASS,
+  CONTROL_CHARS_REGEX_CLASS,
   hasControlCharacters,
   hasVisibleCharacters,
-  isFarLongerThan,
-  MAX_TEXT_LENGTH,
+  isTextTooLongToClean,
+  MAX_TEXT_FIELD_LENGTH,
   stripInvisible
 } from './text.ts'
 
 export type FieldErrors<F extends string = string> = Partial<Record<F, FieldError>>
 
-export type ValidationResult<V, F extends string = string> =
+export type FormValidationResult<V, F extends string = string> =
   | { ok: true; value: V }
   | { ok: false; errors: FieldErrors<F> }
 
@@ -21,12 +21,12 @@ export type ValidationResult<V, F extends string = string> =
  * A form's unvalidated fields. A value may be absent, a string, a number from JSON, or an array if the field was sent
  * twice.
  */
-export type RawForm = Record<string, unknown>
+export type RawFormValues = Record<string, unknown>
 
 export function combineFieldResults<V, F extends string>(
-  fields: Record<F, FieldResult<unknown>>,
+  fields: Record<F, FieldValidationResult<unknown>>,
   value: () => V
-): ValidationResult<V, F> {
+): FormValidationResult<V, F> {
   const errors: FieldErrors<F> = {}
   let ok = true
   for (const name in fields) {
@@ -39,7 +39,7 @@ export function combineFieldResults<V, F extends string>(
 }
 
 /** Returns a field's submitted value as a string, without validation; empty if it is neither a string nor a number. */
-export const rawValue = (form: RawForm, name: string): string => {
+export const rawValue = (form: RawFormValues, name: string): string => {
   const value = form[name]
   return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
 }
@@ -57,21 +57,21 @@ const withMetadata = <S extends TSchema, N extends FieldMetadata>(schema: S, met
 
 /** Defines a required single-line text field. */
 export const textField = <M extends FieldMetadata & { maxLength?: number }>(metadata: M) =>
-  withMetadata(Type.String({ minLength: 1, pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$` }), {
-    maxLength: MAX_TEXT_LENGTH,
+  withMetadata(Type.String({ minLength: 1, pattern: `^[^${CONTROL_CHARS_REGEX_CLASS}]*$` }), {
+    maxLength: MAX_TEXT_FIELD_LENGTH,
     ...metadata
   })
 
 /** Defines a single-line text field that may be left empty. */
 export const optionalTextField = <M extends FieldMetadata & { maxLength?: number }>(metadata: M) =>
-  withMetadata(Type.String({ pattern: `^[^${CONTROL_CHARACTER_CLASS}]*$`, default: '' }), {
-    maxLength: MAX_TEXT_LENGTH,
+  withMetadata(Type.String({ pattern: `^[^${CONTROL_CHARS_REGEX_CLASS}]*$`, default: '' }), {
+    maxLength: MAX_TEXT_FIELD_LENGTH,
     ...metadata
   })
 
 /** Defines a multi-line text field that may be left empty. */
 export const multilineField = <M extends FieldMetadata & { maxLength: number }>(metadata: M) =>
-  withMetadata(Type.String({ pattern: `^(?:[^${CONTROL_CHARACTER_CLASS}]|\\n)*$`, default: '' }), {
+  withMetadata(Type.String({ pattern: `^(?:[^${CONTROL_CHARS_REGEX_CLASS}]|\\n)*$`, default: '' }), {
     multiline: true,
     ...metadata
   })
@@ -91,11 +91,11 @@ export const customTextField = (metadata: FieldMetadata & { maxLength?: number; 
 export const customIntegerField = (metadata: FieldMetadata) => withMetadata(Type.Integer(), metadata)
 
 /** Defines a field, such as a password, that has a custom validator and is never rendered back to the user. */
-export const secretField = (metadata: FieldMetadata & { minLength?: number; maxLength?: number }) =>
+export const secretTextField = (metadata: FieldMetadata & { minLength?: number; maxLength?: number }) =>
   withMetadata(Type.String(), { secret: true, ...metadata })
 
 /** The description of a form field that templates render it from. */
-export interface FormField {
+export interface FormFieldDescriptor {
   name: string
   label: MessageKey
   isSecret: boolean
@@ -106,9 +106,9 @@ export interface FormField {
 }
 
 /** The names and descriptions of a form's fields, without their value types. */
-export interface AnyForm {
+export interface AnyFormDefinition {
   /** The visible fields, keyed by property name, in the schema's order. */
-  readonly fields: Readonly<Record<string, FormField>>
+  readonly fields: Readonly<Record<string, FormFieldDescriptor>>
   /** The names of the form's hidden inputs. */
   readonly hidden: readonly string[]
   /** The names of the fields that may be submitted any number of times, such as checkboxes. */
@@ -116,23 +116,23 @@ export interface AnyForm {
   /**
    * Returns the state to carry through the login, besides the fields, if the form is submitted after its session ended.
    */
-  readonly afterLogin?: (raw: RawForm) => CarriedFormState
+  readonly afterLogin?: (raw: RawFormValues) => FormStateAcrossLogin
 }
 
-export interface CarriedFormState {
+export interface FormStateAcrossLogin {
   /** Further inputs to fill in again after the login. */
   inputs?: readonly { name: string; value: string }[]
   /** The page, relative to the form's own, that offers to save the submitted ticks. */
   ticks?: { path: string; query: Record<string, string> } | undefined
 }
 
-export interface FormDefinition<P extends TProperties> extends AnyForm {
-  readonly fields: Readonly<Record<keyof P & string, FormField>>
+export interface FormDefinition<P extends TProperties> extends AnyFormDefinition {
+  readonly fields: Readonly<Record<keyof P & string, FormFieldDescriptor>>
   /** Returns the submitted values without validation, keyed by field name. */
-  rawValues(raw: RawForm): Record<string, string>
-  check(raw: RawForm): ValidationResult<Static<TObject<P>>>
+  rawValues(raw: RawFormValues): Record<string, string>
+  check(raw: RawFormValues): FormValidationResult<Static<TObject<P>>>
   /** Validates the value of one field, such as a member of an API request. */
-  checkField(key: keyof P & string, value: unknown): FieldResult<unknown>
+  checkField(key: keyof P & string, value: unknown): FieldValidationResult<unknown>
 }
 
 /** The part of a property's schema that this file reads. */
@@ -149,26 +149,26 @@ interface FieldProperty extends FieldMetadata {
 }
 
 /** A field's JSON Schema with its form metadata, as built by `textField`, `integerField` and the like. */
-export type FieldSchema = TSchema & FieldProperty
+export type FormFieldJsonSchema = TSchema & FieldProperty
 
-type FieldValidator = (raw: unknown, form: RawForm) => FieldResult<unknown>
+type FieldValidator = (raw: unknown, form: RawFormValues) => FieldValidationResult<unknown>
 
 const ajv = new Ajv({ allErrors: true, strict: false })
 
 interface FormOptions<V> {
   hidden?: readonly string[]
   /** Custom validators by field. Each also gets the whole form, so it can check other fields. */
-  validators?: { [K in keyof V]?: (raw: unknown, form: RawForm) => FieldResult<V[K]> }
+  validators?: { [K in keyof V]?: (raw: unknown, form: RawFormValues) => FieldValidationResult<V[K]> }
 }
 
 /** Defines a form from a TypeBox schema, deriving its field names, constraints and error messages. */
-export function defineForm<P extends Record<string, FieldSchema>>(
+export function defineForm<P extends Record<string, FormFieldJsonSchema>>(
   schema: TObject<P>,
   { hidden = [], validators = {} }: FormOptions<Static<TObject<P>>> = {}
 ): FormDefinition<P> {
   type Value = Static<TObject<P>>
   const customValidators = validators as Record<string, FieldValidator | undefined>
-  const properties = Object.entries<FieldSchema>(schema.properties).map(([key, property]) => {
+  const properties = Object.entries<FormFieldJsonSchema>(schema.properties).map(([key, property]) => {
     const name = property.field ?? key
     const check = customValidators[key] ?? createValidator(property, ajv.compile<unknown>(property))
     return { key, name, property, check: withLengthGuard(property, check) }
@@ -177,7 +177,7 @@ export function defineForm<P extends Record<string, FieldSchema>>(
   const fields = Object.fromEntries(properties.map(({ key, name, property }) => [key, toFormField(name, property)]))
 
   return {
-    fields: fields as Record<keyof P & string, FormField>,
+    fields: fields as Record<keyof P & string, FormFieldDescriptor>,
     hidden,
 
     rawValues: raw => Object.fromEntries(properties.map(({ name }) => [name, rawValue(raw, name)])),
@@ -197,7 +197,7 @@ export function defineForm<P extends Record<string, FieldSchema>>(
   }
 }
 
-function toFormField(name: string, property: FieldProperty): FormField {
+function toFormField(name: string, property: FieldProperty): FormFieldDescriptor {
   const { label, minimum, maximum, minLength, maxLength } = property
   const limits = property.default === undefined ? ['required'] : []
   if (maximum !== undefined) limits.push(`data-max="${maximum}"`)
@@ -216,20 +216,21 @@ function toFormField(name: string, property: FieldProperty): FormField {
 const withLengthGuard =
   ({ maxLength, secret }: FieldProperty, check: FieldValidator): FieldValidator =>
   (raw, form) =>
-    typeof raw === 'string' && maxLength !== undefined && !secret && isFarLongerThan(raw, maxLength)
-      ? failField('field.tooLong', { max: maxLength })
+    typeof raw === 'string' && maxLength !== undefined && !secret && isTextTooLongToClean(raw, maxLength)
+      ? createFieldErrorResult('field.tooLong', { max: maxLength })
       : check(raw, form)
 
 /** Returns a function that parses a submitted value and validates it against its schema. */
 function createValidator(property: FieldProperty, validate: ValidateFunction): FieldValidator {
   const parse = property.type === 'integer' ? parseInteger : property.multiline ? parseMultiline : parseLine
   return raw => {
-    if (Array.isArray(raw)) return failField('field.repeated')
+    if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
     if (raw === undefined || raw === null) {
-      return property.default === undefined ? failField('field.required') : { value: property.default }
+      return property.default === undefined ? createFieldErrorResult('field.required') : { value: property.default }
     }
     const value = parse(raw)
-    if (value === undefined) return failField(property.default === undefined ? 'field.required' : 'field.invalid')
+    if (value === undefined)
+      return createFieldErrorResult(property.default === undefined ? 'field.required' : 'field.invalid')
     return validate(value) ? { value } : toFieldError(property, validate.errors ?? [])
   }
 }
@@ -239,12 +240,13 @@ function toFieldError(
   errors: ErrorObject[]
 ): { error: FieldError } {
   const failedKeywords = new Set(errors.map(({ keyword }) => keyword))
-  if (failedKeywords.has('pattern')) return failField('field.controlCharacters')
-  if (failedKeywords.has('minLength')) return failField('field.required')
-  if (failedKeywords.has('maxLength') && maxLength !== undefined) return failField('field.tooLong', { max: maxLength })
+  if (failedKeywords.has('pattern')) return createFieldErrorResult('field.controlCharacters')
+  if (failedKeywords.has('minLength')) return createFieldErrorResult('field.required')
+  if (failedKeywords.has('maxLength') && maxLength !== undefined)
+    return createFieldErrorResult('field.tooLong', { max: maxLength })
   return minimum !== undefined && maximum !== undefined && errorKey
-    ? failField(errorKey, { min: minimum, max: maximum })
-    : failField('field.invalid')
+    ? createFieldErrorResult(errorKey, { min: minimum, max: maximum })
+    : createFieldErrorResult('field.invalid')
 }
 
 function parseLine(raw: unknown): string | undefined {
@@ -265,7 +267,7 @@ const MAX_DIGITS = 24
 function parseInteger(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw
   if (typeof text !== 'string') return undefined
-  if (isFarLongerThan(text, MAX_DIGITS)) return Number.NaN
+  if (isTextTooLongToClean(text, MAX_DIGITS)) return Number.NaN
   const digits = stripInvisible(text).trim()
   if (digits === '') return undefined
   return digits.length <= MAX_DIGITS && /^\d+$/.test(digits) ? Number(digits) : Number.NaN

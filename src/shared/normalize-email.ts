@@ -12,13 +12,13 @@ export const cleanEmailAddress = (email: string): string =>
   email.replace(INVISIBLE, '').replace(SURROUNDING_SPACE, '').normalize('NFC')
 
 /** Returns the key by which an account is looked up, byte for byte: its cleaned e-mail address in lower case. */
-export const toLoginKey = (email: string): string => cleanEmailAddress(email).toLowerCase().normalize('NFC')
+export const toEmailLookupKey = (email: string): string => cleanEmailAddress(email).toLowerCase().normalize('NFC')
 
 /**
- * Returns the login key as earlier releases computed it. An account keeps that key if another account already has its
- * current one.
+ * Returns the e-mail lookup key as earlier releases computed it. An account keeps that key if another account already
+ * has its current one.
  */
-export const toLegacyLoginKey = (email: string): string => email.trim().toLowerCase()
+export const toLegacyEmailLookupKey = (email: string): string => email.trim().toLowerCase()
 
-export const isValidLoginKeyLength = (key: string): boolean =>
+export const isValidEmailLookupKeyLength = (key: string): boolean =>
   key !== '' && (key.length <= MAX_EMAIL_LENGTH || [...key].length <= MAX_EMAIL_LENGTH)

@@ -10,10 +10,12 @@ const RELEASE_ROOT = new URL(import.meta.url.endsWith('.ts') ? '../../' : '../',
  * Resolves the path of a file or folder shipped with this release, relative to the package root. Both src/ and the
  * bundles in dist/ are one level below it.
  */
-export const resolveReleasePath = (path: string): string => fileURLToPath(new URL(path, RELEASE_ROOT))
+export const resolveFromPackageRoot = (path: string): string => fileURLToPath(new URL(path, RELEASE_ROOT))
 
 /** The version of this release from package.json, such as `0.2.0`. */
-export const { version: RELEASE_VERSION } = JSON.parse(readFileSync(resolveReleasePath('package.json'), 'utf8')) as {
+export const { version: RELEASE_VERSION } = JSON.parse(
+  readFileSync(resolveFromPackageRoot('package.json'), 'utf8')
+) as {
   version: string
 }
 

@@ -1,13 +1,14 @@
 /** Measures, cleans and compares text. This module also runs in browsers, the oldest supported ones included. */
 
-export const MAX_TEXT_LENGTH = 140
+export const MAX_TEXT_FIELD_LENGTH = 140
 
 /** Returns a text's length in code points, which is how the databases count and close to what users see. */
 export const countCodePoints = (text: string): number => [...text].length
 /**
  * Whether a text has more than `max` code points. They are counted only if the cheaper UTF-16 length is over the limit.
  */
-export const isLongerThan = (text: string, max: number): boolean => text.length > max && countCodePoints(text) > max
+export const hasMoreCodePointsThan = (text: string, max: number): boolean =>
+  text.length > max && countCodePoints(text) > max
 
 /** Allowance for spaces and invisible characters, which are removed before a text is measured. */
 const CLEANUP_ALLOWANCE = 1000
@@ -15,15 +16,15 @@ const CLEANUP_ALLOWANCE = 1000
  * Whether a text is too long to be worth cleaning: patterns and normalization may take more than linear time. A character has at most
  * two UTF-16 units.
  */
-export const isFarLongerThan = (text: string, max: number): boolean => text.length > 2 * max + CLEANUP_ALLOWANCE
+export const isTextTooLongToClean = (text: string, max: number): boolean => text.length > 2 * max + CLEANUP_ALLOWANCE
 
 /** Whether a text contains more than spaces, marks without a letter and invisible formatting. */
 export const hasVisibleCharacters = (text: string): boolean =>
   /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}]/u.test(text)
 
 /** The characters that a single-line text must not contain, as the inside of a regular expression's character class. */
-export const CONTROL_CHARACTER_CLASS = String.raw`\p{Cc}\p{Cs}\u2028\u2029`
-const CONTROL_PATTERN = new RegExp(`[${CONTROL_CHARACTER_CLASS}]`, 'u')
+export const CONTROL_CHARS_REGEX_CLASS = String.raw`\p{Cc}\p{Cs}\u2028\u2029`
+const CONTROL_PATTERN = new RegExp(`[${CONTROL_CHARS_REGEX_CLASS}]`, 'u')
 export const hasControlCharacters = (text: string): boolean => CONTROL_PATTERN.test(text)
 
 const BIDI_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g
@@ -78,7 +79,7 @@ export const isolateBidi = (text: string): string =>
  * Normalises a name for comparison: removes accents, case and invisible characters, collapses spaces, and unifies
  * look-alike characters. Marks of other scripts stay, because they distinguish words. Idempotent.
  */
-export function foldText(text: string): string {
+export function foldCaseAndAccents(text: string): string {
   // Most names are ASCII, and normalizing would cost ten times as much.
   const folded = PRINTABLE_ASCII.test(text) ? text.toLowerCase().replace(/`/g, "'") : foldLetters(text)
   return folded.replace(/\s+/g, ' ').trim()

@@ -1,10 +1,10 @@
-import { MAX_ROW_ID, MIN_FREE_IDS } from './adoption/inspection.ts'
-import type { Dialect, RawQueryRunner } from './dialect.ts'
-import { ID_COUNTER_FINDERS } from './id-counters.ts'
+import { MAX_ROW_ID, MIN_UNUSED_ROW_IDS } from './adoption/inspection.ts'
+import type { DatabaseDialect, RawSqlRunnerFn } from './dialect.ts'
+import { ID_COUNTER_FINDER_BY_ENGINE } from './id-counters.ts'
 
 const ID_COLUMNS = { clientes: 'id_cliente', lists: 'id', compras: 'id_compras' }
 
-export interface RestoreReport {
+export interface RestoreIdGapReport {
   /** How many ids and versions were skipped. */
   gap: number
   /** One message, with the reason, for each id counter that could not skip the full gap. */
@@ -24,20 +24,20 @@ const computeRestoreGap = (ageMs: number): number =>
  * clients still hold them. Safe to repeat, also after an interruption. The schema must be up to date.
  */
 export function advanceCountersAfterRestore(
-  { engine, migrator }: Dialect,
+  { engine, migrator }: DatabaseDialect,
   report: (line: string) => void
-): Promise<RestoreReport> {
+): Promise<RestoreIdGapReport> {
   return migrator.withMigrationLock(report, async run => {
     const gap = computeRestoreGap(Date.now() - (await findLatestWrite(run)))
     const warnings: string[] = []
     for (const [table, column] of Object.entries(ID_COLUMNS)) {
-      const counter = await ID_COUNTER_FINDERS[engine](run, table, column)
+      const counter = await ID_COUNTER_FINDER_BY_ENGINE[engine](run, table, column)
       if (!counter) {
         warnings.push(`${table}.${column} has no AUTOINCREMENT, so its ids may be issued again`)
         continue
       }
       // Leaves half of the remaining ids, not counting the reserve without which `migrate` rejects a table.
-      const skipped = Math.min(gap, Math.floor((MAX_ROW_ID - MIN_FREE_IDS - counter.last) / 2))
+      const skipped = Math.min(gap, Math.floor((MAX_ROW_ID - MIN_UNUSED_ROW_IDS - counter.last) / 2))
       if (skipped < gap)
         warnings.push(`${table}.${column} is close to its limit of ${MAX_ROW_ID}, and skipped only ${skipped} ids`)
       if (skipped > 0) await counter.advanceTo(counter.last + skipped)
@@ -53,7 +53,7 @@ export function advanceCountersAfterRestore(
  * Estimates when the backup was taken from its latest change. Without changes it uses the first migration, as later
  * ones may have run after the restore.
  */
-async function findLatestWrite(run: RawQueryRunner): Promise<number> {
+async function findLatestWrite(run: RawSqlRunnerFn): Promise<number> {
   const [row] = await run(
     'select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))'
   )
@@ -64,7 +64,7 @@ async function findLatestWrite(run: RawQueryRunner): Promise<number> {
  * Creates the missing rows of first lists. A first list gets its row with its first change, and would otherwise restart
  * its versions from zero.
  */
-const createMissingFirstLists = (run: RawQueryRunner): Promise<unknown> =>
+const createMissingFirstLists = (run: RawSqlRunnerFn): Promise<unknown> =>
   run(
     `insert into lists (owner_id, first_of, name, version, created_at)
      select id_cliente, id_cliente, '', 0, ${Date.now()} from clientes

@@ -11,7 +11,7 @@ const PROBE_GROWTH = 4
 export const byteLengthSql = (column: PgColumn): SQL<number> =>
   sql`coalesce(octet_length(${column}), 0)`.mapWith(Number)
 
-export interface RowBatch<Row> {
+export interface DbRowBatch<Row> {
   rows: Row[]
   /** Whether more rows follow. */
   hasMore: boolean
@@ -24,7 +24,7 @@ export interface RowBatch<Row> {
 export async function selectSizeLimitedBatch<Row extends { bytes: number }>(
   probe: (limit: number) => PromiseLike<Row[]>,
   maxRows: number
-): Promise<RowBatch<Row>> {
+): Promise<DbRowBatch<Row>> {
   for (let probeSize = FIRST_PROBE_ROWS; ; probeSize *= PROBE_GROWTH) {
     const limit = Math.min(probeSize, maxRows + 1)
     const found = await probe(limit)

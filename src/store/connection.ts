@@ -12,13 +12,13 @@ export interface DbConnection extends Pooled {
    * Runs one statement.
    * @throws the driver's error, or StatementTimeout after `timeoutMs`; the connection is then destroyed
    */
-  run(sql: string, params: unknown[], timeoutMs: number, options?: StatementOptions): Promise<QueryResult>
+  run(sql: string, params: unknown[], timeoutMs: number, options?: StatementConnectionState): Promise<QueryResult>
   /** Queries the node's name, role, version and cluster size. Throws the same errors as `run`. */
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
 }
 
 /** The state of the connection at the time a statement runs. */
-export interface StatementOptions {
+export interface StatementConnectionState {
   /** The node has already applied all acknowledged writes, so a read need not wait for them. */
   isCaughtUp?: boolean
   /** A transaction is open on the connection, or begins with this statement. */

@@ -1,15 +1,15 @@
 import type { Config } from '../config/config.ts'
 import { DbSession } from './db-session.ts'
-import type { Dialect } from './dialect.ts'
-import type { StoreEvents } from './events.ts'
-import { createSchemaStatusReader } from './migrations/compatibility.ts'
+import type { DatabaseDialect } from './dialect.ts'
+import type { StoreEventListener } from './events.ts'
+import { createSchemaCompatibilityReader } from './migrations/compatibility.ts'
 
 /**
  * Loads only the driver of the configured engine and creates its dialect. Opens no connection yet, except to the
  * embedded database.
  * @throws ConfigError if the embedded database cannot be opened
  */
-export async function openDialect(config: Config, events: StoreEvents): Promise<Dialect> {
+export async function openDialect(config: Config, events: StoreEventListener): Promise<DatabaseDialect> {
   const { database, limits, causalReads } = config
   switch (database.engine) {
     case 'sqlite': {
@@ -31,10 +31,10 @@ export async function openDialect(config: Config, events: StoreEvents): Promise<
 export type Database = ReturnType<typeof createDatabase>
 
 /** Creates the factories for the sessions that queries run in. */
-export function createDatabase(dialect: Dialect, limits: Config['limits'], events: StoreEvents) {
+export function createDatabase(dialect: DatabaseDialect, limits: Config['limits'], events: StoreEventListener) {
   return {
     dialect,
-    readSchemaVersion: createSchemaStatusReader(dialect),
+    readSchemaVersion: createSchemaCompatibilityReader(dialect),
 
     /**
      * Creates a database session that times out after `timeoutMs`, by default a request's deadline.

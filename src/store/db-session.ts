@@ -2,10 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { databaseReadOnlyError, databaseUnavailableError, storageFullError } from '../shared/errors.ts'
 import type { QueryResult } from './connection.ts'
 import { Db, Transaction } from './db.ts'
-import type { Dialect, UniqueKey } from './dialect.ts'
-import { getErrorLabel } from './errors.ts'
-import type { StoreEvents } from './events.ts'
-import type { QueryContext } from './query-context.ts'
+import type { DatabaseDialect, UniqueConstraintKind } from './dialect.ts'
+import { getErrorCodeOrName } from './errors.ts'
+import type { StoreEventListener } from './events.ts'
+import type { DbDeadlineAndStats } from './query-context.ts'
 
 export type { Db } from './db.ts'
 
@@ -22,7 +22,7 @@ const LAST_ATTEMPT_MARGIN_MS = 250
  * Runs the database statements of one request, command or job under a single deadline, with retries, and records their
  * time and round trips. The session is passed down, so that even deeply nested statements share that deadline.
  */
-export class DbSession extends Db implements QueryContext {
+export class DbSession extends Db implements DbDeadlineAndStats {
   readonly requestId: string | undefined
   readonly job: string | undefined
   databaseMs = 0
@@ -30,8 +30,8 @@ export class DbSession extends Db implements QueryContext {
   node: string | undefined
   caughtUpNode: string | undefined
   allowStaleReads = false
-  readonly #dialect: Dialect
-  readonly #events: StoreEvents
+  readonly #dialect: DatabaseDialect
+  readonly #events: StoreEventListener
   readonly #timeoutMs: number
   readonly #readOnlyRetryMs: number
   #deadline: number
@@ -42,8 +42,8 @@ export class DbSession extends Db implements QueryContext {
 
   /** @param readOnlyRetryMs how long to keep retrying a write after a node reports that it is read-only */
   constructor(
-    dialect: Dialect,
-    events: StoreEvents,
+    dialect: DatabaseDialect,
+    events: StoreEventListener,
     timeoutMs: number,
     requestId?: string,
     job?: string,
@@ -134,7 +134,7 @@ export class DbSession extends Db implements QueryContext {
 
   /**
    * Runs an operation in a database transaction, without retrying it.
-   * @see Dialect.transaction
+   * @see DatabaseDialect.transaction
    */
   transaction<R>(operation: (tx: Db) => Promise<R>): Promise<R> {
     return this.#abortable(() =>
@@ -158,14 +158,14 @@ export class DbSession extends Db implements QueryContext {
 
   /**
    * Checks that the database responds now, and returns the responding node and its role.
-   * @see Dialect.ping
+   * @see DatabaseDialect.ping
    */
   ping(timeoutMs: number): Promise<{ node: string; role: string }> {
     return this.#abortable(() => this.#dialect.ping(this, timeoutMs))
   }
 
   /** Whether the error is a violation of this unique key, or of any if none is given. */
-  isDuplicate(error: unknown, key?: UniqueKey): boolean {
+  isDuplicate(error: unknown, key?: UniqueConstraintKind): boolean {
     return (
       this.#dialect.classifyError(error) === 'duplicate' && (key === undefined || this.#dialect.violatesKey(error, key))
     )
@@ -211,7 +211,7 @@ export class DbSession extends Db implements QueryContext {
         storageFullDeadline ??= Math.min(this.deadline, performance.now() + STORAGE_FULL_RETRY_MS)
         // The embedded database has no other node.
         if (this.#dialect.engine === 'sqlite' || performance.now() + delayMs >= storageFullDeadline) {
-          this.#events.storageFull(getErrorLabel(error), this)
+          this.#events.storageFull(getErrorCodeOrName(error), this)
           throw storageFullError(error)
         }
       }
@@ -224,12 +224,12 @@ export class DbSession extends Db implements QueryContext {
       // effect.
       if (readOnlyDeadline !== undefined && !maybeApplied) {
         if (this.#dialect.engine === 'sqlite' || performance.now() + delayMs >= readOnlyDeadline) {
-          this.#events.readOnly(getErrorLabel(readOnlyError), this)
+          this.#events.readOnly(getErrorCodeOrName(readOnlyError), this)
           throw databaseReadOnlyError(readOnlyError)
         }
       }
       if (performance.now() + delayMs >= this.deadline) throw databaseUnavailableError(error)
-      this.#events.retried(getErrorLabel(error), this)
+      this.#events.retried(getErrorCodeOrName(error), this)
       await sleep(delayMs)
       let result: R
       try {

@@ -6,12 +6,12 @@ interface WriteOutcome {
   affectedRows: number
 }
 
-export type QueryRunner = (sql: string, params: unknown[], isSelect: boolean) => Promise<QueryResult>
+export type SqlRunnerFn = (sql: string, params: unknown[], isSelect: boolean) => Promise<QueryResult>
 
 /** The SQL that differs between the databases. Tables and rows are typed `never`, so that each query builder accepts them. */
-export interface SqlFlavor<Builder = object> {
+export interface EngineSpecificSql<Builder = object> {
   /** Creates a drizzle query builder that executes its statements through `run`. */
-  createBuilder(run: QueryRunner): Builder
+  createBuilder(run: SqlRunnerFn): Builder
   insertIfAbsent(db: Builder, table: never, row: never): unknown
   insertReturningId(db: Builder, table: never, row: never): Promise<number | undefined>
   deleteWithLimit(db: Builder, table: never, condition: SQL, limit: number): unknown
@@ -38,10 +38,10 @@ interface Builder {
 
 /** The base class for building and running queries on any engine: a request's session, or a transaction within it. */
 export abstract class Db {
-  readonly flavor: SqlFlavor
+  readonly flavor: EngineSpecificSql
   #cachedBuilder: Builder | undefined
 
-  constructor(flavor: SqlFlavor) {
+  constructor(flavor: EngineSpecificSql) {
     this.flavor = flavor
   }
 
@@ -101,9 +101,9 @@ export abstract class Db {
 }
 
 export class Transaction extends Db {
-  protected readonly run: QueryRunner
+  protected readonly run: SqlRunnerFn
 
-  constructor(flavor: SqlFlavor, run: QueryRunner) {
+  constructor(flavor: EngineSpecificSql, run: SqlRunnerFn) {
     super(flavor)
     this.run = run
   }
@@ -114,9 +114,9 @@ export class Transaction extends Db {
  * map its result, a tenth of the time for a page. The query must use placeholders for its values, and returns raw row
  * arrays.
  */
-export function defineCachedQuery(build: (db: Db) => SQLWrapper) {
+export function definePrebuiltSqlQuery(build: (db: Db) => SQLWrapper) {
   /** Tests have several databases in one process. */
-  const byFlavor = new Map<SqlFlavor, Query>()
+  const byFlavor = new Map<EngineSpecificSql, Query>()
   return (db: Db, values: Record<string, unknown>): Promise<unknown[][]> => {
     const built = byFlavor.get(db.flavor) ?? db.toQuery(build(db))
     byFlavor.set(db.flavor, built)
@@ -128,18 +128,19 @@ export function defineCachedQuery(build: (db: Db) => SQLWrapper) {
  * Pads the values of an `inArray` to the next power of two by repeating the last. Database servers cache every prepared
  * statement, and one for each length would be too many.
  */
-export function padToPowerOfTwo<T>(values: readonly T[]): T[] {
+export function padSqlParamsToPowerOfTwo<T>(values: readonly T[]): T[] {
   const length = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length))
   return Array.from({ length }, (_, n) => values[Math.min(n, values.length - 1)] as T)
 }
 
 /**
- * The limit for one `inArray`: SQLite accepts 32,766 parameters, and an undo can leave more items than that on a list.
+ * The maximum number of values in one `inArray`: SQLite accepts 32,766 parameters, and an undo can leave more items
+ * than that on a list.
  */
 const MAX_VALUES_PER_STATEMENT = 16_384
 
 /** Splits values into chunks that each fit into one SQL statement. Returns no chunks for an empty array. */
-export function splitIntoChunks<T>(values: readonly T[], size: number = MAX_VALUES_PER_STATEMENT): T[][] {
+export function chunkSqlParams<T>(values: readonly T[], size: number = MAX_VALUES_PER_STATEMENT): T[][] {
   return Array.from({ length: Math.ceil(values.length / size) }, (_, n) => values.slice(n * size, (n + 1) * size))
 }
 
@@ -148,7 +149,7 @@ export function splitIntoChunks<T>(values: readonly T[], size: number = MAX_VALU
  * query's values, such as password hashes, into the log, and it hides the codes that decide retries and HTTP statuses.
  *
  * This replaces an internal method, because drizzle 0.45 has no option or hook for it. It wraps the error after our
- * `QueryRunner` has thrown, so the alternative is to unwrap it wherever a query is awaited or its error is caught, and
+ * `SqlRunnerFn` has thrown, so the alternative is to unwrap it wherever a query is awaited or its error is caught, and
  * one omission would leak values. `test/store/query-errors.test.ts` fails if an upgrade makes the patch ineffective.
  */
 export function disableDrizzleErrorWrapping({ prototype }: { prototype: object }): void {

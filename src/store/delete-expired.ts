@@ -1,7 +1,7 @@
 import { and, asc, inArray, lt, lte, type SQL } from 'drizzle-orm'
 import type { PgColumn, PgTable } from 'drizzle-orm/pg-core'
 import { byteLengthSql, selectSizeLimitedBatch } from './batches.ts'
-import { type Db, padToPowerOfTwo } from './db.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from './db.ts'
 import {
   changes,
   fileFolders,
@@ -32,7 +32,7 @@ const PRUNABLE_TABLES = {
   mails: { table: mails, column: mails.dueAt }
 } satisfies Record<string, { table: PgTable; column: PgColumn }>
 
-export type PrunableTable = keyof typeof PRUNABLE_TABLES
+export type PrunableTableName = keyof typeof PRUNABLE_TABLES
 
 interface DeleteResult {
   count: number
@@ -43,7 +43,7 @@ interface DeleteResult {
 /** Deletes up to `limit` rows whose time column is before `before`. */
 export async function deleteExpiredRows(
   db: Db,
-  name: PrunableTable,
+  name: PrunableTableName,
   before: number,
   limit: number
 ): Promise<DeleteResult> {
@@ -76,7 +76,7 @@ async function deleteChanges(db: Db, isExpired: SQL, maxRows: number): Promise<D
 async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<number> {
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0
-  const ids = padToPowerOfTwo(found.map(({ id }) => id))
+  const ids = padSqlParamsToPowerOfTwo(found.map(({ id }) => id))
   for (const table of [members, invitations]) await db.delete(table).where(inArray(table.listId, ids))
   return (await db.delete(lists).where(and(inArray(lists.id, ids), isExpired))).affectedRows
 }

@@ -1,12 +1,12 @@
 import type { SchemaInspection } from './adoption/inspection.ts'
 import type { DbNodeInfo, QueryResult } from './connection.ts'
-import type { QueryRunner, SqlFlavor } from './db.ts'
-import type { ErrorClass } from './errors.ts'
-import type { PoolGauges } from './pool/types.ts'
-import type { QueryContext } from './query-context.ts'
+import type { EngineSpecificSql, SqlRunnerFn } from './db.ts'
+import type { DbErrorCategory } from './errors.ts'
+import type { DbPoolGauges } from './pool/types.ts'
+import type { DbDeadlineAndStats } from './query-context.ts'
 
 /** The unique keys whose violation callers handle. */
-export type UniqueKey = 'email' | 'change'
+export type UniqueConstraintKind = 'email' | 'change'
 
 export interface CausalReadStats {
   total: number
@@ -17,29 +17,29 @@ export interface CausalReadStats {
  * The interface to one database engine. It covers everything that differs between MariaDB, PostgreSQL and SQLite, and
  * nothing else.
  */
-export interface Dialect {
+export interface DatabaseDialect {
   readonly engine: 'mysql' | 'postgres' | 'sqlite'
   /** Runs one statement within the context's deadline, without retries. */
-  run(context: QueryContext, sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult>
+  run(context: DbDeadlineAndStats, sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult>
   /**
    * Runs `operation` in a transaction. After an error that may have affected the connection, it is destroyed rather
    * than reused; a Rollback keeps it.
    * @throws the error of `operation`, BEGIN or COMMIT
    */
-  transaction<R>(context: QueryContext, operation: (run: QueryRunner) => Promise<R>): Promise<R>
-  readonly flavor: SqlFlavor
+  transaction<R>(context: DbDeadlineAndStats, operation: (run: SqlRunnerFn) => Promise<R>): Promise<R>
+  readonly flavor: EngineSpecificSql
   /**
    * Waits until another request's commit is as durable as one's own would be: on disk, and on the synchronous standbys.
    */
-  awaitDurability(context: QueryContext): Promise<void>
-  classifyError(error: unknown): ErrorClass
+  awaitDurability(context: DbDeadlineAndStats): Promise<void>
+  classifyError(error: unknown): DbErrorCategory
   /** Whether a duplicate-key error concerns this unique key, rather than another one of the table. */
-  violatesKey(error: unknown, key: UniqueKey): boolean
+  violatesKey(error: unknown, key: UniqueConstraintKind): boolean
   /**
    * Checks in one round trip that a node responds now, and returns its name and role. Never waits for causal
    * consistency.
    */
-  ping(context: QueryContext, timeoutMs: number): Promise<{ node: string; role: string }>
+  ping(context: DbDeadlineAndStats, timeoutMs: number): Promise<{ node: string; role: string }>
   /** Like `ping`, but also returns the version and cluster size, for operators. */
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
   /**
@@ -47,8 +47,8 @@ export interface Dialect {
    * identified. Takes a second or more.
    */
   findSlowNodes(): Promise<string[]>
-  readonly migrator: Migrator
-  gauges(): PoolGauges
+  readonly migrator: EngineMigrationAdapter
+  gauges(): DbPoolGauges
   /**
    * Returns the milliseconds since the database last responded, heartbeats included; Infinity before the first
    * response.
@@ -60,20 +60,20 @@ export interface Dialect {
 }
 
 /** The engine-specific operations that schema migrations need. */
-export interface Migrator {
+export interface EngineMigrationAdapter {
   /** The name of this engine's folder in `migrations/`. */
   readonly folder: string
   /** Checks the existing tables for incompatibilities. Read-only. */
-  inspectSchema(run: RawQueryRunner): Promise<SchemaInspection>
+  inspectSchema(run: RawSqlRunnerFn): Promise<SchemaInspection>
   /** Returns the names of a table's columns, or an empty array if the table does not exist. */
-  listColumns(run: RawQueryRunner, table: string): Promise<string[]>
+  listColumns(run: RawSqlRunnerFn, table: string): Promise<string[]>
   /** Runs `work` on a dedicated connection, without the migration lock. */
-  withConnection<R>(work: (run: RawQueryRunner) => Promise<R>): Promise<R>
+  withConnection<R>(work: (run: RawSqlRunnerFn) => Promise<R>): Promise<R>
   /**
    * Runs `work` while no other migration runs, as far as the engine can guarantee that. `report` receives a message if
    * it has to wait.
    */
-  withMigrationLock<R>(report: (line: string) => void, work: (run: RawQueryRunner) => Promise<R>): Promise<R>
+  withMigrationLock<R>(report: (line: string) => void, work: (run: RawSqlRunnerFn) => Promise<R>): Promise<R>
 }
 
-export type RawQueryRunner = (sql: string, params?: unknown[]) => Promise<unknown[][]>
+export type RawSqlRunnerFn = (sql: string, params?: unknown[]) => Promise<unknown[][]>

@@ -9,7 +9,7 @@ import { ConnectionLost, NoConnection, StatementTimeout } from './pool/errors.ts
  * - `duplicate`: it violated a unique key;
  * - `permanent`: a retry would fail in the same way.
  */
-export type ErrorClass = 'retryable' | 'unknown' | 'full' | 'readOnly' | 'duplicate' | 'permanent'
+export type DbErrorCategory = 'retryable' | 'unknown' | 'full' | 'readOnly' | 'duplicate' | 'permanent'
 
 /**
  * The database account uses an authentication method that the driver lacks. Retrying helps only after an administrator
@@ -33,7 +33,7 @@ export class Rollback<R = unknown> extends Error {
 }
 
 /** Returns the driver's error code, which drizzle hides under one or more causes. */
-export function findDriverCode(error: unknown): string | number | undefined {
+export function findDbDriverErrorCode(error: unknown): string | number | undefined {
   for (let e = error; e instanceof Error; e = e.cause) {
     if ('errno' in e && typeof e.errno === 'number' && e.errno > 0) return e.errno
     if ('code' in e && typeof e.code === 'string') return e.code
@@ -42,7 +42,7 @@ export function findDriverCode(error: unknown): string | number | undefined {
 }
 
 /** Returns a string property of the error's root cause, such as `constraint`, or an empty string if there is none. */
-export function readDriverErrorField(error: unknown, field: string): string {
+export function readDbDriverErrorField(error: unknown, field: string): string {
   const root = getRootCause(error)
   const value: unknown = root instanceof Error ? Reflect.get(root, field) : undefined
   return typeof value === 'string' ? value : ''
@@ -59,7 +59,7 @@ export function getRootCause(error: unknown): unknown {
  * Classifies connection failures and timeouts, which are the same for MariaDB and PostgreSQL. Returns undefined for any
  * other error.
  */
-export function classifyConnectionError(error: unknown): ErrorClass | undefined {
+export function classifyDbConnectionError(error: unknown): DbErrorCategory | undefined {
   for (let e = error; e instanceof Error; e = e.cause) {
     if (e instanceof NoConnection) return 'retryable'
     if (e instanceof StatementTimeout || e instanceof ConnectionLost) return 'unknown'
@@ -70,23 +70,23 @@ export function classifyConnectionError(error: unknown): ErrorClass | undefined 
 /**
  * Returns a short label for an error, for metrics, the log and readiness: the driver's code, or else the error's name.
  */
-export function getErrorLabel(error: unknown): string {
-  const code = findDriverCode(error)
+export function getErrorCodeOrName(error: unknown): string {
+  const code = findDbDriverErrorCode(error)
   if (code !== undefined) return String(code)
   return error instanceof Error ? error.name : 'unknown'
 }
 
-/** MariaDB and PostgreSQL are matched by code, SQLite by message. */
+/** The errors for a missing table or column. MariaDB and PostgreSQL are matched by code, SQLite by message. */
 const MISSING_OBJECT_ERRORS = {
   table: { codes: [1146, '42P01'], messagePattern: /no such table/ },
   column: { codes: [1054, '42703'], messagePattern: /no such column/ }
 } satisfies Record<string, { codes: unknown[]; messagePattern: RegExp }>
 
 /** Whether a statement failed because a table or column that it names does not exist. */
-export function isMissingSchemaObject(kind: keyof typeof MISSING_OBJECT_ERRORS, error: unknown): boolean {
+export function isMissingTableOrColumnError(kind: keyof typeof MISSING_OBJECT_ERRORS, error: unknown): boolean {
   const { codes, messagePattern } = MISSING_OBJECT_ERRORS[kind] as { codes: unknown[]; messagePattern: RegExp }
   for (let e = error; e instanceof Error; e = e.cause) {
-    if (codes.includes(findDriverCode(e)) || messagePattern.test(e.message)) return true
+    if (codes.includes(findDbDriverErrorCode(e)) || messagePattern.test(e.message)) return true
   }
   return false
 }

@@ -1,4 +1,4 @@
-import type { Dialect, RawQueryRunner } from './dialect.ts'
+import type { DatabaseDialect, RawSqlRunnerFn } from './dialect.ts'
 
 /** The sequence or auto-increment counter from which a table's ids are generated. */
 interface IdCounter {
@@ -7,9 +7,9 @@ interface IdCounter {
   advanceTo(last: number): Promise<unknown>
 }
 
-type IdCounterFinder = (run: RawQueryRunner, table: string, column: string) => Promise<IdCounter | undefined>
+type IdCounterFinder = (run: RawSqlRunnerFn, table: string, column: string) => Promise<IdCounter | undefined>
 
-const readNumber = async (run: RawQueryRunner, query: string): Promise<number> =>
+const readNumber = async (run: RawSqlRunnerFn, query: string): Promise<number> =>
   Number((await run(query))[0]?.[0] ?? 0)
 
 /**
@@ -28,7 +28,7 @@ const buildSequenceNameQuery = (table: string, column: string): string =>
  * For each engine, a function that finds a table's id counter. It returns undefined for an adopted SQLite table without
  * AUTOINCREMENT. Table and column names must be constants.
  */
-export const ID_COUNTER_FINDERS: Record<Dialect['engine'], IdCounterFinder> = {
+export const ID_COUNTER_FINDER_BY_ENGINE: Record<DatabaseDialect['engine'], IdCounterFinder> = {
   mysql: async (run, table) => ({
     last:
       (await readNumber(

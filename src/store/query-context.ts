@@ -1,7 +1,7 @@
-import type { EventOrigin } from './events.ts'
+import type { DbEventOrigin } from './events.ts'
 
 /** The drivers' view of a database session: they obey its deadline and add to its counters. */
-export interface QueryContext extends EventOrigin {
+export interface DbDeadlineAndStats extends DbEventOrigin {
   /** The value of `performance.now()` at which the session times out. */
   readonly deadline: number
   /** Milliseconds spent waiting for the database, including waits for a connection. */

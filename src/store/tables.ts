@@ -28,7 +28,7 @@ export const accounts = table('clientes', {
 })
 
 /** Stored as the password of an account that is being deleted. No password matches it. */
-export const DELETED_ACCOUNT_MARKER = '*deleted: carrinho takes away what is left'
+export const DELETED_ACCOUNT_PASSWORD_MARKER = '*deleted: carrinho takes away what is left'
 
 /** The items of all shopping lists, stored in the legacy table `compras`. */
 export const items = table('compras', {
@@ -51,7 +51,7 @@ export const items = table('compras', {
   pictures: text('pictures'),
   /** The legacy integer quantity: the real quantity, rounded up. */
   quantity: number('quantidade').notNull(),
-  /** The quantity in thousandths; null in rows of the legacy application. See `resolveThousandths`. */
+  /** The quantity in thousandths; null in rows of the legacy application. See `getRowQuantityInThousandths`. */
   thousandths: number('thousandths')
 })
 
@@ -106,7 +106,7 @@ export const invitations = table('invitations', {
   revokedAt: number('revoked_at')
 })
 
-export type ChangeKind =
+export type ListChangeKind =
   | 'add'
   | 'remove'
   | 'tick'
@@ -135,7 +135,7 @@ export const changes = table('changes', {
   key: text('change_key').notNull(),
   /** A hash of the request, to distinguish a retry from a different request with the same idempotency key. */
   digest: text('digest').notNull(),
-  kind: text('kind').$type<ChangeKind>().notNull(),
+  kind: text('kind').$type<ListChangeKind>().notNull(),
   /** The affected item, if the change concerns a single one. */
   itemId: number('item_id'),
   /** The effect of the change, as JSON (see `ChangeDetail`); null if its target did not exist. */
@@ -147,7 +147,7 @@ export const changes = table('changes', {
 
 /**
  * The bytes of history that each account has written. Rows are only inserted, so that servers never conflict on a
- * counter. See `createHistoryLimiter`.
+ * counter. See `createHistoryQuotaEnforcer`.
  */
 export const historyUsage = table('history_usage', {
   accountId: number('account_id').notNull(),
@@ -167,7 +167,7 @@ export const rememberedItems = table('remembered', {
   shop: text('shop').notNull(),
   unit: text('unit').notNull(),
   thousandths: number('thousandths').notNull(),
-  /** Ranks the item by how often and how recently it was bought. See `getPurchaseScore`. */
+  /** Ranks the item by how often and how recently it was bought. See `getPurchaseRecencyScore`. */
   score: number('score').notNull(),
   boughtAt: number('bought_at').notNull()
 })
@@ -331,7 +331,7 @@ export const migrations = table('schema_migrations', {
 })
 
 /** The tables that this application creates in addition to the legacy ones. */
-export const APP_TABLES: readonly PgTable[] = [
+export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
   members,
   invitations,
@@ -479,7 +479,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
 ]
 
 /** The tables with rows that an account wrote on other owners' lists or on deleted lists. */
-export const AUTHORED_ROW_TABLES: readonly OwnedTable[] = [
+export const TABLES_WITH_ROWS_ON_OTHERS_LISTS: readonly OwnedTable[] = [
   {
     name: 'changes',
     table: changes,

@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { type Account, newAccount, signedIn as signUpClient } from '../helper.ts'
+import { generateAccountDetails, createSignedInBrowser as signUpClient, type TestAccountDetails } from '../helper.ts'
 import {
   addItemViaForm,
   BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  logIn,
-  openPage,
-  setTextSize,
-  sharedBrowserSite,
-  signUp,
-  translate
+  logInInBrowser,
+  openIsolatedPage,
+  setBrowserFontSize,
+  setUpSuiteSiteWithChromium,
+  signUpInBrowser,
+  translateToPortuguese
 } from './browser.ts'
 
 const longWord = 'Rindfleischetikettierungsüberwachungsaufgabenübertragungsgesetz'.repeat(2).slice(0, 140)
@@ -22,16 +22,19 @@ interface PageCase {
   name: string
   /** Serves an empty page script instead of disabling JavaScript, because axe needs JavaScript to run. */
   withoutScript?: boolean
-  open(page: Page, account: Account): Promise<unknown>
+  open(page: Page, account: TestAccountDetails): Promise<unknown>
 }
 
 const publicPages: PageCase[] = [
   { name: 'the home page', open: page => page.goto('/') },
   {
     name: 'the login form with an error',
-    open: page => logIn(page, { email: 'ana@example.org', password: 'não é esta' })
+    open: page => logInInBrowser(page, { email: 'ana@example.org', password: 'não é esta' })
   },
-  { name: 'the sign-up form with errors', open: page => signUp(page, { ...newAccount(), email: 'ana', password: '' }) },
+  {
+    name: 'the sign-up form with errors',
+    open: page => signUpInBrowser(page, { ...generateAccountDetails(), email: 'ana', password: '' })
+  },
   { name: 'the forgotten-password page', open: page => page.goto('/recuperar') },
   { name: 'the server page', open: page => page.goto('/servidor') },
   { name: 'the cluster page', open: page => page.goto('/cluster') },
@@ -47,13 +50,13 @@ async function openInvalidItemForm(page: Page): Promise<void> {
 async function createGuestLink(page: Page): Promise<void> {
   await page.goto('/carrinho/partilhar')
   await page.locator('#f-guest').click()
-  await page.getByRole('img', { name: translate('invitation.guestCode') }).waitFor()
+  await page.getByRole('img', { name: translateToPortuguese('invitation.guestCode') }).waitFor()
 }
 
 async function previewImport(page: Page, file: { name: string; mimeType: string; buffer: Buffer }): Promise<void> {
   await page.goto('/listas/importar')
-  await page.getByLabel(translate('import.file')).setInputFiles(file)
-  await page.getByRole('button', { name: translate('import.look') }).click()
+  await page.getByLabel(translateToPortuguese('import.file')).setInputFiles(file)
+  await page.getByRole('button', { name: translateToPortuguese('import.look') }).click()
 }
 
 const authenticatedPages: PageCase[] = [
@@ -94,7 +97,7 @@ const authenticatedPages: PageCase[] = [
     async open(page) {
       await page.goto('/conta')
       await page.locator('#password summary').click()
-      await page.getByRole('button', { name: translate('account.password.title') }).click()
+      await page.getByRole('button', { name: translateToPortuguese('account.password.title') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
@@ -102,8 +105,8 @@ const authenticatedPages: PageCase[] = [
     name: 'the name and e-mail form with errors',
     async open(page) {
       await page.goto('/conta')
-      await page.getByText(translate('account.identity.title'), { exact: true }).click()
-      await page.getByRole('button', { name: translate('account.identity.submit') }).click()
+      await page.getByText(translateToPortuguese('account.identity.title'), { exact: true }).click()
+      await page.getByRole('button', { name: translateToPortuguese('account.identity.submit') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
@@ -119,7 +122,7 @@ const authenticatedPages: PageCase[] = [
     name: 'the new-list form with an error',
     async open(page) {
       await page.goto('/listas/')
-      await page.getByRole('button', { name: translate('lists.make') }).click()
+      await page.getByRole('button', { name: translateToPortuguese('lists.make') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
@@ -133,12 +136,12 @@ const authenticatedPages: PageCase[] = [
         ['O costume', 'lists.toTemplate']
       ] as const) {
         await page.goto('/listas/')
-        await page.getByLabel(translate('label.listName')).fill(name)
-        await page.getByRole('button', { name: translate('lists.make') }).click()
+        await page.getByLabel(translateToPortuguese('label.listName')).fill(name)
+        await page.getByRole('button', { name: translateToPortuguese('lists.make') }).click()
         await page.waitForURL(/listas\/\d+\/$/)
         if (!actionKey) continue
         await page.goto(`${page.url()}opcoes`)
-        await page.getByRole('button', { name: translate(actionKey) }).click()
+        await page.getByRole('button', { name: translateToPortuguese(actionKey) }).click()
         await page.locator('toast-region').getByText(name).waitFor()
       }
       await page.goto('/listas/')
@@ -150,8 +153,8 @@ const authenticatedPages: PageCase[] = [
     async open(page) {
       const csv = `Artigo;Quantidade;Loja\n${longWord};1.500;${longWord}\n;3;\nAzeite;muito;Mercado\n`
       await previewImport(page, { name: 'Natal.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
-      await page.getByRole('button', { name: translate('import.make', { count: 1 }) }).waitFor()
-      await page.getByText(translate('import.correct')).click()
+      await page.getByRole('button', { name: translateToPortuguese('import.make', { count: 1 }) }).waitFor()
+      await page.getByText(translateToPortuguese('import.correct')).click()
     }
   },
   {
@@ -171,7 +174,7 @@ const authenticatedPages: PageCase[] = [
     name: 'the guest view',
     async open(page) {
       await createGuestLink(page)
-      await page.getByRole('link', { name: translate('invitation.open') }).click()
+      await page.getByRole('link', { name: translateToPortuguese('invitation.open') }).click()
       await page.locator('guest-list:defined').waitFor()
     }
   },
@@ -181,8 +184,8 @@ const authenticatedPages: PageCase[] = [
     name: 'the move-items page with an error',
     async open(page) {
       await page.goto('/carrinho/mover')
-      await page.getByRole('button', { name: translate('move.move') }).click()
-      await page.getByText(translate('move.none')).waitFor()
+      await page.getByRole('button', { name: translateToPortuguese('move.move') }).click()
+      await page.getByText(translateToPortuguese('move.none')).waitFor()
     }
   },
   {
@@ -191,7 +194,7 @@ const authenticatedPages: PageCase[] = [
       await page.goto('/carrinho/')
       const id = await page.locator('#items li').first().getAttribute('data-item')
       await page.goto(`/carrinho/marcados?marcar=${id}&desde=${Date.now()}`)
-      await page.getByText(translate('pending.text')).waitFor()
+      await page.getByText(translateToPortuguese('pending.text')).waitFor()
     }
   },
   { name: 'the history page', open: page => page.goto('/carrinho/historico') },
@@ -232,10 +235,10 @@ const authenticatedPages: PageCase[] = [
     name: 'the page with a new API token',
     async open(page, { password }) {
       await page.goto('/conta/tokens')
-      await page.getByLabel(translate('label.name')).fill('despensa')
-      await page.getByLabel(translate('label.confirmPassword')).fill(password)
-      await page.getByRole('button', { name: translate('tokens.submit') }).click()
-      await page.getByLabel(translate('tokens.shown.label')).waitFor()
+      await page.getByLabel(translateToPortuguese('label.name')).fill('despensa')
+      await page.getByLabel(translateToPortuguese('label.confirmPassword')).fill(password)
+      await page.getByRole('button', { name: translateToPortuguese('tokens.submit') }).click()
+      await page.getByLabel(translateToPortuguese('tokens.shown.label')).waitFor()
     }
   },
   { name: 'the delete-account confirmation', open: page => page.goto('/conta/apagar') },
@@ -243,14 +246,18 @@ const authenticatedPages: PageCase[] = [
     name: 'the delete-account form with an error',
     async open(page) {
       await page.goto('/conta/apagar')
-      await page.getByRole('button', { name: translate('leave.submit') }).click()
+      await page.getByRole('button', { name: translateToPortuguese('leave.submit') }).click()
       await page.locator('[aria-invalid]').first().waitFor()
     }
   },
   { name: 'the logout confirmation', open: page => page.goto('/logout') }
 ]
 
-async function checkPage(page: Page, account: Account, { withoutScript = false, open }: PageCase): Promise<void> {
+async function checkPage(
+  page: Page,
+  account: TestAccountDetails,
+  { withoutScript = false, open }: PageCase
+): Promise<void> {
   if (withoutScript) await page.route('**/app.*.js', route => route.fulfill({ contentType: 'text/javascript' }))
   await page.setViewportSize({ width: 390, height: 844 })
   await page.emulateMedia({ colorScheme: 'light' })
@@ -267,7 +274,7 @@ async function checkPage(page: Page, account: Account, { withoutScript = false, 
   }
   await page.setViewportSize({ width: 360, height: 844 })
   for (const percent of [112, 200, 100]) {
-    await setTextSize(page, percent)
+    await setBrowserFontSize(page, percent)
     assert.deepEqual(await findOverflowingElements(page), [], `with text of ${percent} %`)
   }
   await page.emulateMedia({ colorScheme: 'dark' })
@@ -277,7 +284,7 @@ async function checkPage(page: Page, account: Account, { withoutScript = false, 
 }
 
 describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   for (const [audience, cases] of [
     ['an anonymous user', publicPages],
@@ -288,10 +295,10 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
       // The widest possible quantity.
       await client?.get('/carrinho/')
       await client?.post('/carrinho/', { entry: '9999 pacotes de bolachas @Mercado' })
-      const page = await openPage(t, site, { as: client })
+      const page = await openIsolatedPage(t, site, { as: client })
       for (const pageCase of cases) {
         await t.test(`${pageCase.name} is accessible in light and dark mode, and has large enough tap targets`, () =>
-          checkPage(page, client?.account ?? newAccount(), pageCase)
+          checkPage(page, client?.account ?? generateAccountDetails(), pageCase)
         )
       }
     })
@@ -300,7 +307,7 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
   test('a first visit transfers less than 36 KB, and hashed assets are cached for a year', async t => {
     const client = await signUpClient(t, site.server)
     for (const path of ['/', '/carrinho/']) {
-      const page = await openPage(t, site, { as: client })
+      const page = await openIsolatedPage(t, site, { as: client })
       const devtools = await page.context().newCDPSession(page)
       let bytes = 0
       devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {

@@ -5,11 +5,11 @@ import { eventually } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
-  expectSuggestion,
-  openList,
-  quickEntryButton,
-  sharedBrowserSite,
-  translate
+  expectSuggestionOnServer,
+  locateQuickEntryButton,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
+  translateToPortuguese
 } from './browser.ts'
 
 /**
@@ -31,11 +31,11 @@ const simulateTranslation = (page: Page) =>
   }`)
 
 describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('still parses entries, shows suggestions and changes quantities, and leaves item names untranslated', async t => {
     const items = [{ tipo: 'Arroz', quantidade: 2 }]
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     const [{ id } = { id: 0 }] = await client.items()
     await client.postJson('/carrinho/quantidade', { step: `${id}:500` })
     await client.post('/carrinho/', { entry: '1,5 kg laranjas' })
@@ -43,12 +43,12 @@ describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
     // An item counts as bought once it is ticked and removed.
     await client.postJson('/carrinho/marcar', { done: [orange?.id], open: [] })
     await client.postJson('/apagar_artigo', { id: orange?.id })
-    await expectSuggestion(client, 'laran')
+    await expectSuggestionOnServer(client, 'laran')
     await page.reload()
     await simulateTranslation(page)
     // Locate the field by id, because its label is now translated.
     const entry = page.locator('#f-entry')
-    assert.equal(await page.locator('.quick button').textContent(), `fr:${translate('quick.add')}`)
+    assert.equal(await page.locator('.quick button').textContent(), `fr:${translateToPortuguese('quick.add')}`)
     await expectListRows(page, ['2,5 Arroz Mercado'])
 
     await page.locator('#items li > button').click()
@@ -59,7 +59,7 @@ describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
     await entry.fill('laran')
     await page.locator('.chip', { hasText: '1,5 kg' }).click()
     assert.equal(await entry.inputValue(), '1,5 kg laranjas')
-    await quickEntryButton(page).click()
+    await locateQuickEntryButton(page).click()
     await eventually(async () =>
       assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Arroz', 'laranjas'])
     )

@@ -4,21 +4,21 @@ import { AxeBuilder } from '@axe-core/playwright'
 import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from 'playwright-core'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  type Account,
-  type Client,
-  type Env,
+  createSignedInBrowser,
   eventually,
-  type Item,
-  type Site,
-  sharedSite,
-  signedIn,
+  type LegacyJsonItem,
+  setUpSuiteSite,
   skipUnlessInCi,
-  startServer,
+  startTestServerProcess,
+  type TestAccountDetails,
+  type TestBrowser,
+  type TestEnvVariables,
+  type TestSite,
   TIMEOUTS
 } from '../helper.ts'
 
 /** Translates a message key into Portuguese, the language of every page in these tests unless a test sets another. */
-export const translate = getTranslatorForLanguage('pt')
+export const translateToPortuguese = getTranslatorForLanguage('pt')
 
 /** Returns a skip reason if Chromium is unavailable, otherwise undefined. */
 const skipWithoutChromium = () =>
@@ -50,13 +50,13 @@ const launchArgs = [
 export const launchChromium = (): Promise<Browser> =>
   chromium.launch({ executablePath: process.env.CARRINHO_TEST_CHROMIUM, args: launchArgs })
 
-interface BrowserSite extends Site {
+interface BrowserSite extends TestSite {
   browser: Browser
 }
 
 /** Sets up one server and one browser for all tests of a `describe`. The fields are filled in before the first test. */
-export function sharedBrowserSite(env: Env = {}): BrowserSite {
-  const site = sharedSite('sqlite', env, startServer) as BrowserSite
+export function setUpSuiteSiteWithChromium(env: TestEnvVariables = {}): BrowserSite {
+  const site = setUpSuiteSite('sqlite', env, startTestServerProcess) as BrowserSite
   before(async () => {
     site.browser = await launchChromium()
   })
@@ -66,7 +66,7 @@ export function sharedBrowserSite(env: Env = {}): BrowserSite {
 
 interface OpenPageOptions extends BrowserContextOptions {
   /** The client whose cookies the browser starts with. */
-  as?: Client
+  as?: TestBrowser
   /** Ignores network errors in the console, for tests that cut the connection to the server. */
   allowsNetworkErrors?: boolean
   /** Blocks the event stream, so that the page receives no live updates. */
@@ -79,7 +79,7 @@ interface OpenPageOptions extends BrowserContextOptions {
  * Opens a page in a new, isolated browser context. The test fails if a page in it logs an error or warning, sends a
  * request to another host, or fails to load a resource.
  */
-export async function openPage(
+export async function openIsolatedPage(
   t: TestContext,
   site: { browser: Browser; server: { url: string } },
   {
@@ -136,17 +136,17 @@ export async function openPage(
 }
 
 /** Signs up a user over HTTP, which is faster than in the browser, adds the given items and opens the list page. */
-export async function openList(
+export async function signUpAndOpenListPage(
   t: TestContext,
   site: BrowserSite,
-  options: OpenPageOptions & { items?: Partial<Item>[] } = {}
-): Promise<{ page: Page; client: Client & { account: Account } }> {
+  options: OpenPageOptions & { items?: Partial<LegacyJsonItem>[] } = {}
+): Promise<{ page: Page; client: TestBrowser & { account: TestAccountDetails } }> {
   const { items = [], ...rest } = options
-  const client = await signedIn(t, site.server)
+  const client = await createSignedInBrowser(t, site.server)
   for (const item of items) await client.addItem(item)
-  const page = await openPage(t, site, { as: client, ...rest })
+  const page = await openIsolatedPage(t, site, { as: client, ...rest })
   if (rest.blocksEventStream || rest.javaScriptEnabled === false) await page.goto('/carrinho/')
-  else await openWithEventStream(page, '/carrinho/')
+  else await openListAndAwaitEventStream(page, '/carrinho/')
   return { page, client }
 }
 
@@ -154,7 +154,7 @@ export async function openList(
  * Opens a list and waits for its event stream. A stream that connects after the session has ended shows a notice, which
  * moves the rows.
  */
-export async function openWithEventStream(page: Page, path: string): Promise<void> {
+export async function openListAndAwaitEventStream(page: Page, path: string): Promise<void> {
   await Promise.all([page.waitForResponse('**/eventos'), page.goto(path)])
 }
 
@@ -165,19 +165,21 @@ interface ItemInput {
 }
 
 /** Locates the quick-entry field, which takes items as free text. */
-export const quickEntryField = (page: Page) => page.getByLabel(translate('quick.label'), { exact: true })
-export const quickEntryButton = (page: Page) => page.locator('#quick .send')
+export const locateQuickEntryField = (page: Page) =>
+  page.getByLabel(translateToPortuguese('quick.label'), { exact: true })
+export const locateQuickEntryButton = (page: Page) => page.locator('#quick .send')
 
-const nameField = (page: Page) => page.getByLabel(translate('label.type'), { exact: true })
-export const quantityField = (page: Page) => page.getByLabel(translate('label.quantity'), { exact: true })
-const shopField = (page: Page) => page.getByLabel(translate('label.shop'), { exact: true })
-export const addButton = (page: Page) => page.locator('#add button:not(.step)')
+const nameField = (page: Page) => page.getByLabel(translateToPortuguese('label.type'), { exact: true })
+export const locateQuantityField = (page: Page) =>
+  page.getByLabel(translateToPortuguese('label.quantity'), { exact: true })
+const shopField = (page: Page) => page.getByLabel(translateToPortuguese('label.shop'), { exact: true })
+export const locateAddButton = (page: Page) => page.locator('#add button:not(.step)')
 /** Locates the checkbox that ticks an item. */
-export const itemCheckbox = (page: Page, type: string) =>
+export const locateItemCheckbox = (page: Page, type: string) =>
   page.getByRole('checkbox', { name: nameWithQuantityPattern(type) })
 /** Locates an item's quantity button, which opens the panel with its other actions. */
-export const quantityButton = (page: Page, type: string) =>
-  page.getByRole('button', { name: nameWithQuantityPattern(`${translate('list.edit')} ${type}`) })
+export const locateQuantityButton = (page: Page, type: string) =>
+  page.getByRole('button', { name: nameWithQuantityPattern(`${translateToPortuguese('list.edit')} ${type}`) })
 
 const nameWithQuantityPattern = (name: string): RegExp =>
   new RegExp(`^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?$`)
@@ -189,14 +191,14 @@ const nameWithQuantityPattern = (name: string): RegExp =>
 export async function clickItemAction(page: Page, type: string, labelKey: 'list.less' | 'list.more' | 'list.remove') {
   await page.waitForLoadState()
   if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0)
-    await quantityButton(page, type).click()
+    await locateQuantityButton(page, type).click()
   await page
     .locator('.panel')
-    .getByRole('button', { name: translate(labelKey), exact: true })
+    .getByRole('button', { name: translateToPortuguese(labelKey), exact: true })
     .click()
 }
 
-export const removeItem = (page: Page, type: string): Promise<void> => clickItemAction(page, type, 'list.remove')
+export const clickRemoveItem = (page: Page, type: string): Promise<void> => clickItemAction(page, type, 'list.remove')
 
 /** Opens the page with the detailed add-item form, unless it is already open. */
 export async function openAddItemForm(page: Page): Promise<void> {
@@ -206,29 +208,29 @@ export async function openAddItemForm(page: Page): Promise<void> {
 async function fillItem(page: Page, { type, quantity = '1', shop }: ItemInput): Promise<void> {
   await openAddItemForm(page)
   await nameField(page).fill(type)
-  await quantityField(page).fill(quantity)
+  await locateQuantityField(page).fill(quantity)
   await shopField(page).fill(shop)
 }
 
 /** Returns the values in the detailed add-item form. */
 export const readAddItemForm = async (page: Page): Promise<ItemInput> => ({
   type: await nameField(page).inputValue(),
-  quantity: await quantityField(page).inputValue(),
+  quantity: await locateQuantityField(page).inputValue(),
   shop: await shopField(page).inputValue()
 })
 
 /** Adds an item with the detailed form, which has a field for each property. */
 export async function addItemViaForm(page: Page, item: ItemInput): Promise<void> {
   await fillItem(page, item)
-  await addButton(page).click()
+  await locateAddButton(page).click()
 }
 
 /** Formats an item as it is typed into the quick-entry field. */
 export const toQuickEntryLine = ({ type, quantity = '1', shop }: ItemInput): string => `${quantity} ${type} @${shop}`
 
-export async function addItem(page: Page, item: ItemInput): Promise<void> {
-  await quickEntryField(page).fill(toQuickEntryLine(item))
-  await quickEntryButton(page).click()
+export async function addItemViaQuickEntry(page: Page, item: ItemInput): Promise<void> {
+  await locateQuickEntryField(page).fill(toQuickEntryLine(item))
+  await locateQuickEntryButton(page).click()
 }
 
 /** Returns the rows in display order, by shop and with ticked items last: `2 Leite Mercado`, `✓ Pão 1 · Padaria`. */
@@ -253,7 +255,7 @@ export const expectListRows = (page: Page, rows: string[]): Promise<void> =>
   eventually(async () => assert.deepEqual(await readList(page), rows))
 
 /** Makes the page refresh its list, as it does after a change. */
-export const refreshList = (page: Page): Promise<void> =>
+export const refreshListInPage = (page: Page): Promise<void> =>
   page.locator('item-list').evaluate(list => (list as unknown as { refresh(): Promise<void> }).refresh())
 
 export const expectFocus = (element: Locator): Promise<void> =>
@@ -265,7 +267,7 @@ export const expectFocus = (element: Locator): Promise<void> =>
  * Records every text that a live region announces from now on, since each replaces the last. Returns a function that
  * reads them.
  */
-export async function recordAnnouncements(page: Page, selector: string): Promise<() => Promise<string>> {
+export async function recordLiveRegionTexts(page: Page, selector: string): Promise<() => Promise<string>> {
   const recorded = await page.locator(selector).evaluateHandle(element => {
     const texts: string[] = []
     const record = () => texts.push(element.textContent ?? '')
@@ -277,18 +279,18 @@ export async function recordAnnouncements(page: Page, selector: string): Promise
 }
 
 /** Sets a flag on `window` that only a reload or a navigation clears. */
-export const markWindow = (page: Page) => page.evaluate(() => Object.assign(globalThis, { isMarked: true }))
-export const isWindowMarked = (page: Page) => page.evaluate(() => 'isMarked' in globalThis)
+export const setNoReloadMarker = (page: Page) => page.evaluate(() => Object.assign(globalThis, { isMarked: true }))
+export const hasNoReloadMarker = (page: Page) => page.evaluate(() => 'isMarked' in globalThis)
 
 /** Fills in and submits the sign-up form on the current page. */
-export async function submitSignupForm(page: Page, { name, email, password }: Account): Promise<void> {
-  await page.getByLabel(translate('label.name')).fill(name)
-  await page.getByLabel(translate('label.email')).fill(email)
-  await page.getByLabel(translate('label.password')).fill(password)
-  await page.getByRole('button', { name: translate('signup.title') }).click()
+export async function submitSignupForm(page: Page, { name, email, password }: TestAccountDetails): Promise<void> {
+  await page.getByLabel(translateToPortuguese('label.name')).fill(name)
+  await page.getByLabel(translateToPortuguese('label.email')).fill(email)
+  await page.getByLabel(translateToPortuguese('label.password')).fill(password)
+  await page.getByRole('button', { name: translateToPortuguese('signup.title') }).click()
 }
 
-export async function signUp(page: Page, account: Account): Promise<void> {
+export async function signUpInBrowser(page: Page, account: TestAccountDetails): Promise<void> {
   await page.goto('/signup')
   await submitSignupForm(page, account)
 }
@@ -300,25 +302,25 @@ interface Credentials {
 
 /** Fills in and submits the login form on the current page. */
 export async function submitLoginForm(page: Page, { email, password }: Credentials): Promise<void> {
-  await page.getByLabel(translate('label.email')).fill(email)
-  await page.getByLabel(translate('label.password')).fill(password)
+  await page.getByLabel(translateToPortuguese('label.email')).fill(email)
+  await page.getByLabel(translateToPortuguese('label.password')).fill(password)
   await page
     .locator('main')
-    .getByRole('button', { name: translate('nav.login') })
+    .getByRole('button', { name: translateToPortuguese('nav.login') })
     .click()
 }
 
-export async function logIn(page: Page, credentials: Credentials): Promise<void> {
+export async function logInInBrowser(page: Page, credentials: Credentials): Promise<void> {
   await page.goto('/login')
   await submitLoginForm(page, credentials)
 }
 
 export async function clickLogOut(page: Page): Promise<void> {
   await page.goto('/conta')
-  await page.getByRole('button', { name: translate('account.logout') }).click()
+  await page.getByRole('button', { name: translateToPortuguese('account.logout') }).click()
 }
 
-export async function logOut(page: Page): Promise<void> {
+export async function logOutInBrowser(page: Page): Promise<void> {
   await clickLogOut(page)
   await page.waitForURL('**/')
 }
@@ -399,15 +401,15 @@ export const findCoveredElements = (page: Page, selector: string): Promise<strin
   )
 
 /** Sets the browser's default font size, in per cent. It also affects the widths in the style sheets. */
-export async function setTextSize(page: Page, percent: number): Promise<void> {
+export async function setBrowserFontSize(page: Page, percent: number): Promise<void> {
   const devtools = await page.context().newCDPSession(page)
   const size = Math.round((16 * percent) / 100)
   await devtools.send('Page.setFontSizes', { fontSizes: { standard: size, fixed: size } })
 }
 
 /** Waits until the page reports how many pending changes were sent, and how many of them were saved. */
-export const expectSentSummary = (page: Page, sent: number, saved = sent): Promise<void> =>
-  page.locator('outbox-state').getByText(translate('list.js.sent', { sent, saved })).waitFor()
+export const expectOutboxSentMessage = (page: Page, sent: number, saved = sent): Promise<void> =>
+  page.locator('outbox-state').getByText(translateToPortuguese('list.js.sent', { sent, saved })).waitFor()
 
 /** Waits until every outbox entry in IndexedDB has received a response from the server. */
 export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<void> =>
@@ -432,7 +434,7 @@ export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<voi
   )
 
 /** Waits until the server has exactly these items, in any order, written as `5 Leite` or `✓ 5 Pão`. */
-export const expectSavedItems = (client: Client, expected: string[]) =>
+export const expectItemsOnServer = (client: TestBrowser, expected: string[]) =>
   eventually(async () => {
     const rows = (await client.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
     assert.deepEqual(
@@ -442,7 +444,7 @@ export const expectSavedItems = (client: Client, expected: string[]) =>
   })
 
 /** Waits until the server has one suggestion for this text. Suggestions are updated shortly after a change. */
-export const expectSuggestion = (client: Client, text: string) =>
+export const expectSuggestionOnServer = (client: TestBrowser, text: string) =>
   eventually(async () => {
     const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
     assert.equal(suggestions.length, 1)
@@ -452,7 +454,7 @@ export const expectSuggestion = (client: Client, text: string) =>
  * Clears the cookies, like a browser restart. It leaves the page first, which would otherwise notice and go to the
  * login page.
  */
-export async function clearSession(page: Page): Promise<void> {
+export async function clearBrowserCookies(page: Page): Promise<void> {
   await page.goto('about:blank')
   await page.context().clearCookies()
 }
@@ -460,5 +462,5 @@ export async function clearSession(page: Page): Promise<void> {
 /** Waits for the login page with the notice that unsent changes have been kept. */
 export async function expectLoginWithPendingChanges(page: Page): Promise<void> {
   await page.waitForURL('**/login?kept=1&next=*')
-  await page.getByText(translate('login.kept')).waitFor()
+  await page.getByText(translateToPortuguese('login.kept')).waitFor()
 }

@@ -2,26 +2,26 @@ import assert from 'node:assert/strict'
 import { before, describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import {
+  buildWebHaproxyConfig,
+  createSignedInBrowser,
   eventually,
-  type Haproxy,
-  signedIn,
+  type RunningTestHaproxy,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  startTcpProxy,
-  type TestServer,
-  webBalancerConfig
+  startFaultInjectingTcpProxy,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestServer
 } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  openPage,
-  recordAnnouncements,
-  setTextSize,
-  sharedBrowserSite,
-  translate
+  openIsolatedPage,
+  recordLiveRegionTexts,
+  setBrowserFontSize,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
 } from './browser.ts'
 
 const verdict = (page: Page) => page.locator('#ledger .verdict')
@@ -53,37 +53,37 @@ const expectGoodVerdict = (page: Page, acknowledged: number): Promise<void> =>
     { intervalMs: 300 }
   )
 
-async function openCluster(t: TestContext, site: Parameters<typeof openPage>[1], options = {}): Promise<Page> {
-  const page = await openPage(t, site, options)
+async function openCluster(t: TestContext, site: Parameters<typeof openIsolatedPage>[1], options = {}): Promise<Page> {
+  const page = await openIsolatedPage(t, site, options)
   await page.goto('/cluster')
   return page
 }
 
 describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('without JavaScript, names the responding server and explains what needs JavaScript', async t => {
     const page = await openCluster(t, site, { javaScriptEnabled: false })
     await page.locator('#path').getByText(site.server.name).waitFor()
-    await page.getByText(translate('cluster.noScript')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.noScript')).waitFor()
     assert.ok(!(await writeButton(page).isVisible()))
-    await page.getByRole('link', { name: translate('server.again') }).click()
+    await page.getByRole('link', { name: translateToPortuguese('server.again') }).click()
     await page.locator('#path').getByText(site.server.name).waitFor()
   })
 
   test('reports that there is no load balancer, and can be paused, restarted and resumed', async t => {
-    const page = await openPage(t, site)
+    const page = await openIsolatedPage(t, site)
     await page.clock.install()
     await page.goto('/cluster')
-    await page.getByText(translate('cluster.js.direct')).waitFor()
-    await page.getByRole('button', { name: translate('cluster.js.pause') }).click()
-    await page.locator('#pulse').getByText(translate('cluster.js.paused')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.js.direct')).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('cluster.js.pause') }).click()
+    await page.locator('#pulse').getByText(translateToPortuguese('cluster.js.paused')).waitFor()
     const before = await readStripMarks(page)
     await page.clock.runFor(60_000)
     assert.equal(await readStripMarks(page), before)
-    await page.getByRole('button', { name: translate('cluster.restart') }).click()
+    await page.getByRole('button', { name: translateToPortuguese('cluster.restart') }).click()
     assert.equal(await readStripMarks(page), '')
-    await page.getByRole('button', { name: translate('cluster.js.resume') }).click()
+    await page.getByRole('button', { name: translateToPortuguese('cluster.js.resume') }).click()
     await eventually(async () => assert.match(await readStripMarks(page), /AA/))
     // A busy machine may cause short gaps, but the paused minute must not count as one.
     const faults = await page.locator('#events .what').allTextContents()
@@ -95,26 +95,26 @@ describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test("does not write to a real user's list", async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const page = await openCluster(t, site, { as: client })
     await writeButton(page).click()
-    await page.getByText(translate('cluster.ledger.ownList')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.ledger.ownList')).waitFor()
     assert.deepEqual(await client.items(), [])
     await page
       .locator('#own-list')
-      .getByRole('button', { name: translate('nav.logout') })
+      .getByRole('button', { name: translateToPortuguese('nav.logout') })
       .click()
-    await page.getByText(translate('flash.signedOut')).waitFor()
+    await page.getByText(translateToPortuguese('flash.signedOut')).waitFor()
     await page.goto('/cluster')
     await startLedger(page)
     assert.equal(await page.locator('#logins strong').textContent(), '0')
   })
 
   test('explains that the ledger cannot start when sign-up is closed', async t => {
-    const closed = await startServer(site.scope, { ...site.database.env, SIGNUP: 'closed' })
+    const closed = await startTestServerProcess(site.scope, { ...site.database.env, SIGNUP: 'closed' })
     const page = await openCluster(t, { ...site, server: closed })
     await writeButton(page).click()
-    await page.getByText(translate('cluster.ledger.closed')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.ledger.closed')).waitFor()
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'nothing')
   })
 
@@ -131,20 +131,20 @@ describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
       'delete from sessions where customer_id = (select id_cliente from clientes where email = ?)',
       [email]
     )
-    await page.getByText(translate('cluster.js.signedOut')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.js.signedOut')).waitFor()
     assert.equal(await page.locator('#logins strong').textContent(), '1')
     // After the session is lost, cleaning up logs in first, as writing does.
     await page.locator('#clean').click()
-    await page.getByText(translate('cluster.js.cleaned')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.js.cleaned')).waitFor()
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'nothing')
     await startLedger(page)
     await page.locator('#clean').click()
-    await page.getByText(translate('cluster.js.cleaned')).waitFor()
+    await page.getByText(translateToPortuguese('cluster.js.cleaned')).waitFor()
   })
 
   test('measures an outage, and retries a write without a response until it is acknowledged', async t => {
     let isLosing = false
-    const proxy = await startTcpProxy(t, site.server.port, chunk =>
+    const proxy = await startFaultInjectingTcpProxy(t, site.server.port, chunk =>
       isLosing && chunk.toString().startsWith('POST /carrinho/') ? 'lose' : undefined
     )
     const page = await openCluster(t, site, { baseURL: `http://127.0.0.1:${proxy.port}`, allowsNetworkErrors: true })
@@ -196,8 +196,8 @@ describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
   test('gap labels do not overflow at any position in the strip, even at 200% text size', async t => {
     const page = await openCluster(t, site)
     await page.setViewportSize({ width: 360, height: 844 })
-    await setTextSize(page, 200)
-    const text = translate('cluster.js.gapMark', { ms: '12 345' })
+    await setBrowserFontSize(page, 200)
+    const text = translateToPortuguese('cluster.js.gapMark', { ms: '12 345' })
     await page.locator('#strip').evaluate((strip, text) => {
       strip.clear()
       for (let index = 0; index < 40; index++) strip.setLabel(strip.takeCell(), text)
@@ -211,14 +211,14 @@ describe('the cluster demo page behind HAProxy', {
   ...BROWSER_SUITE_OPTIONS,
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
 }, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
   let other: TestServer
-  let balancer: Haproxy
+  let balancer: RunningTestHaproxy
   before(async () => {
-    other = await startServer(site.scope, site.database.env)
-    balancer = await startHaproxy(
+    other = await startTestServerProcess(site.scope, site.database.env)
+    balancer = await startTestHaproxy(
       site.scope,
-      webBalancerConfig([site.server, other], {
+      buildWebHaproxyConfig([site.server, other], {
         defaults: ['retry-on conn-failure empty-response response-timeout'],
         frontend: [
           'http-response set-header X-Balancer haproxy01',
@@ -232,7 +232,7 @@ describe('the cluster demo page behind HAProxy', {
     const page = await openCluster(t, { browser: site.browser, server: balancer })
     await eventually(async () => assert.match(await readStripMarks(page), /A.*B.*A.*B|B.*A.*B.*A/))
     const path = page.locator('#path')
-    await path.getByText(translate('cluster.js.heldBy', { name: 'haproxy01' })).waitFor()
+    await path.getByText(translateToPortuguese('cluster.js.heldBy', { name: 'haproxy01' })).waitFor()
     await path.getByText('127.0.0.1', { exact: true }).waitFor()
     for (const { name } of [site.server, other]) {
       await page.locator('#legend').getByText(name).waitFor()
@@ -262,7 +262,7 @@ describe('the cluster demo page behind HAProxy', {
     })
     await page
       .locator('#events .gone')
-      .getByText(translate('cluster.js.gone', { name: other.name }))
+      .getByText(translateToPortuguese('cluster.js.gone', { name: other.name }))
       .waitFor()
     await path.locator('[data-step="web"]').getByText(site.server.name).waitFor()
     await expectGoodVerdict(page, 5)
@@ -272,19 +272,19 @@ describe('the cluster demo page behind HAProxy', {
       "select id_compras as id, tipo from compras where tipo like 'Prova %' order by id_compras desc limit 1"
     )
     assert.ok(row)
-    const getAnnouncements = await recordAnnouncements(page, '#announce')
+    const getAnnouncements = await recordLiveRegionTexts(page, '#announce')
     await site.database.query('delete from compras where id_compras = ?', [row.id])
     await page.locator('#check').click()
     await page.locator('.verdict[data-verdict="bad"]').waitFor()
     await verdict(page).getByText(String(row.tipo)).waitFor()
-    await verdict(page).getByText(translate('cluster.js.bad')).waitFor()
+    await verdict(page).getByText(translateToPortuguese('cluster.js.bad')).waitFor()
     assert.equal(await readFigure(page, 'lost'), 1)
     // Read both figures at once: the ledger keeps writing, so a new comparison could run between two reads.
     const [acknowledged, present] = await page
       .locator('[data-figure="acknowledged"], [data-figure="present"]')
       .evaluateAll(figures => figures.map(element => Number(element.textContent)))
     assert.equal(present, Number(acknowledged) - 1)
-    assert.match(await getAnnouncements(), new RegExp(translate('cluster.js.bad')))
+    assert.match(await getAnnouncements(), new RegExp(translateToPortuguese('cluster.js.bad')))
     assert.deepEqual(await findAxeViolations(page), [])
     // Later writes must not reset the verdict.
     await page.waitForTimeout(1500)

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually, signedIn } from '../helper.ts'
+import { createSignedInBrowser, eventually } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  isWindowMarked,
-  itemCheckbox,
-  markWindow,
-  openPage,
-  quickEntryButton,
-  quickEntryField,
-  sharedBrowserSite
+  hasNoReloadMarker,
+  locateItemCheckbox,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  openIsolatedPage,
+  setNoReloadMarker,
+  setUpSuiteSiteWithChromium
 } from './browser.ts'
 
 const STYLES = /\/static\/main\.\w+\.css$/
@@ -38,12 +38,12 @@ async function measureVisit(page: Page): Promise<{ bytes: number; files: string[
 }
 
 describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('transfers less than 36 KB, and a second visit downloads no static file', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
-    const page = await openPage(t, site, { as: client })
+    const page = await openIsolatedPage(t, site, { as: client })
     const visits = [await measureVisit(page), await measureVisit(page)]
     for (const [n, { bytes }] of visits.entries())
       assert.ok(bytes > 2_000 && bytes < MAX_TRANSFER_BYTES, `${n}: ${bytes} bytes`)
@@ -58,21 +58,21 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('ticking, adding and live updates work when the deferred styles and scripts fail to load', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite' })
-    const page = await openPage(t, site, { as: client, allowsNetworkErrors: true })
+    const page = await openIsolatedPage(t, site, { as: client, allowsNetworkErrors: true })
     for (const file of [STYLES, MORPH, HINTS]) await page.route(file, route => route.abort())
     await page.goto('/carrinho/')
-    await markWindow(page)
+    await setNoReloadMarker(page)
     // Tick first, because a tap on a row that has just moved is ignored.
-    await itemCheckbox(page, 'Leite').check()
+    await locateItemCheckbox(page, 'Leite').check()
     await client.addItem({ tipo: 'Sal' })
     await page.locator('item-list .done').getByText('Leite').waitFor()
-    await itemCheckbox(page, 'Sal').waitFor()
-    await quickEntryField(page).fill('2 kg laranjas')
-    await quickEntryButton(page).click()
-    await itemCheckbox(page, 'laranjas').waitFor()
-    assert.ok(await isWindowMarked(page), 'the page was reloaded')
+    await locateItemCheckbox(page, 'Sal').waitFor()
+    await locateQuickEntryField(page).fill('2 kg laranjas')
+    await locateQuickEntryButton(page).click()
+    await locateItemCheckbox(page, 'laranjas').waitFor()
+    assert.ok(await hasNoReloadMarker(page), 'the page was reloaded')
     await eventually(async () =>
       assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Leite', 'Sal', 'laranjas'])
     )

@@ -1,34 +1,34 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
-import { createMailbox, type Mailbox, skipRetryWait } from '../helper/mailbox.ts'
-import { Client, type Env, eventually, suiteScope } from '../helper.ts'
+import { createTestSmtpServer, makeMailRetriesDue, type TestSmtpServer } from '../helper/mailbox.ts'
+import { createSuiteCleanupScope, eventually, TestBrowser, type TestEnvVariables } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  openPage,
-  sharedBrowserSite
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium
 } from './browser.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
 describe('password reset in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {
-  const env: Env = {}
-  const scope = suiteScope()
-  let mailbox: Mailbox
+  const env: TestEnvVariables = {}
+  const scope = createSuiteCleanupScope()
+  let mailbox: TestSmtpServer
   before(async () => {
-    mailbox = await createMailbox()
+    mailbox = await createTestSmtpServer()
     Object.assign(env, mailbox.env)
   })
-  const site = sharedBrowserSite(env)
+  const site = setUpSuiteSiteWithChromium(env)
 
   for (const language of SUPPORTED_LANGUAGES) {
     test(`resets the password through a mailed link when the mail server is down at first (${language})`, async t => {
       const translate = getTranslatorForLanguage(language)
-      const { email } = await new Client(t, site.server).signup()
-      const page = await openPage(t, site, { locale: language, viewport: { width: 360, height: 740 } })
+      const { email } = await new TestBrowser(t, site.server).signup()
+      const page = await openIsolatedPage(t, site, { locale: language, viewport: { width: 360, height: 740 } })
       const assertAccessible = async () => {
         assert.deepEqual([await findSmallTapTargets(page), await findOverflowingElements(page)], [[], []])
         assert.deepEqual(await findAxeViolations(page), [])
@@ -49,7 +49,7 @@ describe('password reset in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency:
         assert.ok(Number(mail?.tries) > 0)
       })
       await mailbox.open(scope)
-      await skipRetryWait(site.database)
+      await makeMailRetriesDue(site.database)
       const link = await mailbox.waitForResetLink(email)
       const [mail] = await mailbox.waitForMails(email)
       assert.equal(mail?.headers.get('subject'), translate('mail.reset.subject'))
@@ -69,7 +69,7 @@ describe('password reset in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency:
       await assertAccessible()
 
       // A used link returns 410, which the browser would log as a page error, so use an HTTP client.
-      const secondClient = new Client(t, site.server)
+      const secondClient = new TestBrowser(t, site.server)
       assert.equal((await secondClient.get(link, { 'accept-language': language })).status, 410)
       assert.ok(secondClient.page.includes(translate('linkClosed.title')))
     })

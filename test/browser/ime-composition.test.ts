@@ -3,18 +3,18 @@ import { describe, test } from 'node:test'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
+  locateQuantityField,
+  locateQuickEntryField,
   openAddItemForm,
-  openList,
-  quantityField,
-  quickEntryField,
-  sharedBrowserSite
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage
 } from './browser.ts'
 
 describe('IME composition', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test("Enter and ArrowUp do not trigger the page's actions when only keyCode 229 marks the composition", async t => {
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     const keyboard = await page.context().newCDPSession(page)
     /** Presses a key as Safari reports it: the composition has already ended when keydown fires. */
     const pressComposing = (key: string) =>
@@ -22,18 +22,18 @@ describe('IME composition', BROWSER_SUITE_OPTIONS, () => {
     const sent: string[] = []
     page.on('request', request => void (request.method() === 'POST' && sent.push(request.url())))
 
-    await quickEntryField(page).fill('牛乳')
+    await locateQuickEntryField(page).fill('牛乳')
     await pressComposing('Enter')
-    assert.equal(await quickEntryField(page).inputValue(), '牛乳')
+    assert.equal(await locateQuickEntryField(page).inputValue(), '牛乳')
     assert.deepEqual(sent, [])
-    await quickEntryField(page).press('Enter')
+    await locateQuickEntryField(page).press('Enter')
     await expectListRows(page, ['1 牛乳 Em qualquer loja'])
 
     await openAddItemForm(page)
-    await quantityField(page).focus()
+    await locateQuantityField(page).focus()
     await pressComposing('ArrowUp')
-    assert.equal(await quantityField(page).inputValue(), '1')
-    await quantityField(page).press('ArrowUp')
-    assert.equal(await quantityField(page).inputValue(), '2')
+    assert.equal(await locateQuantityField(page).inputValue(), '1')
+    await locateQuantityField(page).press('ArrowUp')
+    assert.equal(await locateQuantityField(page).inputValue(), '2')
   })
 })

@@ -3,48 +3,48 @@ import { once } from 'node:events'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, test } from 'node:test'
-import { startLabBalancer } from '../helper/lab-balancer.ts'
-import { defer, newAccount, skipWithoutHaproxy, startServer } from '../helper.ts'
+import { startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
+import { generateAccountDetails, registerTestCleanup, skipWithoutHaproxy, startTestServerProcess } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  itemCheckbox,
-  openPage,
-  quickEntryButton,
-  quickEntryField,
-  sharedBrowserSite,
-  translate
+  locateItemCheckbox,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
 } from './browser.ts'
 
 describe("HTTPS through the lab's load balancer", {
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
 }, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('a browser adds items and receives live updates over HTTPS, and can still use plain HTTP', async t => {
     // HSTS is off as in the lab, where HTTP and HTTPS share a host name.
-    const server = await startServer(t, { ...site.database.env, HSTS: 'off' })
-    const balancer = await startLabBalancer(t, 'web.cfg', server.port)
+    const server = await startTestServerProcess(t, { ...site.database.env, HSTS: 'off' })
+    const balancer = await startHaproxyWithLabConfig(t, 'web.cfg', server.port)
     // One browser context for both schemes, so that it has the cookies of both.
     const context = await site.browser.newContext({ locale: 'pt-PT', baseURL: balancer.https, ignoreHTTPSErrors: true })
     const page = await context.newPage()
-    const account = newAccount()
+    const account = generateAccountDetails()
     await page.goto('/signup')
-    await page.getByLabel(translate('label.name')).fill(account.name)
-    await page.getByLabel(translate('label.email')).fill(account.email)
-    await page.getByLabel(translate('label.password')).fill(account.password)
-    await page.getByRole('button', { name: translate('signup.title') }).click()
+    await page.getByLabel(translateToPortuguese('label.name')).fill(account.name)
+    await page.getByLabel(translateToPortuguese('label.email')).fill(account.email)
+    await page.getByLabel(translateToPortuguese('label.password')).fill(account.password)
+    await page.getByRole('button', { name: translateToPortuguese('signup.title') }).click()
     const other = await context.newPage()
     await other.goto('/carrinho/')
-    await quickEntryField(page).fill('Peras')
-    await quickEntryButton(page).click()
-    await itemCheckbox(page, 'Peras').waitFor()
-    await itemCheckbox(other, 'Peras').waitFor()
+    await locateQuickEntryField(page).fill('Peras')
+    await locateQuickEntryButton(page).click()
+    await locateItemCheckbox(page, 'Peras').waitFor()
+    await locateItemCheckbox(other, 'Peras').waitFor()
 
     await other.goto(`http://localhost:${new URL(balancer.site).port}/carrinho/`)
-    await quickEntryField(other).fill('Uvas')
-    await quickEntryButton(other).click()
-    await itemCheckbox(other, 'Uvas').waitFor()
-    await itemCheckbox(page, 'Uvas').waitFor()
+    await locateQuickEntryField(other).fill('Uvas')
+    await locateQuickEntryButton(other).click()
+    await locateItemCheckbox(other, 'Uvas').waitFor()
+    await locateItemCheckbox(page, 'Uvas').waitFor()
     // Close the browser before the servers, because its event streams are still connected to them.
     await context.close()
   })
@@ -62,9 +62,9 @@ describe("HTTPS through the lab's load balancer", {
     })
     server.listen(0, '127.0.0.1')
     await once(server, 'listening')
-    defer(t, () => server.close())
-    const { https } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
-    const page = await openPage(t, site, { baseURL: https, ignoreHTTPSErrors: true })
+    registerTestCleanup(t, () => server.close())
+    const { https } = await startHaproxyWithLabConfig(t, 'web.cfg', (server.address() as AddressInfo).port)
+    const page = await openIsolatedPage(t, site, { baseURL: https, ignoreHTTPSErrors: true })
     assert.equal((await page.goto('/'))?.status(), 200)
     assert.equal(await page.locator('h1').textContent(), 'done')
     assert.match(await page.evaluate('fetch("/").then(answer => answer.text())'), /done/)

@@ -1,105 +1,105 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator } from 'playwright-core'
-import { eventually, newAccount } from '../helper.ts'
+import { eventually, generateAccountDetails } from '../helper.ts'
 import {
-  addButton,
-  addItem,
   addItemViaForm,
+  addItemViaQuickEntry,
   BROWSER_SUITE_OPTIONS,
+  clickRemoveItem,
   expectFocus,
   expectListRows,
   findCoveredElements,
   findOverflowingElements,
-  isWindowMarked,
-  itemCheckbox,
-  logIn,
-  logOut,
-  markWindow,
+  hasNoReloadMarker,
+  locateAddButton,
+  locateItemCheckbox,
+  locateQuantityButton,
+  locateQuantityField,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  logInInBrowser,
+  logOutInBrowser,
   openAddItemForm,
-  openList,
-  openPage,
-  quantityButton,
-  quantityField,
-  quickEntryButton,
-  quickEntryField,
+  openIsolatedPage,
   readAddItemForm,
-  refreshList,
-  removeItem,
-  setTextSize,
-  sharedBrowserSite,
-  signUp,
-  translate
+  refreshListInPage,
+  setBrowserFontSize,
+  setNoReloadMarker,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
+  signUpInBrowser,
+  translateToPortuguese
 } from './browser.ts'
 
 type Box = Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>
 
 describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('a new user signs up, adds and removes items without a reload, logs out, and finds the list after logging in', async t => {
-    const account = newAccount()
-    const page = await openPage(t, site)
-    await signUp(page, account)
+    const account = generateAccountDetails()
+    const page = await openIsolatedPage(t, site)
+    await signUpInBrowser(page, account)
     await page.waitForURL('**/carrinho/')
-    await page.getByText(translate('flash.signedUp', { name: account.name })).waitFor()
-    await page.getByText(translate('list.empty.title')).waitFor()
+    await page.getByText(translateToPortuguese('flash.signedUp', { name: account.name })).waitFor()
+    await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
 
-    await markWindow(page)
-    await addItem(page, { type: 'Leite', quantity: '6', shop: 'Mercado' })
+    await setNoReloadMarker(page)
+    await addItemViaQuickEntry(page, { type: 'Leite', quantity: '6', shop: 'Mercado' })
     await expectListRows(page, ['6 Leite Mercado'])
-    await addItem(page, { type: 'Pão', shop: 'Padaria' })
+    await addItemViaQuickEntry(page, { type: 'Pão', shop: 'Padaria' })
     await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
     await page.locator('toast-region').getByText('Pão').waitFor()
-    await removeItem(page, 'Pão')
+    await clickRemoveItem(page, 'Pão')
     await expectListRows(page, ['6 Leite Mercado'])
-    await page.getByText(translate('list.js.removed', { type: 'Pão' })).waitFor()
-    assert.ok(await isWindowMarked(page), 'the page was reloaded')
+    await page.getByText(translateToPortuguese('list.js.removed', { type: 'Pão' })).waitFor()
+    assert.ok(await hasNoReloadMarker(page), 'the page was reloaded')
 
-    await logOut(page)
+    await logOutInBrowser(page)
     await page.goto('/carrinho/')
     await page.waitForURL('**/login?next=*')
-    await logIn(page, account)
+    await logInInBrowser(page, account)
     await page.waitForURL('**/carrinho/')
     await expectListRows(page, ['6 Leite Mercado'])
   })
 
   test('a refresh preserves the DOM element and focus of an unchanged row', async t => {
-    const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal' }, { tipo: 'Arroz' }] })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Sal' }, { tipo: 'Arroz' }] })
     const salt = page.locator('#items li', { hasText: 'Sal' })
     await salt.evaluate(row => Object.assign(row, { isMarked: true }))
     await client.addItem({ tipo: 'Massa' })
-    await quantityButton(page, 'Sal').focus()
-    await refreshList(page)
+    await locateQuantityButton(page, 'Sal').focus()
+    await refreshListInPage(page)
     await expectListRows(page, ['5 Massa Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
     assert.ok(await salt.evaluate(row => 'isMarked' in row), 'the row element was replaced')
-    await expectFocus(quantityButton(page, 'Sal'))
+    await expectFocus(locateQuantityButton(page, 'Sal'))
   })
 
   test('removing the last item shows the empty state', async t => {
-    const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
-    await removeItem(page, 'Sal')
-    await page.getByText(translate('list.empty.title')).waitFor()
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Sal' }] })
+    await clickRemoveItem(page, 'Sal')
+    await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
     await expectListRows(page, [])
   })
 
   test('the detailed add-item form takes over the quick-entry text, validates it and adds an item with a note', async t => {
-    const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
-    await quickEntryField(page).fill('2 kg laranjas @Lidl')
-    await page.getByRole('link', { name: translate('list.fields') }).click()
-    await page.getByRole('heading', { level: 1, name: translate('list.form') }).waitFor()
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Sal' }] })
+    await locateQuickEntryField(page).fill('2 kg laranjas @Lidl')
+    await page.getByRole('link', { name: translateToPortuguese('list.fields') }).click()
+    await page.getByRole('heading', { level: 1, name: translateToPortuguese('list.form') }).waitFor()
     assert.deepEqual(await readAddItemForm(page), { type: 'laranjas', quantity: '2', shop: 'Lidl' })
     assert.equal(await page.locator('#shops option').first().getAttribute('value'), 'Mercado')
-    await quantityField(page).fill('duas')
-    const note = page.getByLabel(translate('label.note'), { exact: true })
+    await locateQuantityField(page).fill('duas')
+    const note = page.getByLabel(translateToPortuguese('label.note'), { exact: true })
     await note.fill('Do Algarve.\nDoces <b>mesmo</b>.')
-    await addButton(page).click()
-    await expectFieldError(quantityField(page), translate('field.amount', { max: 9999 }))
+    await locateAddButton(page).click()
+    await expectFieldError(locateQuantityField(page), translateToPortuguese('field.amount', { max: 9999 }))
     await expectFocus(page.getByRole('alert'))
     assert.equal(await note.inputValue(), 'Do Algarve.\nDoces <b>mesmo</b>.')
-    await quantityField(page).fill('3')
-    await addButton(page).click()
-    await page.getByText(translate('flash.added', { type: 'laranjas' })).waitFor()
+    await locateQuantityField(page).fill('3')
+    await locateAddButton(page).click()
+    await page.getByText(translateToPortuguese('flash.added', { type: 'laranjas' })).waitFor()
     await page.waitForLoadState()
     await expectListRows(page, ['3 kg laranjas Do Algarve.\nDoces <b>mesmo</b>. Lidl', '5 Sal Mercado'])
     const [name, noteBox] = await Promise.all([
@@ -110,29 +110,29 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('the sign-up and login forms show errors and preserve the input, except the password', async t => {
-    const account = newAccount()
-    const page = await openPage(t, site)
-    await signUp(page, { name: 'Ana', email: 'ana', password: 'curta' })
-    const email = page.getByLabel(translate('label.email'))
-    const password = page.getByLabel(translate('label.password'))
-    await expectFieldError(email, translate('field.email'))
-    await expectFieldError(password, translate('field.passwordShort', { min: 8 }))
+    const account = generateAccountDetails()
+    const page = await openIsolatedPage(t, site)
+    await signUpInBrowser(page, { name: 'Ana', email: 'ana', password: 'curta' })
+    const email = page.getByLabel(translateToPortuguese('label.email'))
+    const password = page.getByLabel(translateToPortuguese('label.password'))
+    await expectFieldError(email, translateToPortuguese('field.email'))
+    await expectFieldError(password, translateToPortuguese('field.passwordShort', { min: 8 }))
     await expectFocus(page.getByRole('alert'))
     assert.match(await page.title(), /^Erro:/)
-    assert.equal(await page.getByLabel(translate('label.name')).inputValue(), 'Ana')
+    assert.equal(await page.getByLabel(translateToPortuguese('label.name')).inputValue(), 'Ana')
     assert.equal(await email.inputValue(), 'ana')
     assert.equal(await password.inputValue(), '')
     await page
       .getByRole('alert')
-      .getByRole('link', { name: translate('label.email') })
+      .getByRole('link', { name: translateToPortuguese('label.email') })
       .click()
     await expectFocus(email)
 
-    await signUp(page, account)
+    await signUpInBrowser(page, account)
     await page.waitForURL('**/carrinho/')
-    await logOut(page)
-    await logIn(page, { ...account, password: 'não é esta' })
-    await page.getByRole('alert').getByText(translate('login.failed')).waitFor()
+    await logOutInBrowser(page)
+    await logInInBrowser(page, { ...account, password: 'não é esta' })
+    await page.getByRole('alert').getByText(translateToPortuguese('login.failed')).waitFor()
     assert.equal(await email.inputValue(), account.email)
     assert.equal(await password.inputValue(), '')
     await password.fill(account.password)
@@ -141,28 +141,28 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('a double click adds the item once', async t => {
-    const { page } = await openList(t, site)
-    await quickEntryField(page).fill('12 Ovos @Mercado')
-    await quickEntryButton(page).dblclick()
+    const { page } = await signUpAndOpenListPage(t, site)
+    await locateQuickEntryField(page).fill('12 Ovos @Mercado')
+    await locateQuickEntryButton(page).dblclick()
     await expectListRows(page, ['12 Ovos Mercado'])
     await page.reload()
     await expectListRows(page, ['12 Ovos Mercado'])
   })
 
   test('the quantity buttons and ArrowUp step the quantity within its limits', async t => {
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     await openAddItemForm(page)
     const [fewer, more] = await page.locator('.step').all()
     assert.ok(fewer && more)
     await fewer.click()
-    assert.equal(await quantityField(page).inputValue(), '1')
+    assert.equal(await locateQuantityField(page).inputValue(), '1')
     await more.click()
-    await quantityField(page).press('ArrowUp')
-    assert.equal(await quantityField(page).inputValue(), '3')
+    await locateQuantityField(page).press('ArrowUp')
+    assert.equal(await locateQuantityField(page).inputValue(), '3')
     const valueAfterClick = async (input: string, button: typeof more) => {
-      await quantityField(page).fill(input)
+      await locateQuantityField(page).fill(input)
       await button.click()
-      return quantityField(page).inputValue()
+      return locateQuantityField(page).inputValue()
     }
     assert.equal(await valueAfterClick('9998', more), '9999')
     for (const input of ['9999', '9998,5']) assert.equal(await valueAfterClick(input, more), input)
@@ -170,7 +170,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('the quantity buttons preserve decimals and leave fractions unchanged', async t => {
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     await openAddItemForm(page)
     const [fewer, more] = await page.locator('.step').all()
     assert.ok(fewer && more)
@@ -182,9 +182,9 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       ['3/4', more, '3/4'],
       ['½', fewer, '½']
     ] as const) {
-      await quantityField(page).fill(input)
+      await locateQuantityField(page).fill(input)
       await button.click()
-      assert.equal(await quantityField(page).inputValue(), expected, input)
+      assert.equal(await locateQuantityField(page).inputValue(), expected, input)
     }
   })
 
@@ -197,11 +197,11 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       'חלב 3%',
       '«{type}» $& $1'
     ]
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     for (const type of types) {
       await page.goto('/carrinho/novo')
       await addItemViaForm(page, { type, shop: type })
-      await page.getByText(translate('flash.added', { type })).waitFor()
+      await page.getByText(translateToPortuguese('flash.added', { type })).waitFor()
     }
     // The rows are sorted by shop name.
     const rows = [2, 1, 0, 5, 4, 3].map(n => `1 ${types[n]} ${types[n]}`)
@@ -209,85 +209,88 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.reload()
     await expectListRows(page, rows)
     for (const type of types) {
-      await removeItem(page, type)
-      await page.getByText(translate('list.js.removed', { type })).waitFor()
+      await clickRemoveItem(page, type)
+      await page.getByText(translateToPortuguese('list.js.removed', { type })).waitFor()
     }
     await expectListRows(page, [])
     assert.ok(!(await page.title()).includes('run'))
   })
 
   test('in the quick-entry field, Enter submits, Shift+Enter starts a new line, and empty input shows an error', async t => {
-    const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }] })
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Sal' }] })
     const { keyboard } = page
-    const anywhere = translate('list.anywhere')
-    await quickEntryField(page).focus()
+    const anywhere = translateToPortuguese('list.anywhere')
+    await locateQuickEntryField(page).focus()
     await keyboard.type('leite')
     await keyboard.press('Enter')
     await expectListRows(page, [`1 leite ${anywhere}`, '5 Sal Mercado'])
-    await eventually(async () => assert.equal(await quickEntryField(page).inputValue(), ''))
-    await expectFocus(quickEntryField(page))
+    await eventually(async () => assert.equal(await locateQuickEntryField(page).inputValue(), ''))
+    await expectFocus(locateQuickEntryField(page))
     await keyboard.type('pão')
     await keyboard.press('Shift+Enter')
     await keyboard.type('2 kg arroz')
-    assert.equal(await quickEntryField(page).inputValue(), 'pão\n2 kg arroz')
+    assert.equal(await locateQuickEntryField(page).inputValue(), 'pão\n2 kg arroz')
     await keyboard.press('Enter')
     await expectListRows(page, [`1 pão ${anywhere}`, `2 kg arroz ${anywhere}`, `1 leite ${anywhere}`, '5 Sal Mercado'])
 
-    for (const send of [() => quickEntryField(page).press('Enter'), () => quickEntryButton(page).press('Enter')]) {
+    for (const send of [
+      () => locateQuickEntryField(page).press('Enter'),
+      () => locateQuickEntryButton(page).press('Enter')
+    ]) {
       await page.reload()
       await send()
-      await page.locator('#e-entry').getByText(translate('field.required')).waitFor()
-      await expectFocus(quickEntryField(page))
-      assert.equal(await quickEntryField(page).getAttribute('aria-invalid'), 'true')
-      assert.equal(await quickEntryField(page).getAttribute('aria-describedby'), 'e-entry')
+      await page.locator('#e-entry').getByText(translateToPortuguese('field.required')).waitFor()
+      await expectFocus(locateQuickEntryField(page))
+      assert.equal(await locateQuickEntryField(page).getAttribute('aria-invalid'), 'true')
+      assert.equal(await locateQuickEntryField(page).getAttribute('aria-describedby'), 'e-entry')
     }
   })
 
   test('items can be added, ticked, adjusted and removed with the keyboard alone', async t => {
-    const { page } = await openList(t, site, { items: [{ tipo: 'Sal' }, { tipo: 'Arroz' }] })
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Sal' }, { tipo: 'Arroz' }] })
     // Reload to clear the message about the items that were added.
     await page.reload()
     const { keyboard } = page
     await keyboard.press('Tab')
-    await expectFocus(page.getByRole('link', { name: translate('nav.skip') }))
+    await expectFocus(page.getByRole('link', { name: translateToPortuguese('nav.skip') }))
     await keyboard.press('Enter')
-    await expectFocus(quickEntryField(page))
-    assert.equal(await outlineWidth(quickEntryField(page)), '3px')
+    await expectFocus(locateQuickEntryField(page))
+    assert.equal(await outlineWidth(locateQuickEntryField(page)), '3px')
     await keyboard.type('2 kg café @Mercado')
     await keyboard.press('Tab')
-    await expectFocus(quickEntryButton(page))
+    await expectFocus(locateQuickEntryButton(page))
     await keyboard.press('Space')
     await expectListRows(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
-    await expectFocus(quickEntryField(page))
+    await expectFocus(locateQuickEntryField(page))
 
     // The toast's undo button is next in the tab order, followed by the rest of the page.
     await keyboard.press('Tab')
-    await expectFocus(page.getByRole('button', { name: translate('undo.button') }))
+    await expectFocus(page.getByRole('button', { name: translateToPortuguese('undo.button') }))
     await keyboard.press('Tab')
-    await expectFocus(quickEntryButton(page))
-    await quickEntryField(page).focus()
+    await expectFocus(locateQuickEntryButton(page))
+    await locateQuickEntryField(page).focus()
     await keyboard.type('2 Massa @Mercado')
     await keyboard.press('Enter')
     await expectListRows(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
 
-    await itemCheckbox(page, 'Massa').focus()
+    await locateItemCheckbox(page, 'Massa').focus()
     await keyboard.press('Space')
     await expectListRows(page, ['2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado', '✓ Massa 2 · Mercado'])
     // The focus follows the item to its new position.
-    await expectFocus(itemCheckbox(page, 'Massa'))
+    await expectFocus(locateItemCheckbox(page, 'Massa'))
     await keyboard.press('Space')
     await expectListRows(page, ['2 Massa Mercado', '2 kg café Mercado', '5 Arroz Mercado', '5 Sal Mercado'])
 
     // Escape closes the toast. Tab leads from a row's checkbox to its quantity, and then through its actions.
-    await page.getByText(translate('list.js.unticked', { type: 'Massa' })).waitFor()
+    await page.getByText(translateToPortuguese('list.js.unticked', { type: 'Massa' })).waitFor()
     await keyboard.press('Escape')
-    await itemCheckbox(page, 'Massa').focus()
+    await locateItemCheckbox(page, 'Massa').focus()
     await keyboard.press('Tab')
-    await expectFocus(quantityButton(page, 'Massa'))
+    await expectFocus(locateQuantityButton(page, 'Massa'))
     await keyboard.press('Enter')
     await keyboard.press('Escape')
     assert.equal(await page.locator('.panel').count(), 0)
-    await expectFocus(quantityButton(page, 'Massa'))
+    await expectFocus(locateQuantityButton(page, 'Massa'))
     await keyboard.press('Enter')
     for (let n = 0; n < 2; n++) await keyboard.press('Tab')
     await keyboard.press('Enter')
@@ -295,15 +298,15 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     for (const next of ['café', 'Arroz', 'Sal', undefined]) {
       await page.locator('.panel .bad').press('Enter')
       if (next === undefined) break
-      await expectFocus(itemCheckbox(page, next))
-      await quantityButton(page, next).press('Space')
+      await expectFocus(locateItemCheckbox(page, next))
+      await locateQuantityButton(page, next).press('Space')
     }
     await expectListRows(page, [])
     await expectFocus(page.locator('#empty'))
   })
 
   test("the language can be switched on the page, persists, and defaults to the browser's", async t => {
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     const texts = [
       ['English', 'en-GB', 'My list'],
       ['Español', 'es-ES', 'Mi lista'],
@@ -317,13 +320,13 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       assert.equal(await page.locator('html').getAttribute('lang'), lang)
       await page.goBack()
     }
-    const anonymousPage = await openPage(t, site, { locale: 'es-AR' })
+    const anonymousPage = await openIsolatedPage(t, site, { locale: 'es-AR' })
     await anonymousPage.goto('/')
     assert.equal(await anonymousPage.locator('html').getAttribute('lang'), 'es-ES')
   })
 
   test('the last page of a long list can be opened, and emptying it shows the first page', async t => {
-    const { page, client } = await openList(t, site)
+    const { page, client } = await signUpAndOpenListPage(t, site)
     await site.database.query(
       `with recursive number (n) as (select 1 union all select n + 1 from number where n < 503)
        insert into compras (id_cliente, tipo, quantidade, local)
@@ -331,12 +334,12 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       [client.account.email]
     )
     await page.reload()
-    await page.getByRole('link', { name: translate('list.older') }).click()
+    await page.getByRole('link', { name: translateToPortuguese('list.older') }).click()
     await expectListRows(page, ['1 Artigo 3 Mercado', '1 Artigo 2 Mercado', '1 Artigo 1 Mercado'])
-    for (const number of [3, 2, 1]) await removeItem(page, `Artigo ${number}`)
+    for (const number of [3, 2, 1]) await clickRemoveItem(page, `Artigo ${number}`)
     // This page is now empty, so the newest page is shown without a reload.
-    await itemCheckbox(page, 'Artigo 503').waitFor()
-    assert.equal(await page.getByRole('navigation', { name: translate('list.pages') }).count(), 0)
+    await locateItemCheckbox(page, 'Artigo 503').waitFor()
+    assert.equal(await page.getByRole('navigation', { name: translateToPortuguese('list.pages') }).count(), 0)
   })
 
   for (const [size, percent, height] of [
@@ -347,11 +350,11 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   ] as const) {
     test(`on ${size}, a toast fits, covers no control, and the last row can be scrolled clear of it`, async t => {
       const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
-      const { page } = await openList(t, site, { items, viewport: { width: 360, height } })
-      await setTextSize(page, percent)
+      const { page } = await signUpAndOpenListPage(t, site, { items, viewport: { width: 360, height } })
+      await setBrowserFontSize(page, percent)
       for (const line of ['bolachas de aveia com pepitas de chocolate negro sem açúcar nem ovos', 'chá']) {
-        await quickEntryField(page).fill(line)
-        await quickEntryButton(page).click()
+        await locateQuickEntryField(page).fill(line)
+        await locateQuickEntryButton(page).click()
         await page.locator('toast-region p').getByText(line).waitFor()
         await page.locator('#items li', { hasText: line }).waitFor()
         await page.evaluate('scrollTo(0, 0)')
@@ -381,10 +384,10 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   }
 
   test("a toast's last button is right-aligned even when it wraps below the first", async t => {
-    const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
-    await quickEntryField(page).fill('sal e pimenta')
-    await quickEntryButton(page).click()
-    await page.getByRole('button', { name: translate('offer.isMany', { count: 2 }) }).waitFor()
+    const { page } = await signUpAndOpenListPage(t, site, { viewport: { width: 360, height: 740 } })
+    await locateQuickEntryField(page).fill('sal e pimenta')
+    await locateQuickEntryButton(page).click()
+    await page.getByRole('button', { name: translateToPortuguese('offer.isMany', { count: 2 }) }).waitFor()
     const note = await page.locator('toast-region .note').boundingBox()
     const undo = await page.locator('toast-region .undo').boundingBox()
     assert.ok(note && undo && note.x + note.width - undo.x - undo.width <= 8, JSON.stringify([note, undo]))
@@ -392,8 +395,8 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   test('at 200% text size, two rows are visible on load and the sticky header takes at most an eighth of the screen', async t => {
     const items = Array.from({ length: 12 }, (_, n) => ({ tipo: `Artigo ${n}` }))
-    const { page } = await openList(t, site, { items, viewport: { width: 360, height: 740 } })
-    await setTextSize(page, 200)
+    const { page } = await signUpAndOpenListPage(t, site, { items, viewport: { width: 360, height: 740 } })
+    await setBrowserFontSize(page, 200)
     const second = await page.locator('#items li').nth(1).boundingBox()
     assert.ok(second && second.y + second.height <= 740, JSON.stringify(second))
     await page.evaluate('scrollTo(0, 400)')
@@ -403,14 +406,14 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   test("two rows are visible while the on-screen keyboard takes half of a phone's screen", async t => {
     const items = [{ tipo: 'Leite' }, { tipo: 'Pão' }]
-    const { page } = await openList(t, site, { items, viewport: { width: 360, height: 400 } })
-    await quickEntryField(page).click()
+    const { page } = await signUpAndOpenListPage(t, site, { items, viewport: { width: 360, height: 400 } })
+    await locateQuickEntryField(page).click()
     const second = await page.locator('#items li').nth(1).boundingBox()
     assert.ok(second && second.y + second.height <= 400, JSON.stringify(second))
   })
 
   test("the header menu has the list's links, and closes on Escape or a click outside", async t => {
-    const { page } = await openList(t, site, { viewport: { width: 360, height: 740 } })
+    const { page } = await signUpAndOpenListPage(t, site, { viewport: { width: 360, height: 740 } })
     const menu = page.locator('.menu ul')
     const opener = page.locator('.menu summary')
     await opener.press('Enter')
@@ -439,8 +442,8 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     [360, 200]
   ] as const) {
     test(`every menu link is reachable and sharing appears once, at ${width} px and ${percent}% text size`, async t => {
-      const { page } = await openList(t, site, { viewport: { width, height: 740 } })
-      await setTextSize(page, percent)
+      const { page } = await signUpAndOpenListPage(t, site, { viewport: { width, height: 740 } })
+      await setBrowserFontSize(page, percent)
       await page.locator('.menu summary').click()
       assert.deepEqual(await findOverflowingElements(page), [])
       for (const link of await page.locator('.menu li a:visible').all()) {
@@ -451,7 +454,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       assert.equal(
         await page
           .locator('.bar')
-          .getByRole('link', { name: translate('sharing.link') })
+          .getByRole('link', { name: translateToPortuguese('sharing.link') })
           .count(),
         1
       )

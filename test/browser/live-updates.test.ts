@@ -1,45 +1,45 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { joinList } from '../helper/invitations.ts'
-import { type Client, eventually, signedIn } from '../helper.ts'
+import { shareFirstListViaForms } from '../helper/invitations.ts'
+import { createSignedInBrowser, eventually, type TestBrowser } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectFocus,
-  itemCheckbox,
-  openPage,
-  recordAnnouncements,
-  sharedBrowserSite,
-  translate
+  locateItemCheckbox,
+  openIsolatedPage,
+  recordLiveRegionTexts,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
 } from './browser.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }
 
 describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   /** Opens Ana's list in her browser, with Rui as a member. */
-  const openSharedList = async (t: Parameters<typeof openPage>[0], count: number) => {
-    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+  const openSharedList = async (t: Parameters<typeof openIsolatedPage>[0], count: number) => {
+    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     for (let n = 1; n <= count; n += 1) await ana.addItem({ tipo: `Produto ${n}` })
-    const base = await joinList(ana, rui)
-    const page = await openPage(t, site, { as: ana, ...phone })
+    const base = await shareFirstListViaForms(ana, rui)
+    const page = await openIsolatedPage(t, site, { as: ana, ...phone })
     await page.goto('/carrinho/')
     return { ana, rui, base, page }
   }
-  const add = async (client: Client, base: string, entry: string) => {
+  const add = async (client: TestBrowser, base: string, entry: string) => {
     await client.get(`${base}/`)
     assert.equal((await client.post(`${base}/`, { entry, operation: client.hidden('operation') ?? '' })).status, 303)
   }
 
   test("shows and announces the other member's changes, and preserves focus and scroll position", async t => {
     const { ana, rui, base, page } = await openSharedList(t, 30)
-    const box = itemCheckbox(page, 'Produto 5')
+    const box = locateItemCheckbox(page, 'Produto 5')
     await box.scrollIntoViewIfNeeded()
     await box.focus()
     const getRowTop = () => box.evaluate(element => Math.round(element.getBoundingClientRect().top))
     const before = await getRowTop()
-    const getAnnouncements = await recordAnnouncements(page, '#others')
+    const getAnnouncements = await recordLiveRegionTexts(page, '#others')
     const [first] = await ana.items()
     await rui.postJson(`${base}/marcar`, { done: [first?.id], open: [] })
     await add(rui, base, 'Sal')
@@ -55,7 +55,7 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
     const { page } = await openSharedList(t, 40)
     const getScrollY = () => page.evaluate<number>('Math.round(scrollY)')
     for (const type of ['Produto 39', 'Produto 12']) {
-      await itemCheckbox(page, type).tap()
+      await locateItemCheckbox(page, type).tap()
       const before = await getScrollY()
       await page.locator('.done').getByText(type, { exact: true }).waitFor()
       await page.waitForTimeout(300)
@@ -72,10 +72,10 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
         await route.continue()
       }
     )
-    await itemCheckbox(page, 'Produto 1').tap()
-    await page.getByRole('button', { name: translate('undo.button') }).tap()
-    await page.getByText(translate('undo.done')).waitFor()
-    await eventually(async () => assert.ok(!(await itemCheckbox(page, 'Produto 1').isChecked())))
+    await locateItemCheckbox(page, 'Produto 1').tap()
+    await page.getByRole('button', { name: translateToPortuguese('undo.button') }).tap()
+    await page.getByText(translateToPortuguese('undo.done')).waitFor()
+    await eventually(async () => assert.ok(!(await locateItemCheckbox(page, 'Produto 1').isChecked())))
     assert.equal(await page.locator('#others').textContent(), '')
   })
 
@@ -92,7 +92,7 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
     }).observe(document.getElementById('others'), { childList: true }))`)
     await add(rui, base, 'Sal')
     assert.equal(await tapped, 'Sal')
-    const row = itemCheckbox(page, 'Sal')
+    const row = locateItemCheckbox(page, 'Sal')
     assert.ok(!(await row.isChecked()))
     await page.waitForTimeout(500)
     await page.locator('#items li label').first().tap()
@@ -101,13 +101,13 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
 
   test('closes for a member who is removed', async t => {
     const { ana, rui, base } = await openSharedList(t, 1)
-    const page = await openPage(t, site, { as: rui })
+    const page = await openIsolatedPage(t, site, { as: rui })
     await page.goto(`${base}/`)
-    await itemCheckbox(page, 'Produto 1').waitFor()
+    await locateItemCheckbox(page, 'Produto 1').waitFor()
     const [row] = await site.database.query('select id_cliente from clientes where email = ?', [rui.account.email])
     await ana.get('/carrinho/partilhar')
     const form = { id: String(row?.id_cliente), role: 'none', operation: ana.hidden('operation') ?? '' }
     assert.equal((await ana.post('/carrinho/partilhar/papel', form)).status, 303)
-    await page.getByText(translate('listGone.title')).waitFor()
+    await page.getByText(translateToPortuguese('listGone.title')).waitFor()
   })
 })

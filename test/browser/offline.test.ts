@@ -1,39 +1,39 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { joinList } from '../helper/invitations.ts'
-import { createPhoto, eventually, signedIn, startTcpProxy } from '../helper.ts'
+import { shareFirstListViaForms } from '../helper/invitations.ts'
+import { createSignedInBrowser, eventually, generateTestJpeg, startFaultInjectingTcpProxy } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
+  clickRemoveItem,
+  expectItemsOnServer,
   expectListRows,
   expectOutboxDrained,
-  expectSavedItems,
-  expectSentSummary,
+  expectOutboxSentMessage,
   findCoveredElements,
-  itemCheckbox,
-  logIn,
-  logOut,
-  openList,
-  quantityButton,
-  quickEntryField,
-  removeItem,
-  sharedBrowserSite,
-  translate
+  locateItemCheckbox,
+  locateQuantityButton,
+  locateQuickEntryField,
+  logInInBrowser,
+  logOutInBrowser,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
+  translateToPortuguese
 } from './browser.ts'
-import { expectListCached, expectPendingCount, openCachedPage, SAMPLE_ITEMS, submitQuickEntry } from './outbox.ts'
+import { expectListCached, expectUnsentChangeCount, openCachedPage, SAMPLE_ITEMS, submitQuickEntry } from './outbox.ts'
 
 describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   /** Opens a list behind a proxy that can be cut, and waits until the service worker has cached it. */
   async function openAndCache(t: TestContext) {
-    const proxy = await startTcpProxy(t, site.server.port)
+    const proxy = await startFaultInjectingTcpProxy(t, site.server.port)
     const options = {
       baseURL: `http://127.0.0.1:${proxy.port}`,
       allowsNetworkErrors: true,
       serviceWorkers: 'allow' as const
     }
-    const opened = await openList(t, site, { items: SAMPLE_ITEMS, ...options })
+    const opened = await signUpAndOpenListPage(t, site, { items: SAMPLE_ITEMS, ...options })
     await expectListCached(opened.page)
     return { ...opened, proxy }
   }
@@ -45,26 +45,26 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await page.close()
     const phone = await context.newPage()
     await openCachedPage(phone)
-    await itemCheckbox(phone, 'Leite').click()
+    await locateItemCheckbox(phone, 'Leite').click()
     await clickItemAction(phone, 'Ovos', 'list.more')
-    await removeItem(phone, 'Sal')
+    await clickRemoveItem(phone, 'Sal')
     await submitQuickEntry(phone, '2 kg arroz\npilhas')
-    await expectPendingCount(phone, 4)
-    await itemCheckbox(phone, 'pilhas').click()
-    await expectPendingCount(phone, 5)
+    await expectUnsentChangeCount(phone, 4)
+    await locateItemCheckbox(phone, 'pilhas').click()
+    await expectUnsentChangeCount(phone, 5)
 
     // Simulate a restart of the phone.
     await phone.close()
     const reopened = await context.newPage()
     await reopened.goto('/carrinho/')
-    await expectPendingCount(reopened, 5)
-    assert.equal(await itemCheckbox(reopened, 'Leite').isChecked(), true)
-    assert.equal(await itemCheckbox(reopened, 'pilhas').isChecked(), true)
+    await expectUnsentChangeCount(reopened, 5)
+    assert.equal(await locateItemCheckbox(reopened, 'Leite').isChecked(), true)
+    assert.equal(await locateItemCheckbox(reopened, 'pilhas').isChecked(), true)
     assert.deepEqual(await reopened.locator('.waits[data-item*="_"] .i').allTextContents(), ['arroz', 'pilhas'])
 
     await proxy.restore()
-    await expectSentSummary(reopened, 5)
-    await expectSavedItems(client, ['5 Pão', '6 Ovos', '✓ 5 Leite', '2 arroz', '✓ 1 pilhas'])
+    await expectOutboxSentMessage(reopened, 5)
+    await expectItemsOnServer(client, ['5 Pão', '6 Ovos', '✓ 5 Leite', '2 arroz', '✓ 1 pilhas'])
     await expectOutboxDrained(reopened)
     await expectListRows(reopened, [
       '2 kg arroz Em qualquer loja',
@@ -80,22 +80,22 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await proxy.cut()
     await clickItemAction(page, 'Sal', 'list.more')
     await page.keyboard.press('Escape')
-    await itemCheckbox(page, 'Leite').check()
+    await locateItemCheckbox(page, 'Leite').check()
     await page.locator('.done li').waitFor()
     assert.equal(await page.locator('.panel').count(), 0)
-    await itemCheckbox(page, 'Ovos').check()
+    await locateItemCheckbox(page, 'Ovos').check()
   })
 
   test('the inline editor shows its whole line on a phone, and none of its controls is covered', async t => {
-    const { page } = await openList(t, site, {
+    const { page } = await signUpAndOpenListPage(t, site, {
       items: SAMPLE_ITEMS,
       allowsNetworkErrors: true,
       viewport: { width: 360, height: 740 }
     })
-    await quickEntryField(page).focus()
+    await locateQuickEntryField(page).focus()
     await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
     await page.context().setOffline(true)
-    await quantityButton(page, 'Leite').click()
+    await locateQuantityButton(page, 'Leite').click()
     await page.locator('.panel a').click()
     assert.ok(await page.locator('.editor > input').evaluate(field => field.scrollWidth <= field.clientWidth))
     assert.deepEqual(await findCoveredElements(page, '.editor > *'), [])
@@ -105,28 +105,28 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     const { page, proxy } = await openAndCache(t)
     await proxy.cut()
     await submitQuickEntry(page, ' ')
-    await page.locator('#e-entry').getByText(translate('field.required')).waitFor()
+    await page.locator('#e-entry').getByText(translateToPortuguese('field.required')).waitFor()
     await expectOutboxDrained(page)
   })
 
   test('the first item of an empty list can be incremented and ticked before it is sent', async t => {
-    const { page, client } = await openList(t, site, { allowsNetworkErrors: true })
+    const { page, client } = await signUpAndOpenListPage(t, site, { allowsNetworkErrors: true })
     await page.context().setOffline(true)
     await submitQuickEntry(page, 'pilhas')
     await clickItemAction(page, 'pilhas', 'list.more')
     await page.keyboard.press('Escape')
-    await itemCheckbox(page, 'pilhas').check()
+    await locateItemCheckbox(page, 'pilhas').check()
     await page.locator('.done li').waitFor()
     await page.context().setOffline(false)
-    await expectSavedItems(client, ['✓ 2 pilhas'])
+    await expectItemsOnServer(client, ['✓ 2 pilhas'])
   })
 
   /** Joins another user's list, opens it, and waits until the service worker has cached it. */
   async function openSharedList(t: TestContext) {
     const opened = await openAndCache(t)
-    const owner = await signedIn(t, site.server)
+    const owner = await createSignedInBrowser(t, site.server)
     await owner.addItem({ tipo: 'Chá' })
-    const base = await joinList(owner, opened.client)
+    const base = await shareFirstListViaForms(owner, opened.client)
     const isCached = () => opened.page.evaluate(`caches.match('${base}/').then(Boolean)`)
     await opened.page.goto(`${base}/`)
     await eventually(async () => assert.ok(await isCached()))
@@ -148,12 +148,12 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     const { page, client, base, isCached } = await openSharedList(t)
     await client.get(`${base}/partilhar`)
     await client.post(`${base}/partilhar/sair`, {})
-    await page.getByRole('link', { name: translate('error.lists') }).waitFor()
+    await page.getByRole('link', { name: translateToPortuguese('error.lists') }).waitFor()
     await eventually(async () => assert.equal(await isCached(), false))
   })
 
   test('clears the quick-entry field when another tab sends the entry', async t => {
-    const { page, client } = await openList(t, site, { items: SAMPLE_ITEMS })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items: SAMPLE_ITEMS })
     const other = await page.context().newPage()
     await other.goto('/carrinho/')
     // The other tab is still sending its tick, so it also sends the next entry.
@@ -161,39 +161,39 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
       await submitQuickEntry(page, 'pilhas')
       await route.continue()
     })
-    await itemCheckbox(other, 'Leite').click()
-    await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite', '1 pilhas'])
-    await eventually(async () => assert.equal(await quickEntryField(page).inputValue(), ''))
+    await locateItemCheckbox(other, 'Leite').click()
+    await expectItemsOnServer(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite', '1 pilhas'])
+    await eventually(async () => assert.equal(await locateQuickEntryField(page).inputValue(), ''))
   })
 
   test('a pending change can be undone', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
-    await itemCheckbox(page, 'Leite').click()
-    await page.getByText(translate('list.js.waiting', { type: 'Leite' })).waitFor()
-    await page.getByRole('button', { name: translate('undo.button') }).click()
-    await eventually(async () => assert.equal(await itemCheckbox(page, 'Leite').isChecked(), false))
+    await locateItemCheckbox(page, 'Leite').click()
+    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('undo.button') }).click()
+    await eventually(async () => assert.equal(await locateItemCheckbox(page, 'Leite').isChecked(), false))
     await proxy.restore()
     await expectOutboxDrained(page)
-    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+    await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
   })
 
   test('preserves concurrent changes, and reports a tick of a removed item without blocking the outbox', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
-    await itemCheckbox(page, 'Leite').click()
-    await itemCheckbox(page, 'Pão').click()
+    await locateItemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Pão').click()
     await clickItemAction(page, 'Ovos', 'list.more')
-    await expectPendingCount(page, 3)
+    await expectUnsentChangeCount(page, 3)
     const existingItems = await client.items()
     const findId = (name: string) => existingItems.find(({ tipo }) => tipo === name)?.id
     await client.postJson('/apagar_artigo', { id: findId('Leite') })
     await client.postJson('/carrinho/quantidade', { step: `${findId('Ovos')}:2000` })
     await proxy.restore()
-    await expectSentSummary(page, 3, 2)
-    await expectSavedItems(client, ['5 Sal', '8 Ovos', '✓ 5 Pão'])
+    await expectOutboxSentMessage(page, 3, 2)
+    await expectItemsOnServer(client, ['5 Sal', '8 Ovos', '✓ 5 Pão'])
     const rejectionNotice = page.locator('#questions .wrong').filter({ hasText: 'Leite' })
-    await rejectionNotice.getByRole('button', { name: translate('list.js.forget') }).click()
+    await rejectionNotice.getByRole('button', { name: translateToPortuguese('list.js.forget') }).click()
     await rejectionNotice.waitFor({ state: 'detached' })
     await expectOutboxDrained(page)
   })
@@ -201,31 +201,31 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
   test('queues an edit, a picture and the clearing of ticked items, and applies them after reconnecting', async t => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
-    await itemCheckbox(page, 'Sal').click()
-    await expectPendingCount(page, 1)
-    await quantityButton(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Sal').click()
+    await expectUnsentChangeCount(page, 1)
+    await locateQuantityButton(page, 'Leite').click()
     await page.locator('.panel a').click()
     const editor = page.locator('.editor')
-    assert.equal(await editor.getByLabel(translate('list.edit')).inputValue(), '5 Leite @Mercado')
-    await editor.getByLabel(translate('list.edit')).fill('2 l leite magro @Mercado')
-    await editor.getByRole('button', { name: translate('item.save') }).click()
-    await expectPendingCount(page, 2)
-    await quantityButton(page, 'Pão').click()
+    assert.equal(await editor.getByLabel(translateToPortuguese('list.edit')).inputValue(), '5 Leite @Mercado')
+    await editor.getByLabel(translateToPortuguese('list.edit')).fill('2 l leite magro @Mercado')
+    await editor.getByRole('button', { name: translateToPortuguese('item.save') }).click()
+    await expectUnsentChangeCount(page, 2)
+    await locateQuantityButton(page, 'Pão').click()
     await page.locator('.panel a').click()
     await editor
       .locator('input[type="file"]')
-      .setInputFiles({ name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() })
-    await expectPendingCount(page, 3)
+      .setInputFiles({ name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer: await generateTestJpeg() })
+    await expectUnsentChangeCount(page, 3)
     // Ticked items move to the basket automatically, and can be cleared from there.
     await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado', '✓ Sal 5'])
     await page.locator('button.clear').click()
-    await expectPendingCount(page, 4)
+    await expectUnsentChangeCount(page, 4)
     await page.locator('.done .going').waitFor()
 
     await proxy.restore()
-    await expectSentSummary(page, 4)
+    await expectOutboxSentMessage(page, 4)
     await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado'])
-    await expectSavedItems(client, ['5 Ovos', '2 leite magro', '5 Pão'])
+    await expectItemsOnServer(client, ['5 Ovos', '2 leite magro', '5 Pão'])
     await page.locator('#items a.ph').waitFor()
   })
 
@@ -248,12 +248,12 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     })()`)
     await proxy.cut()
     await openCachedPage(page)
-    await itemCheckbox(page, 'Leite').click()
-    await expectPendingCount(page, 1)
+    await locateItemCheckbox(page, 'Leite').click()
+    await expectUnsentChangeCount(page, 1)
     assert.equal(await page.locator('script[src*="EARLIER1"]').count(), 1)
     await proxy.restore()
     await page.locator('script[src*="EARLIER1"]').waitFor({ state: 'detached' })
-    await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
+    await expectItemsOnServer(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
     await expectOutboxDrained(page)
   })
 
@@ -269,13 +269,13 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('the later pages of a long list open from the cache', async t => {
-    const proxy = await startTcpProxy(t, site.server.port)
+    const proxy = await startFaultInjectingTcpProxy(t, site.server.port)
     const options = {
       baseURL: `http://127.0.0.1:${proxy.port}`,
       allowsNetworkErrors: true,
       serviceWorkers: 'allow' as const
     }
-    const { page, client } = await openList(t, site, options)
+    const { page, client } = await signUpAndOpenListPage(t, site, options)
     await site.database.query(
       `with recursive number (n) as (select 1 union all select n + 1 from number where n < 1100)
        insert into compras (id_cliente, tipo, quantidade, local)
@@ -291,13 +291,13 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     })
     await proxy.cut()
     await page.locator('nav.pages a[rel="next"]').click()
-    await itemCheckbox(page, 'Artigo 600').waitFor()
+    await locateItemCheckbox(page, 'Artigo 600').waitFor()
     await page.waitForTimeout(500)
     await page.locator('nav.pages a[rel="next"]').click()
-    await itemCheckbox(page, 'Artigo 1').waitFor()
+    await locateItemCheckbox(page, 'Artigo 1').waitFor()
     await page.waitForTimeout(500)
-    await itemCheckbox(page, 'Artigo 1').click()
-    await expectPendingCount(page, 1)
+    await locateItemCheckbox(page, 'Artigo 1').click()
+    await expectUnsentChangeCount(page, 1)
   })
 
   test('two tabs share one outbox, and their changes are sent in order', async t => {
@@ -305,24 +305,24 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     const other = await page.context().newPage()
     await other.goto('/carrinho/')
     await page.context().setOffline(true)
-    await itemCheckbox(page, 'Leite').click()
-    await itemCheckbox(page, 'Pão').click()
-    await expectPendingCount(page, 2)
-    await expectPendingCount(other, 2)
-    assert.equal(await itemCheckbox(other, 'Leite').isChecked(), true)
-    await itemCheckbox(other, 'Pão').uncheck()
-    await expectPendingCount(page, 3)
+    await locateItemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Pão').click()
+    await expectUnsentChangeCount(page, 2)
+    await expectUnsentChangeCount(other, 2)
+    assert.equal(await locateItemCheckbox(other, 'Leite').isChecked(), true)
+    await locateItemCheckbox(other, 'Pão').uncheck()
+    await expectUnsentChangeCount(page, 3)
     await other.close()
     await page.context().setOffline(false)
     await expectOutboxDrained(page)
-    await expectSavedItems(client, ['5 Ovos', '5 Sal', '✓ 5 Leite', '5 Pão'])
+    await expectItemsOnServer(client, ['5 Ovos', '5 Sal', '✓ 5 Leite', '5 Pão'])
   })
 
   test('rejects a change with a message when the outbox has 1,000 entries', async t => {
     const { page, proxy } = await openAndCache(t)
     await proxy.cut()
-    await itemCheckbox(page, 'Leite').click()
-    await expectPendingCount(page, 1)
+    await locateItemCheckbox(page, 'Leite').click()
+    await expectUnsentChangeCount(page, 1)
     await page.evaluate(`new Promise(done => {
       const opening = indexedDB.open('carrinho')
       opening.onsuccess = () => {
@@ -334,30 +334,30 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
         change.oncomplete = done
       }
     })`)
-    await expectPendingCount(page, 1000)
-    await itemCheckbox(page, 'Pão').click()
-    await page.getByText(translate('list.js.tooMany')).waitFor()
-    await eventually(async () => assert.equal(await itemCheckbox(page, 'Pão').isChecked(), false))
+    await expectUnsentChangeCount(page, 1000)
+    await locateItemCheckbox(page, 'Pão').click()
+    await page.getByText(translateToPortuguese('list.js.tooMany')).waitFor()
+    await eventually(async () => assert.equal(await locateItemCheckbox(page, 'Pão').isChecked(), false))
   })
 
   test("a second account on the same device sees none of the first account's cached data", async t => {
     const { page, client, proxy } = await openAndCache(t)
-    const other = await signedIn(t, site.server)
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'Chá' })
-    await logOut(page)
-    await logIn(page, other.account)
+    await logOutInBrowser(page)
+    await logInInBrowser(page, other.account)
     await expectListRows(page, ['5 Chá Mercado'])
     await expectListCached(page)
     await proxy.cut()
     await page.goto('/carrinho/')
     await expectListRows(page, ['5 Chá Mercado'])
     await page.goto('/conta')
-    await page.getByRole('heading', { name: translate('offline.title') }).waitFor()
-    assert.equal(await page.getByRole('link', { name: translate('nav.login') }).count(), 0)
+    await page.getByRole('heading', { name: translateToPortuguese('offline.title') }).waitFor()
+    assert.equal(await page.getByRole('link', { name: translateToPortuguese('nav.login') }).count(), 0)
     assert.equal(await page.getByText('Leite').count(), 0)
     await proxy.restore()
     await client.login(client.account)
     await page.getByText(other.account.email).waitFor()
-    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+    await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
   })
 })

@@ -4,38 +4,43 @@ import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { type Node, parse, tokenizer } from 'acorn'
 import type { Page } from 'playwright-core'
-import { REPO_ROOT, startTcpProxy } from '../helper.ts'
+import { REPO_ROOT, startFaultInjectingTcpProxy } from '../helper.ts'
 import {
-  addItem,
+  addItemViaQuickEntry,
   BROWSER_SUITE_OPTIONS,
+  clickRemoveItem,
   expectFocus,
+  expectItemsOnServer,
   expectListRows,
-  expectSavedItems,
-  isWindowMarked,
-  markWindow,
+  hasNoReloadMarker,
+  locateQuantityField,
+  locateQuickEntryButton,
+  locateQuickEntryField,
   openAddItemForm,
-  openList,
-  openPage,
-  quantityField,
-  quickEntryButton,
-  quickEntryField,
-  removeItem,
-  sharedBrowserSite,
+  openIsolatedPage,
+  setNoReloadMarker,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
   toQuickEntryLine,
-  translate
+  translateToPortuguese
 } from './browser.ts'
-import { findUnsupportedCss, MAX_ECMA_VERSION, removeBrowserApis, UNSUPPORTED_API_PATHS } from './old-browsers.ts'
+import {
+  APIS_MISSING_IN_OLD_BROWSERS,
+  findUnsupportedCss,
+  MAX_ECMA_VERSION,
+  removeBrowserApis
+} from './old-browsers.ts'
 
 const assets = join(REPO_ROOT, 'dist/static')
 const readAsset = (name: string) => readFileSync(join(assets, name), 'utf8')
 const listAssets = (extension: string) => readdirSync(assets).filter(name => name.endsWith(extension))
 
 describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
-  const openOldList = async (t: TestContext, options: Parameters<typeof openList>[2] = {}) => {
-    const opened = await openList(t, site, options)
+  const openOldList = async (t: TestContext, options: Parameters<typeof signUpAndOpenListPage>[2] = {}) => {
+    const opened = await signUpAndOpenListPage(t, site, options)
     await emulateOldBrowser(opened.page)
     await opened.page.reload()
     await assertOldBrowserEmulated(opened.page)
@@ -44,39 +49,39 @@ describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () =
 
   test('the list page validates, adds and removes items without a reload', async t => {
     const { page } = await openOldList(t)
-    await markWindow(page)
-    await quickEntryButton(page).click()
-    await page.getByText(translate('field.required')).waitFor()
-    await expectFocus(quickEntryField(page))
-    await addItem(page, milk)
+    await setNoReloadMarker(page)
+    await locateQuickEntryButton(page).click()
+    await page.getByText(translateToPortuguese('field.required')).waitFor()
+    await expectFocus(locateQuickEntryField(page))
+    await addItemViaQuickEntry(page, milk)
     await page.locator('toast-region').getByText('Leite').waitFor()
-    await addItem(page, { type: 'Pão', shop: 'Padaria' })
+    await addItemViaQuickEntry(page, { type: 'Pão', shop: 'Padaria' })
     await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
-    await removeItem(page, 'Pão')
-    await page.getByText(translate('list.js.removed', { type: 'Pão' })).waitFor()
-    await removeItem(page, 'Leite')
-    await page.getByText(translate('list.empty.title')).waitFor()
-    assert.ok(await isWindowMarked(page), 'the page was reloaded')
+    await clickRemoveItem(page, 'Pão')
+    await page.getByText(translateToPortuguese('list.js.removed', { type: 'Pão' })).waitFor()
+    await clickRemoveItem(page, 'Leite')
+    await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
+    assert.ok(await hasNoReloadMarker(page), 'the page was reloaded')
     await openAddItemForm(page)
     await page.locator('.step[data-step="1"][aria-hidden="true"]').click()
-    assert.equal(await quantityField(page).inputValue(), '2')
+    assert.equal(await locateQuantityField(page).inputValue(), '2')
   })
 
   test('the list page retries an addition and a removal until the server is reachable', async t => {
-    const proxy = await startTcpProxy(t, site.server.port)
+    const proxy = await startFaultInjectingTcpProxy(t, site.server.port)
     const { page, client } = await openOldList(t, {
       items: [{ tipo: 'Sal' }],
       baseURL: `http://127.0.0.1:${proxy.port}`,
       allowsNetworkErrors: true
     })
     await proxy.cut()
-    await addItem(page, milk)
-    await removeItem(page, 'Sal')
+    await addItemViaQuickEntry(page, milk)
+    await clickRemoveItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
     await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await proxy.restore()
     await expectListRows(page, ['6 Leite Mercado'])
-    await expectSavedItems(client, ['6 Leite'])
+    await expectItemsOnServer(client, ['6 Leite'])
   })
 
   test('a request without a response times out and is retried', async t => {
@@ -88,7 +93,7 @@ describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () =
       return requestCount > 1 ? route.fallback() : undefined
     })
     await page.clock.install()
-    await addItem(page, milk)
+    await addItemViaQuickEntry(page, milk)
     for (let step = 0; step < 30 && requestCount < 2; step += 1) await page.clock.runFor(1_000)
     await page.clock.resume()
     await expectListRows(page, ['6 Leite Mercado'])
@@ -106,15 +111,15 @@ describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () =
       const body = (await response.text()).replace('<send-again>', '<send-again after="1">')
       return route.fulfill({ response, body })
     })
-    await quickEntryField(page).fill(toQuickEntryLine(milk))
+    await locateQuickEntryField(page).fill(toQuickEntryLine(milk))
     await page.evaluate('document.getElementById("quick").submit()')
-    await page.getByRole('button', { name: translate('resend.submit') }).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('resend.submit') }).waitFor()
     await expectListRows(page, ['6 Leite Mercado'])
     assert.equal(posts, 2)
   })
 
   test('the cluster demo page measures and writes', async t => {
-    const page = await openPage(t, site)
+    const page = await openIsolatedPage(t, site)
     await emulateOldBrowser(page)
     await page.goto('/cluster')
     await assertOldBrowserEmulated(page)
@@ -166,7 +171,8 @@ describe('the built assets', () => {
   })
 })
 
-const emulateOldBrowser = (page: Page): Promise<unknown> => page.addInitScript(removeBrowserApis, UNSUPPORTED_API_PATHS)
+const emulateOldBrowser = (page: Page): Promise<unknown> =>
+  page.addInitScript(removeBrowserApis, APIS_MISSING_IN_OLD_BROWSERS)
 
 /** Asserts that the newer APIs were removed from the page, and that the older ones remain. */
 async function assertOldBrowserEmulated(page: Page): Promise<void> {

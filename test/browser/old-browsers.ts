@@ -37,7 +37,7 @@ const NEEDED_BY_PLAYWRIGHT = ['BigInt64Array', 'BigUint64Array']
  * The objects and methods that an oldest supported browser lacks, each as a path such as `['AbortSignal',
  * 'timeout_static']`.
  */
-export const UNSUPPORTED_API_PATHS: string[][] = [bcd.api as Identifier, bcd.javascript.builtins as Identifier]
+export const APIS_MISSING_IN_OLD_BROWSERS: string[][] = [bcd.api as Identifier, bcd.javascript.builtins as Identifier]
   .flatMap(tree => findUnsupportedPaths(tree, []))
   .filter(([name = '']) => !NEEDED_BY_PLAYWRIGHT.includes(name))
 

@@ -1,33 +1,39 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { signedIn } from '../helper.ts'
+import { createSignedInBrowser } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  expectSavedItems,
-  isWindowMarked,
-  markWindow,
-  openList,
-  openPage,
-  quantityButton,
-  quickEntryField,
-  sharedBrowserSite
+  expectItemsOnServer,
+  hasNoReloadMarker,
+  locateQuantityButton,
+  locateQuickEntryField,
+  openIsolatedPage,
+  setNoReloadMarker,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage
 } from './browser.ts'
-import { openOldPage } from './old-pages.ts'
+import { openPageFromEarlierRelease } from './old-pages.ts'
 
 const row = (page: Page, type: string) => page.locator('#items li:not(.gone)', { hasText: type })
 
 describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   async function open(t: TestContext, commit: string, file = 'list.html') {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Pão', 'Leite']) await client.addItem({ tipo })
     const [bread] = (await client.items()).filter(({ tipo }) => tipo === 'Pão')
     if (commit !== '1ab4e49') await client.postJson('/carrinho/marcar', { done: [bread?.id], open: [] })
     const [milk] = (await client.items()).filter(({ tipo }) => tipo === 'Leite')
-    const page = await openPage(t, site, { as: client })
-    await openOldPage(page, client, commit, file === 'list.html' ? '/carrinho/' : `/carrinho/artigo/${milk?.id}`, file)
+    const page = await openIsolatedPage(t, site, { as: client })
+    await openPageFromEarlierRelease(
+      page,
+      client,
+      commit,
+      file === 'list.html' ? '/carrinho/' : `/carrinho/artigo/${milk?.id}`,
+      file
+    )
     return { client, page }
   }
 
@@ -51,7 +57,7 @@ describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
         const tap = (name, what) => rows.find(row => row.textContent.includes(name)).querySelector(what).click()
         ${taps}
       }`)
-        await expectSavedItems(client, [...expected])
+        await expectItemsOnServer(client, [...expected])
         // The old script must not insert rows in a format that it does not know.
         const amount = page.locator('#items [name="artigo"]').first()
         await amount.waitFor()
@@ -67,49 +73,49 @@ describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
       await page.locator('#f-product_type').fill('Leite magro')
       await page.locator('#f-quantity').fill('7')
       await page.locator('button.wide').click()
-      await expectSavedItems(client, ['7 Leite magro', '✓ 5 Pão'])
+      await expectItemsOnServer(client, ['7 Leite magro', '✓ 5 Pão'])
     })
   }
 
   test('a page of this release reloads only when it is idle, and preserves the typed text', async t => {
-    const { client, page } = await openList(t, site, { items: [{ tipo: 'Leite' }] })
-    await markWindow(page)
-    await quantityButton(page, 'Leite').click()
+    const { client, page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Leite' }] })
+    await setNoReloadMarker(page)
+    await locateQuantityButton(page, 'Leite').click()
     // A page detects a new release by comparing its script's name with the server's.
     await page
       .locator('script[type="module"]')
       .evaluate(script => script.setAttribute('src', '/static/app.EARLIER1.js'))
     const expectNoReload = async () => {
       for (let attempt = 1; attempt <= 2; attempt++) await page.waitForResponse('**/carrinho/')
-      assert.ok(await isWindowMarked(page), 'the page was reloaded')
+      assert.ok(await hasNoReloadMarker(page), 'the page was reloaded')
     }
 
     await client.addItem({ tipo: 'Sal' })
     await expectNoReload()
     await page.locator('.panel').waitFor()
-    await quickEntryField(page).fill('2 kg per')
+    await locateQuickEntryField(page).fill('2 kg per')
     await expectNoReload()
 
-    await quickEntryField(page).blur()
+    await locateQuickEntryField(page).blur()
     await row(page, 'Sal').waitFor()
     await page.waitForLoadState()
-    assert.ok(!(await isWindowMarked(page)))
-    assert.equal(await quickEntryField(page).inputValue(), '2 kg per')
+    assert.ok(!(await hasNoReloadMarker(page)))
+    assert.equal(await locateQuickEntryField(page).inputValue(), '2 kg per')
     await page.reload()
-    assert.equal(await quickEntryField(page).inputValue(), '')
+    assert.equal(await locateQuickEntryField(page).inputValue(), '')
   })
 
   test('a page of the first release removes and adds items, and works with the rows that it receives', async t => {
     const { client, page } = await open(t, '1ab4e49')
     await row(page, 'Pão').locator('.x').click()
-    await expectSavedItems(client, ['5 Leite'])
+    await expectItemsOnServer(client, ['5 Leite'])
     await page.locator('#f-product_type').fill('Sal')
     await page.locator('#f-local').fill('Mercado')
     await page.locator('#add .send').click()
-    await expectSavedItems(client, ['5 Leite', '1 Sal'])
+    await expectItemsOnServer(client, ['5 Leite', '1 Sal'])
     await row(page, 'Leite').locator('input').check()
     await row(page, 'Leite').locator('[name="artigo"]').click()
     await page.waitForURL('**/artigo/*')
-    await expectSavedItems(client, ['✓ 5 Leite', '1 Sal'])
+    await expectItemsOnServer(client, ['✓ 5 Leite', '1 Sal'])
   })
 })

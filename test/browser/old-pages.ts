@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import type { Account, Client } from '../helper.ts'
+import type { TestAccountDetails, TestBrowser } from '../helper.ts'
 
 /**
- * Pages and scripts of earlier releases as their servers sent them, in one folder per commit. The list page has the
- * items "Leite" and "Pão". To add a release, check it out, start it, save `/carrinho/` and the files of `dist/static`
- * that it references, and replace account-specific values with `~…~` placeholders.
+ * The folder with pages and scripts of earlier releases as their servers sent them, in one subfolder per commit. The
+ * list page has the items "Leite" and "Pão". To add a release, check it out, start it, save `/carrinho/` and the files
+ * of `dist/static` that it references, and replace account-specific values with `~…~` placeholders.
  */
 const OLD_PAGES_DIR = join(import.meta.dirname, 'old-pages')
 
@@ -18,9 +18,9 @@ interface OldItem {
 }
 
 /** Opens a page that an earlier release rendered, to simulate a tab that stayed open across an upgrade. */
-export async function openOldPage(
+export async function openPageFromEarlierRelease(
   page: Page,
-  client: Client & { account: Account },
+  client: TestBrowser & { account: TestAccountDetails },
   commit: string,
   path: string,
   file: string

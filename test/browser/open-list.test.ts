@@ -1,60 +1,62 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, type TestContext, test } from 'node:test'
-import { joinList, setRole } from '../helper/invitations.ts'
-import { signedIn } from '../helper.ts'
+import { setFirstListRoleViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
+import { createSignedInBrowser } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
-  itemCheckbox,
-  openList,
-  openPage,
-  openWithEventStream,
-  quickEntryField,
-  sharedBrowserSite,
-  translate
+  locateItemCheckbox,
+  locateQuickEntryField,
+  openIsolatedPage,
+  openListAndAwaitEventStream,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
+  translateToPortuguese
 } from './browser.ts'
 import {
   clickButton,
   getPageAccountId,
-  noticeWithText,
-  openBehindProxy,
+  locateNoticeByText,
+  openListBehindTestProxy,
   submitQuickEntry,
   writeOutboxEntries
 } from './outbox.ts'
 
 describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   async function openAsMember(t: TestContext) {
-    const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const [owner, member] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     await owner.addItem({ tipo: 'Chá' })
-    const base = await joinList(owner, member)
-    const page = await openPage(t, site, { as: member })
-    await openWithEventStream(page, `${base}/`)
+    const base = await shareFirstListViaForms(owner, member)
+    const page = await openIsolatedPage(t, site, { as: member })
+    await openListAndAwaitEventStream(page, `${base}/`)
     return { page, owner, member }
   }
 
   test('reports that its session has ended, and links to the login page', async t => {
-    const { page, client, proxy } = await openBehindProxy(t, site)
+    const { page, client, proxy } = await openListBehindTestProxy(t, site)
     await client.logout()
     proxy.intercept()
-    await noticeWithText(page, translate('list.js.signedOut')).getByRole('link').click()
+    await locateNoticeByText(page, translateToPortuguese('list.js.signedOut')).getByRole('link').click()
     await page.waitForURL('**/login?next=%2Fcarrinho%2F')
   })
 
   test('receives live updates even if only the entry script loads', async t => {
-    const client = await signedIn(t, site.server)
-    const page = await openPage(t, site, { as: client, allowsNetworkErrors: true })
+    const client = await createSignedInBrowser(t, site.server)
+    const page = await openIsolatedPage(t, site, { as: client, allowsNetworkErrors: true })
     await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
     await page.goto('/carrinho/')
     await client.addItem({ tipo: 'Chá' })
-    await itemCheckbox(page, 'Chá').waitFor()
+    await locateItemCheckbox(page, 'Chá').waitFor()
   })
 
   test("shows the server's rows again after the receipt of an addition that changed nothing", async t => {
-    const { page, client } = await openList(t, site, { items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }] })
-    await openWithEventStream(page, '/carrinho/?loja=Lidl')
+    const { page, client } = await signUpAndOpenListPage(t, site, {
+      items: [{ tipo: 'Sal', local: 'Lidl' }, { tipo: 'Chá' }]
+    })
+    await openListAndAwaitEventStream(page, '/carrinho/?loja=Lidl')
     const tea = (await client.items()).find(({ tipo }) => tipo === 'Chá')
     const rows = [{ name: 'Chá', thousandths: 5000, unit: '', outcome: 'present' }]
     const outcome = { isAccepted: true, at: Date.now(), json: { status: 'again', ids: [tea?.id], rows } }
@@ -72,29 +74,29 @@ describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
     await owner.get('/carrinho/opcoes')
     await owner.post('/carrinho/nome', { name: 'Casa' })
     await page.getByRole('heading', { level: 1, name: 'Casa' }).waitFor()
-    await setRole(owner, member, 'reader')
-    await page.getByText(translate('sharing.readOnly')).waitFor()
-    await setRole(owner, member, 'writer')
-    await quickEntryField(page).waitFor()
+    await setFirstListRoleViaForm(owner, member, 'reader')
+    await page.getByText(translateToPortuguese('sharing.readOnly')).waitFor()
+    await setFirstListRoleViaForm(owner, member, 'writer')
+    await locateQuickEntryField(page).waitFor()
   })
 
   test("preserves a removed member's last entry as a notice on their own list", async t => {
-    const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-    const base = await joinList(owner, member)
-    const page = await openPage(t, site, { as: member, blocksEventStream: true })
+    const [owner, member] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const base = await shareFirstListViaForms(owner, member)
+    const page = await openIsolatedPage(t, site, { as: member, blocksEventStream: true })
     await page.goto(`${base}/`)
-    await setRole(owner, member, 'none')
+    await setFirstListRoleViaForm(owner, member, 'none')
     await submitQuickEntry(page, '12 peras')
-    await page.getByText(translate('listClosed.text')).first().waitFor()
-    await page.getByRole('link', { name: translate('error.lists') }).waitFor()
+    await page.getByText(translateToPortuguese('listClosed.text')).first().waitFor()
+    await page.getByRole('link', { name: translateToPortuguese('error.lists') }).waitFor()
     await page.goto('/carrinho/')
-    await clickButton(noticeWithText(page, '12 peras'), translate('list.js.rewrite'))
-    assert.equal(await quickEntryField(page).inputValue(), '12 peras')
+    await clickButton(locateNoticeByText(page, '12 peras'), translateToPortuguese('list.js.rewrite'))
+    assert.equal(await locateQuickEntryField(page).inputValue(), '12 peras')
   })
 
   test('tells a removed member that the list is closed to them, not that it can be restored', async t => {
     const { page, owner, member } = await openAsMember(t)
-    await setRole(owner, member, 'none')
-    await page.getByText(translate('listClosed.text')).waitFor()
+    await setFirstListRoleViaForm(owner, member, 'none')
+    await page.getByText(translateToPortuguese('listClosed.text')).waitFor()
   })
 })

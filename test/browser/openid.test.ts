@@ -1,41 +1,48 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
-import { type OpenIdProvider, startOpenIdProvider } from '../helper/openid.ts'
-import { type Env, eventually, freePort, newAccount, signedIn, suiteScope } from '../helper.ts'
+import { startTestOpenIdProvider, type TestOpenIdProvider } from '../helper/openid.ts'
+import {
+  createSignedInBrowser,
+  createSuiteCleanupScope,
+  eventually,
+  generateAccountDetails,
+  reserveFreePort,
+  type TestEnvVariables
+} from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  logOut,
-  openPage,
-  quickEntryField,
-  sharedBrowserSite,
-  translate
+  locateQuickEntryField,
+  logOutInBrowser,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
 } from './browser.ts'
 
 const name = 'Escola'
 
 describe('OpenID login in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const env: Env = {}
-  const scope = suiteScope()
-  let provider: OpenIdProvider
+  const env: TestEnvVariables = {}
+  const scope = createSuiteCleanupScope()
+  let provider: TestOpenIdProvider
   before(async () => {
-    const port = await freePort()
-    provider = await startOpenIdProvider(scope, `http://127.0.0.1:${port}`)
+    const port = await reserveFreePort()
+    provider = await startTestOpenIdProvider(scope, `http://127.0.0.1:${port}`)
     Object.assign(env, provider.env, { PORT: String(port) })
   })
-  const site = sharedBrowserSite(env)
+  const site = setUpSuiteSiteWithChromium(env)
 
   for (const language of SUPPORTED_LANGUAGES) {
     for (const javaScriptEnabled of [true, false]) {
       test(`signs up, returns to the requested page and sets a password (${language}, ${javaScriptEnabled ? 'with' : 'without'} JavaScript)`, async t => {
         const translate = getTranslatorForLanguage(language)
-        const { email } = newAccount()
+        const { email } = generateAccountDetails()
         provider.add(email, { email, email_verified: true, name: 'Ana' })
         const settings = { javaScriptEnabled, locale: language, viewport: { width: 360, height: 740 } }
-        const page = await openPage(t, site, { ...settings, externalOrigin: provider.issuer })
+        const page = await openIsolatedPage(t, site, { ...settings, externalOrigin: provider.issuer })
         await page.goto('/listas/')
         const link = page.getByRole('link', { name: translate('openid.enter', { name }) })
         await link.waitFor()
@@ -69,35 +76,38 @@ describe('OpenID login in a browser', BROWSER_SUITE_OPTIONS, () => {
   }
 
   test("asks for an existing account's password before linking it, on a page that fits a phone", async t => {
-    const { account } = await signedIn(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
     const { email, password } = account
     provider.add(email, { email, email_verified: true })
-    const page = await openPage(t, site, { viewport: { width: 360, height: 740 }, externalOrigin: provider.issuer })
+    const page = await openIsolatedPage(t, site, {
+      viewport: { width: 360, height: 740 },
+      externalOrigin: provider.issuer
+    })
     await page.goto('/login/openid')
     await page.getByLabel('User').fill(email)
     await page.getByRole('button', { name: 'Continue' }).click()
-    const button = page.getByRole('button', { name: translate('openid.join.submit') })
+    const button = page.getByRole('button', { name: translateToPortuguese('openid.join.submit') })
     await button.click()
     await page.locator('[aria-invalid]').waitFor()
     assert.deepEqual(
       [await findSmallTapTargets(page), await findOverflowingElements(page), await findAxeViolations(page)],
       [[], [], []]
     )
-    await page.getByLabel(translate('label.confirmPassword')).fill(password)
+    await page.getByLabel(translateToPortuguese('label.confirmPassword')).fill(password)
     await button.click()
-    await page.getByText(translate('flash.openidJoined', { name })).waitFor()
+    await page.getByText(translateToPortuguese('flash.openidJoined', { name })).waitFor()
   })
 
   test("the shared-computer checkbox applies to the provider's button, without JavaScript", async t => {
-    const { email } = newAccount()
+    const { email } = generateAccountDetails()
     provider.add(email, { email, email_verified: true })
-    const page = await openPage(t, site, { javaScriptEnabled: false, externalOrigin: provider.issuer })
+    const page = await openIsolatedPage(t, site, { javaScriptEnabled: false, externalOrigin: provider.issuer })
     await page.goto('/login')
-    await page.getByLabel(translate('login.shared')).check()
-    await page.getByRole('link', { name: translate('openid.enter', { name }) }).click()
+    await page.getByLabel(translateToPortuguese('login.shared')).check()
+    await page.getByRole('link', { name: translateToPortuguese('openid.enter', { name }) }).click()
     await page.getByLabel('User').fill(email)
     await page.getByRole('button', { name: 'Continue' }).click()
-    await quickEntryField(page).waitFor()
+    await locateQuickEntryField(page).waitFor()
     const cookies = await page.context().cookies(site.server.url)
     assert.deepEqual(
       cookies.filter(({ expires }) => expires !== -1),
@@ -106,31 +116,34 @@ describe('OpenID login in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('asks for a missing e-mail address on an accessible page that fits a phone', async t => {
-    const page = await openPage(t, site, { viewport: { width: 360, height: 740 }, externalOrigin: provider.issuer })
+    const page = await openIsolatedPage(t, site, {
+      viewport: { width: 360, height: 740 },
+      externalOrigin: provider.issuer
+    })
     await page.goto('/login/openid')
     await page.getByLabel('User').fill(provider.add('rui', { name: 'Rui' }))
     await page.getByRole('button', { name: 'Continue' }).click()
-    await page.getByLabel(translate('label.email')).fill(newAccount().email)
+    await page.getByLabel(translateToPortuguese('label.email')).fill(generateAccountDetails().email)
     assert.deepEqual(
       [await findSmallTapTargets(page), await findOverflowingElements(page), await findAxeViolations(page)],
       [[], [], []]
     )
-    await page.getByRole('button', { name: translate('signup.title') }).click()
-    await page.getByText(translate('flash.signedUp', { name: 'Rui' })).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('signup.title') }).click()
+    await page.getByText(translateToPortuguese('flash.signedUp', { name: 'Rui' })).waitFor()
   })
 
   test("works with the service worker active, and reuses the provider's session for a second login", async t => {
-    const { email } = newAccount()
+    const { email } = generateAccountDetails()
     provider.add(email, { email, email_verified: true, name: 'Ana' })
-    const page = await openPage(t, site, { serviceWorkers: 'allow', externalOrigin: provider.issuer })
+    const page = await openIsolatedPage(t, site, { serviceWorkers: 'allow', externalOrigin: provider.issuer })
     await page.goto('/login/openid')
     await page.getByLabel('User').fill(email)
     await page.getByRole('button', { name: 'Continue' }).click()
-    await quickEntryField(page).waitFor()
+    await locateQuickEntryField(page).waitFor()
     await eventually(async () => assert.ok(await page.evaluate('navigator.serviceWorker.controller !== null')))
-    await logOut(page)
+    await logOutInBrowser(page)
     await page.goto('/carrinho/')
-    await page.getByRole('link', { name: translate('openid.enter', { name }) }).click()
-    await quickEntryField(page).waitFor()
+    await page.getByRole('link', { name: translateToPortuguese('openid.enter', { name }) }).click()
+    await locateQuickEntryField(page).waitFor()
   })
 })

@@ -3,9 +3,14 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
-import { type HttpProxy, startHttpProxy } from '../helper/http-proxy.ts'
+import { type InterceptingHttpProxy, startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { eventually } from '../helper.ts'
-import { openList, quickEntryButton, quickEntryField, translate } from './browser.ts'
+import {
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  signUpAndOpenListPage,
+  translateToPortuguese
+} from './browser.ts'
 
 export const SAMPLE_ITEMS = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 
@@ -26,13 +31,13 @@ export const expectListCached = (page: Page): Promise<void> =>
   })
 
 /** Opens a list behind an HTTP proxy. If service workers are allowed, also waits until the list is cached. */
-export async function openBehindProxy(
+export async function openListBehindTestProxy(
   t: TestContext,
-  site: Parameters<typeof openList>[1],
-  options: Parameters<typeof openList>[2] = {}
+  site: Parameters<typeof signUpAndOpenListPage>[1],
+  options: Parameters<typeof signUpAndOpenListPage>[2] = {}
 ) {
-  const proxy = await startHttpProxy(t, site.server.port)
-  const opened = await openList(t, site, {
+  const proxy = await startInterceptingHttpProxy(t, site.server.port)
+  const opened = await signUpAndOpenListPage(t, site, {
     items: SAMPLE_ITEMS,
     baseURL: proxy.url,
     allowsNetworkErrors: true,
@@ -42,7 +47,7 @@ export async function openBehindProxy(
   return { ...opened, proxy }
 }
 
-export const dropAllRequests = (proxy: HttpProxy): void => proxy.intercept(() => 'drop')
+export const dropAllRequests = (proxy: InterceptingHttpProxy): void => proxy.intercept(() => 'drop')
 
 /** Waits long enough for a tap to count: the page ignores a tap on a row that has just moved. */
 export const waitUntilTappable = (page: Page): Promise<void> => page.waitForTimeout(500)
@@ -50,20 +55,20 @@ export const waitUntilTappable = (page: Page): Promise<void> => page.waitForTime
 /** Opens a page that the service worker serves from its cache. */
 export async function openCachedPage(page: Page, path = '/carrinho/'): Promise<void> {
   await page.goto(path)
-  await page.getByText(translate('list.js.savedAt', { time: '' }).slice(0, 20)).waitFor()
+  await page.getByText(translateToPortuguese('list.js.savedAt', { time: '' }).slice(0, 20)).waitFor()
   await waitUntilTappable(page)
 }
 
 export async function submitQuickEntry(page: Page, text: string): Promise<void> {
-  await quickEntryField(page).fill(text)
-  await quickEntryButton(page).click()
+  await locateQuickEntryField(page).fill(text)
+  await locateQuickEntryButton(page).click()
 }
 
-export const expectPendingCount = (page: Page, count: number): Promise<void> =>
-  page.locator('outbox-state').getByText(translate('list.js.unsentCount', { count })).waitFor()
+export const expectUnsentChangeCount = (page: Page, count: number): Promise<void> =>
+  page.locator('outbox-state').getByText(translateToPortuguese('list.js.unsentCount', { count })).waitFor()
 
 /** Locates a notice above the list by its text. */
-export const noticeWithText = (page: Page, hasText: string): Locator => page.locator('#questions p', { hasText })
+export const locateNoticeByText = (page: Page, hasText: string): Locator => page.locator('#questions p', { hasText })
 
 export const clickButton = (within: Locator, name: string): Promise<void> =>
   within.getByRole('button', { name, exact: true }).click()

@@ -3,21 +3,21 @@ import { truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { createPhoto, createTempFolder, PHONE_PHOTO_SIZE, signedIn } from '../helper.ts'
+import { createSignedInBrowser, createTempFolder, generateTestJpeg, PHONE_PHOTO_DIMENSIONS } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectFocus,
   expectLoginWithPendingChanges,
   expectOutboxDrained,
-  expectSentSummary,
+  expectOutboxSentMessage,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  openPage,
-  quantityButton,
-  sharedBrowserSite,
+  locateQuantityButton,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium,
   submitLoginForm,
-  translate
+  translateToPortuguese
 } from './browser.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true }
@@ -39,32 +39,32 @@ async function expectOnePicture(page: Page): Promise<void> {
 }
 
 describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
-  const createUserWithItem = async (t: Parameters<typeof openPage>[0]) => {
-    const client = await signedIn(t, site.server)
+  const createUserWithItem = async (t: Parameters<typeof openIsolatedPage>[0]) => {
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Iogurte', local: 'Mercado' })
     return { client, id: (await client.items())[0]?.id }
   }
 
   test('a photo is resized and stripped of EXIF data before upload, shown on the item and list, and its removal can be undone', async t => {
     const { client } = await createUserWithItem(t)
-    const page = await openPage(t, site, { ...phone, as: client })
+    const page = await openIsolatedPage(t, site, { ...phone, as: client })
     await page.goto('/carrinho/')
-    await quantityButton(page, 'Iogurte').click()
+    await locateQuantityButton(page, 'Iogurte').click()
     await page.locator('.panel').getByRole('link').click()
-    await page.getByRole('link', { name: translate('pictures.add') }).click()
+    await page.getByRole('link', { name: translateToPortuguese('pictures.add') }).click()
     assert.deepEqual(await findAxeViolations(page), [])
     assert.deepEqual(await findOverflowingElements(page), [])
     assert.deepEqual(await findSmallTapTargets(page), [])
 
-    const original = await createPhoto({ width: 4000, height: 3000 })
+    const original = await generateTestJpeg({ width: 4000, height: 3000 })
     assert.ok(original.includes('Telefone'))
     await chooseFile(page, original)
     const posted = page.waitForRequest(request => request.method() === 'POST')
     await submit(page)
     const sent = (await posted).postDataBuffer()
-    await page.getByText(translate('flash.pictureAdded')).waitFor()
+    await page.getByText(translateToPortuguese('flash.pictureAdded')).waitFor()
     assert.ok(await isShown(page))
     // Chromium does not expose the body of an upload from memory. In that case the server's own test covers this.
     if (sent) assert.ok(!sent.includes('Telefone') && !sent.includes('Exif'), 'no EXIF data is uploaded')
@@ -81,49 +81,49 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual([width, height], [1200, 1600])
 
     await page.goto('/carrinho/')
-    await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).click()
-    await page.getByRole('button', { name: translate('pictures.remove', { n: 1 }) }).click()
-    await page.getByText(translate('flash.pictureRemoved')).waitFor()
-    await page.getByText(translate('pictures.none')).waitFor()
-    await page.getByRole('button', { name: translate('undo.button') }).click()
-    await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).waitFor()
+    await page.getByRole('link', { name: `${translateToPortuguese('pictures.link')}: Iogurte` }).click()
+    await page.getByRole('button', { name: translateToPortuguese('pictures.remove', { n: 1 }) }).click()
+    await page.getByText(translateToPortuguese('flash.pictureRemoved')).waitFor()
+    await page.getByText(translateToPortuguese('pictures.none')).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('undo.button') }).click()
+    await page.getByRole('link', { name: `${translateToPortuguese('pictures.link')}: Iogurte` }).waitFor()
   })
 
   test('an invalid file shows a field error and stays selected, and a valid one can then be added', async t => {
     const { client, id } = await createUserWithItem(t)
-    const page = await openPage(t, site, { ...phone, as: client })
+    const page = await openIsolatedPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
     await chooseFile(page, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'))
     await submit(page)
     await expectFocus(page.locator('.summary'))
-    assert.equal(await page.locator('#e-fotografia').innerText(), translate('picture.kind'))
+    assert.equal(await page.locator('#e-fotografia').innerText(), translateToPortuguese('picture.kind'))
     assert.equal(
       await fileInput(page).evaluate(input => (input as unknown as { files: { length: number } }).files.length),
       1
     )
     assert.deepEqual(await findAxeViolations(page), [])
-    await chooseFile(page, await createPhoto(PHONE_PHOTO_SIZE))
+    await chooseFile(page, await generateTestJpeg(PHONE_PHOTO_DIMENSIONS))
     await submit(page)
-    await page.getByText(translate('flash.pictureAdded')).waitFor()
+    await page.getByText(translateToPortuguese('flash.pictureAdded')).waitFor()
     await expectOnePicture(page)
   })
 
   test('a picture chosen after the session ended is uploaded after the login', async t => {
     const { client, id } = await createUserWithItem(t)
-    const page = await openPage(t, site, { ...phone, as: client })
+    const page = await openIsolatedPage(t, site, { ...phone, as: client })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
     await client.logout()
-    await chooseFile(page, await createPhoto())
+    await chooseFile(page, await generateTestJpeg())
     await submit(page)
     await expectLoginWithPendingChanges(page)
     await submitLoginForm(page, client.account)
-    await expectSentSummary(page, 1)
-    await page.getByRole('link', { name: `${translate('pictures.link')}: Iogurte` }).waitFor()
+    await expectOutboxSentMessage(page, 1)
+    await page.getByRole('link', { name: `${translateToPortuguese('pictures.link')}: Iogurte` }).waitFor()
   })
 
   test('an upload without a response is queued, retried and stored once', async t => {
     const { client, id } = await createUserWithItem(t)
-    const page = await openPage(t, site, { ...phone, as: client, allowsNetworkErrors: true })
+    const page = await openIsolatedPage(t, site, { ...phone, as: client, allowsNetworkErrors: true })
     const path = `/carrinho/artigo/${id}/fotografias`
     await page.goto(path)
     let attempts = 0
@@ -135,9 +135,9 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
       if (attempts === 2) await route.fetch({ maxRedirects: 0 })
       return route.abort('connectionreset')
     })
-    await chooseFile(page, await createPhoto(PHONE_PHOTO_SIZE))
+    await chooseFile(page, await generateTestJpeg(PHONE_PHOTO_DIMENSIONS))
     await submit(page)
-    await page.getByText(translate('picture.js.kept')).waitFor()
+    await page.getByText(translateToPortuguese('picture.js.kept')).waitFor()
     await expectOutboxDrained(page)
     await page.reload()
     await expectOnePicture(page)
@@ -146,32 +146,32 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   test('without JavaScript, the server rejects a missing or invalid file and accepts a full-size photo', async t => {
     const { client, id } = await createUserWithItem(t)
-    const page = await openPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
+    const page = await openIsolatedPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
     await submit(page)
-    await page.getByRole('alert').getByText(translate('picture.none')).waitFor()
-    assert.equal(await page.getByText(translate('picture.again')).count(), 0)
+    await page.getByRole('alert').getByText(translateToPortuguese('picture.none')).waitFor()
+    assert.equal(await page.getByText(translateToPortuguese('picture.again')).count(), 0)
     await chooseFile(page, Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'))
     await submit(page)
-    await page.getByRole('alert').getByText(translate('picture.again')).waitFor()
-    await chooseFile(page, await createPhoto(PHONE_PHOTO_SIZE))
+    await page.getByRole('alert').getByText(translateToPortuguese('picture.again')).waitFor()
+    await chooseFile(page, await generateTestJpeg(PHONE_PHOTO_DIMENSIONS))
     await submit(page)
-    await page.getByText(translate('flash.pictureAdded')).waitFor()
+    await page.getByText(translateToPortuguese('flash.pictureAdded')).waitFor()
     await expectOnePicture(page)
   })
 
   test('without JavaScript, a 100 MB file gets a field error that the browser displays', async t => {
     const { client, id } = await createUserWithItem(t)
-    const page = await openPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
+    const page = await openIsolatedPage(t, site, { ...phone, as: client, javaScriptEnabled: false })
     await page.goto(`/carrinho/artigo/${id}/fotografias`)
     const file = join(await createTempFolder(t), 'IMG_0001.jpg')
-    await writeFile(file, await createPhoto())
+    await writeFile(file, await generateTestJpeg())
     await truncate(file, 100 * 1024 * 1024)
     await fileInput(page).setInputFiles(file)
     await submit(page)
     await page
       .getByRole('alert')
-      .getByText(translate('picture.tooLarge', { max: 32 }))
+      .getByText(translateToPortuguese('picture.tooLarge', { max: 32 }))
       .waitFor()
   })
 })

@@ -1,27 +1,27 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type ProxyResponse, startHttpProxy } from '../helper/http-proxy.ts'
-import { createPhoto, eventually } from '../helper.ts'
+import { type StubbedProxyResponse, startInterceptingHttpProxy } from '../helper/http-proxy.ts'
+import { eventually, generateTestJpeg } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
+  expectItemsOnServer,
   expectOutboxDrained,
-  expectSavedItems,
-  expectSentSummary,
-  isWindowMarked,
-  itemCheckbox,
-  markWindow,
-  quantityButton,
-  refreshList,
-  sharedBrowserSite,
-  translate
+  expectOutboxSentMessage,
+  hasNoReloadMarker,
+  locateItemCheckbox,
+  locateQuantityButton,
+  refreshListInPage,
+  setNoReloadMarker,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
 } from './browser.ts'
 import {
   clickButton,
-  expectPendingCount,
-  noticeWithText,
-  openBehindProxy,
+  expectUnsentChangeCount,
+  locateNoticeByText,
   openCachedPage,
+  openListBehindTestProxy,
   submitQuickEntry,
   waitUntilTappable
 } from './outbox.ts'
@@ -34,7 +34,7 @@ const loginPage = {
   body: '<!doctype html><link rel="icon" href="data:,"><h1>Single sign-on</h1>',
   headers: html
 }
-const RESPONSES: Record<string, ProxyResponse> = {
+const RESPONSES: Record<string, StubbedProxyResponse> = {
   'a proxy’s 404': notFound,
   'a proxy’s login page': loginPage,
   'a CDN’s 404 with X-Served-By': { ...notFound, headers: { ...html, ...cdn } },
@@ -42,66 +42,69 @@ const RESPONSES: Record<string, ProxyResponse> = {
 }
 
 describe('responses that come from a proxy instead of the application', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   for (const [name, response] of Object.entries(RESPONSES)) {
     test(`${name} neither confirms nor rejects a change, and does not replace the list`, async t => {
-      const { page, client, proxy } = await openBehindProxy(t, site)
-      await markWindow(page)
+      const { page, client, proxy } = await openListBehindTestProxy(t, site)
+      await setNoReloadMarker(page)
       proxy.intercept(({ url }) => (url?.startsWith('/static/') ? undefined : response))
       // A tap would be ignored if a notice moved the rows just before it.
-      await itemCheckbox(page, 'Leite').press('Space')
-      await expectPendingCount(page, 1)
+      await locateItemCheckbox(page, 'Leite').press('Space')
+      await expectUnsentChangeCount(page, 1)
       await submitQuickEntry(page, 'pilhas')
-      await expectPendingCount(page, 2)
-      await refreshList(page)
-      assert.ok(await isWindowMarked(page))
-      assert.ok(await itemCheckbox(page, 'Leite').isChecked())
+      await expectUnsentChangeCount(page, 2)
+      await refreshListInPage(page)
+      assert.ok(await hasNoReloadMarker(page))
+      assert.ok(await locateItemCheckbox(page, 'Leite').isChecked())
       proxy.intercept()
-      await expectSentSummary(page, 2)
-      await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '1 pilhas'])
+      await expectOutboxSentMessage(page, 2)
+      await expectItemsOnServer(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '1 pilhas'])
     })
   }
 
   test("a reload shows the cached list instead of a CDN's 404, but shows a proxy's login page", async t => {
-    const { page, client, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
+    const { page, client, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(() => RESPONSES['a CDN’s 404 with X-Served-By'])
     await openCachedPage(page)
-    await itemCheckbox(page, 'Leite').click()
-    await expectPendingCount(page, 1)
+    await locateItemCheckbox(page, 'Leite').click()
+    await expectUnsentChangeCount(page, 1)
     proxy.intercept(() => loginPage)
-    await clickButton(noticeWithText(page, translate('list.js.intercepted')), translate('list.js.reload'))
+    await clickButton(
+      locateNoticeByText(page, translateToPortuguese('list.js.intercepted')),
+      translateToPortuguese('list.js.reload')
+    )
     await page.getByRole('heading', { name: 'Single sign-on' }).waitFor()
     proxy.intercept()
     await page.reload()
-    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectItemsOnServer(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('a redirect to a login on another host is reported, with or without a pending change', async t => {
-    const login = await startHttpProxy(t, site.server.port)
+    const login = await startInterceptingHttpProxy(t, site.server.port)
     login.intercept(() => loginPage)
-    const { page, client, proxy } = await openBehindProxy(t, site, { externalOrigin: login.url })
+    const { page, client, proxy } = await openListBehindTestProxy(t, site, { externalOrigin: login.url })
     proxy.intercept(() => ({ status: 302, body: '', headers: { location: `${login.url}/sign-in` } }))
-    const intercepted = noticeWithText(page, translate('list.js.intercepted'))
+    const intercepted = locateNoticeByText(page, translateToPortuguese('list.js.intercepted'))
     await intercepted.waitFor()
     await waitUntilTappable(page)
-    await itemCheckbox(page, 'Leite').click()
-    await expectPendingCount(page, 1)
+    await locateItemCheckbox(page, 'Leite').click()
+    await expectUnsentChangeCount(page, 1)
     await waitUntilTappable(page)
-    await clickButton(intercepted, translate('list.js.reload'))
+    await clickButton(intercepted, translateToPortuguese('list.js.reload'))
     await page.getByRole('heading', { name: 'Single sign-on' }).waitFor()
     proxy.intercept()
     await page.goto('/carrinho/')
-    await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+    await expectItemsOnServer(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('Background Sync is retried while a proxy rejects an outbox entry', async t => {
-    const { page, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
+    const { page, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })
     proxy.intercept(({ method }) => (method === 'POST' ? { status: 403, body: 'Forbidden' } : undefined))
-    await itemCheckbox(page, 'Leite').click()
-    await noticeWithText(
+    await locateItemCheckbox(page, 'Leite').click()
+    await locateNoticeByText(
       page,
-      translate('list.js.stuck', { type: 'Leite', reason: translate('list.js.blocked') })
+      translateToPortuguese('list.js.stuck', { type: 'Leite', reason: translateToPortuguese('list.js.blocked') })
     ).waitFor()
     const [worker] = page.context().serviceWorkers()
     // The browser repeats a sync event whose promise is rejected.
@@ -112,7 +115,7 @@ describe('responses that come from a proxy instead of the application', BROWSER_
   })
 
   test('a proxy’s login page is not cached as a script', async t => {
-    const { page, proxy } = await openBehindProxy(t, site, { serviceWorkers: 'allow' })
+    const { page, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })
     const load = () => page.evaluate("fetch('/static/guest.AAAAAAAA.js').then(response => response.text())")
     proxy.intercept(() => loginPage)
     assert.equal(await load(), loginPage.body)
@@ -121,29 +124,29 @@ describe('responses that come from a proxy instead of the application', BROWSER_
   })
 
   for (const choice of ['list.js.retry', 'list.js.discard'] as const) {
-    test(`a picture over the proxy’s size limit blocks no other item, and offers "${translate(choice)}"`, async t => {
-      const { page, client, proxy } = await openBehindProxy(t, site)
+    test(`a picture over the proxy’s size limit blocks no other item, and offers "${translateToPortuguese(choice)}"`, async t => {
+      const { page, client, proxy } = await openListBehindTestProxy(t, site)
       await page.locator('#quick textarea').focus()
       await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
       await page.context().setOffline(true)
-      await quantityButton(page, 'Pão').click()
+      await locateQuantityButton(page, 'Pão').click()
       await page.locator('.panel a').click()
       await page
         .locator('.editor [type="file"]')
-        .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() })
-      await expectPendingCount(page, 1)
+        .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await generateTestJpeg() })
+      await expectUnsentChangeCount(page, 1)
       await clickItemAction(page, 'Pão', 'list.more')
       await page.keyboard.press('Escape')
-      await itemCheckbox(page, 'Leite').click()
-      await expectPendingCount(page, 3)
+      await locateItemCheckbox(page, 'Leite').click()
+      await expectUnsentChangeCount(page, 3)
       const tooLarge = { status: 413, body: '<h1>413 Request Entity Too Large</h1>', headers: html }
       proxy.intercept(({ url }) => (url?.endsWith('/fotografias') ? tooLarge : undefined))
       await page.context().setOffline(false)
-      await expectSavedItems(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
+      await expectItemsOnServer(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos'])
 
-      const stuck = noticeWithText(
+      const stuck = locateNoticeByText(
         page,
-        translate('list.js.stuck', { type: 'Pão', reason: translate('list.js.blocked') })
+        translateToPortuguese('list.js.stuck', { type: 'Pão', reason: translateToPortuguese('list.js.blocked') })
       )
       await page.reload()
       await stuck.waitFor()
@@ -153,8 +156,8 @@ describe('responses that come from a proxy instead of the application', BROWSER_
         await page.exposeFunction('raiseLimit', () => proxy.intercept())
         await page.evaluate("addEventListener('click', () => raiseLimit(), true)")
       }
-      await clickButton(stuck, translate(choice))
-      await expectSavedItems(client, ['5 Sal', '6 Pão', '✓ 5 Leite', '5 Ovos'])
+      await clickButton(stuck, translateToPortuguese(choice))
+      await expectItemsOnServer(client, ['5 Sal', '6 Pão', '✓ 5 Leite', '5 Ovos'])
       await expectOutboxDrained(page)
       await eventually(async () =>
         assert.equal(await page.locator('#items a.ph').count(), Number(choice === 'list.js.retry'))
@@ -163,15 +166,15 @@ describe('responses that come from a proxy instead of the application', BROWSER_
   }
 
   test("a picture uploaded from an item's page stays in the outbox when a proxy returns its login page", async t => {
-    const { page, client, proxy } = await openBehindProxy(t, site)
+    const { page, client, proxy } = await openListBehindTestProxy(t, site)
     const [item] = await client.items()
     await page.goto(`/carrinho/artigo/${item?.id}/fotografias`)
     await page
       .locator('[type="file"]')
-      .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() })
+      .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: await generateTestJpeg() })
     proxy.intercept(() => loginPage)
     await page.locator('picture-form .send').click()
-    await page.getByText(translate('picture.js.kept')).waitFor()
+    await page.getByText(translateToPortuguese('picture.js.kept')).waitFor()
     proxy.intercept()
     await page.goto('/carrinho/')
     await page.locator('#items a.ph').waitFor()

@@ -4,62 +4,62 @@ import { eventually } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
-  expectSuggestion,
-  openList,
-  quickEntryField,
-  sharedBrowserSite,
-  translate
+  expectSuggestionOnServer,
+  locateQuickEntryField,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
+  translateToPortuguese
 } from './browser.ts'
 
 describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('do not parse the leading number of a suggested name as a quantity', async t => {
     const wine = { tipo: '19 Crimes', quantidade: 2, local: 'Lidl' }
-    const { page, client } = await openList(t, site, { items: [wine] })
-    await expectSuggestion(client, '19')
-    await quickEntryField(page).pressSequentially('19 Cri')
+    const { page, client } = await signUpAndOpenListPage(t, site, { items: [wine] })
+    await expectSuggestionOnServer(client, '19')
+    await locateQuickEntryField(page).pressSequentially('19 Cri')
     await page.getByRole('button', { name: /^19 Crimes/ }).click()
-    await quickEntryField(page).press('Enter')
-    await page.getByText(translate('flash.againAmount', { type: '19 Crimes', amount: '2' })).waitFor()
+    await locateQuickEntryField(page).press('Enter')
+    await page.getByText(translateToPortuguese('flash.againAmount', { type: '19 Crimes', amount: '2' })).waitFor()
     await expectListRows(page, ['2 19 Crimes Lidl'])
-    await page.getByRole('button', { name: translate('offer.amount', { amount: '2' }) }).click()
+    await page.getByRole('button', { name: translateToPortuguese('offer.amount', { amount: '2' }) }).click()
     await expectListRows(page, ['4 19 Crimes Lidl'])
-    await quickEntryField(page).fill('19 Crimes')
+    await locateQuickEntryField(page).fill('19 Crimes')
     await eventually(async () => assert.deepEqual(await page.locator('quick-hints .understood').allTextContents(), []))
-    await quickEntryField(page).press('Enter')
-    await page.getByRole('button', { name: translate('offer.one') }).click()
+    await locateQuickEntryField(page).press('Enter')
+    await page.getByRole('button', { name: translateToPortuguese('offer.one') }).click()
     await expectListRows(page, ['5 19 Crimes Lidl'])
   })
 
   test('list the items of a line that has several, and the toast offers to join them into one', async t => {
-    const { page } = await openList(t, site)
-    const three = ['leite', 'pão', 'ovos'].map(name => `1 ${name} ${translate('list.anywhere')}`)
-    await quickEntryField(page).fill('leite, pão e ovos')
+    const { page } = await signUpAndOpenListPage(t, site)
+    const three = ['leite', 'pão', 'ovos'].map(name => `1 ${name} ${translateToPortuguese('list.anywhere')}`)
+    await locateQuickEntryField(page).fill('leite, pão e ovos')
     await page.getByText('leite · pão · ovos').waitFor()
-    await quickEntryField(page).press('Enter')
+    await locateQuickEntryField(page).press('Enter')
     await expectListRows(page, three)
-    await page.getByRole('button', { name: translate('offer.isOne') }).click()
-    await expectListRows(page, [`1 leite, pão e ovos ${translate('list.anywhere')}`])
+    await page.getByRole('button', { name: translateToPortuguese('offer.isOne') }).click()
+    await expectListRows(page, [`1 leite, pão e ovos ${translateToPortuguese('list.anywhere')}`])
     await page.keyboard.press('Control+z')
     await expectListRows(page, three)
   })
 
   test("show each item's quantity and shop, and the toast offers to set an existing item to the typed quantity", async t => {
-    const { page } = await openList(t, site, { items: [{ tipo: 'ovos', quantidade: 1, local: '' }] })
-    await quickEntryField(page).fill('2 leites, 3 pães @Padaria, sal')
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'ovos', quantidade: 1, local: '' }] })
+    await locateQuickEntryField(page).fill('2 leites, 3 pães @Padaria, sal')
     await page.getByText('2 leites · 3 pães @Padaria · sal').waitFor()
-    await quickEntryField(page).fill('12 ovos')
-    await quickEntryField(page).press('Enter')
-    await page.getByText(translate('flash.againAmount', { type: 'ovos', amount: '1' })).waitFor()
-    await page.getByRole('button', { name: translate('offer.quantity', { amount: '12' }) }).click()
-    await page.getByText(translate('list.js.counted', { type: 'ovos', amount: '12' })).waitFor()
-    await expectListRows(page, [`12 ovos ${translate('list.anywhere')}`])
+    await locateQuickEntryField(page).fill('12 ovos')
+    await locateQuickEntryField(page).press('Enter')
+    await page.getByText(translateToPortuguese('flash.againAmount', { type: 'ovos', amount: '1' })).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('offer.quantity', { amount: '12' }) }).click()
+    await page.getByText(translateToPortuguese('list.js.counted', { type: 'ovos', amount: '12' })).waitFor()
+    await expectListRows(page, [`12 ovos ${translateToPortuguese('list.anywhere')}`])
   })
 
   test('show text that belongs to no item', async t => {
-    const { page } = await openList(t, site)
-    await quickEntryField(page).fill('pão:\nleite @Lidl')
-    await page.getByText(translate('list.js.left', { texts: 'pão' })).waitFor()
+    const { page } = await signUpAndOpenListPage(t, site)
+    await locateQuickEntryField(page).fill('pão:\nleite @Lidl')
+    await page.getByText(translateToPortuguese('list.js.left', { texts: 'pão' })).waitFor()
   })
 })

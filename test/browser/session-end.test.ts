@@ -1,42 +1,42 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page, Route } from 'playwright-core'
-import { type Client, eventually, signedIn } from '../helper.ts'
+import { createSignedInBrowser, eventually, type TestBrowser } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  clearSession,
+  clearBrowserCookies,
   clickItemAction,
+  clickRemoveItem,
+  expectItemsOnServer,
   expectListRows,
   expectLoginWithPendingChanges,
   expectOutboxDrained,
-  expectSavedItems,
-  expectSentSummary,
-  itemCheckbox,
-  logOut,
-  openList,
-  openWithEventStream,
-  quickEntryButton,
-  quickEntryField,
-  removeItem,
-  sharedBrowserSite,
+  expectOutboxSentMessage,
+  locateItemCheckbox,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  logOutInBrowser,
+  openListAndAwaitEventStream,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
   submitLoginForm,
-  translate
+  translateToPortuguese
 } from './browser.ts'
 
 const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 const untouched = ['5 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 
 /** Overwrites the browser's cookies with the client's. Clearing them first could send the page to the login. */
-async function switchSession(page: Page, client: Client): Promise<void> {
+async function switchSession(page: Page, client: TestBrowser): Promise<void> {
   const url = new URL(page.url()).origin
   await page.context().addCookies([...client.cookies].map(([name, value]) => ({ name, value, url })))
 }
 
 describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('pending changes are applied once after the login, and the page reports them', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     await client.logout()
     const logins: string[] = []
     page.on('request', request => {
@@ -54,10 +54,10 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectLoginWithPendingChanges(page)
     assert.equal(logins.length, 1, 'the page must navigate to the login only once')
     await client.login(client.account)
-    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+    await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
     await submitLoginForm(page, client.account)
-    await expectSentSummary(page, 9)
-    await expectSavedItems(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
+    await expectOutboxSentMessage(page, 9)
+    await expectItemsOnServer(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
     await expectListRows(page, ['5 Ovos Mercado', '8 Sal Mercado', '✓ Leite 7 · Mercado'])
 
     // Changes that were sent are not sent again.
@@ -69,39 +69,39 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
   })
 
   test('changes queued behind a hanging request are also applied after the login', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     await client.logout()
     const held: Route[] = []
     let isHolding = true
     // Also hold the page's list refreshes, which would detect the ended session before all taps are done.
     await page.route(/\/(carrinho|listas)\//, route => (isHolding ? void held.push(route) : route.continue()))
-    await itemCheckbox(page, 'Leite').click()
-    await itemCheckbox(page, 'Pão').click()
+    await locateItemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Pão').click()
     await clickItemAction(page, 'Sal', 'list.more')
     await eventually(async () => assert.ok(held.length > 0))
     // Queue an untick, another quantity step and a removal behind it.
     await page.keyboard.press('Escape')
-    await itemCheckbox(page, 'Pão').click()
+    await locateItemCheckbox(page, 'Pão').click()
     await clickItemAction(page, 'Sal', 'list.more')
-    await removeItem(page, 'Sal')
-    await itemCheckbox(page, 'Ovos').click()
+    await clickRemoveItem(page, 'Sal')
+    await locateItemCheckbox(page, 'Ovos').click()
     isHolding = false
     // Requests that the page has aborted and retried in the meantime are not delivered.
     for (const route of held) await route.continue()
     await expectLoginWithPendingChanges(page)
     await submitLoginForm(page, client.account)
-    await expectSentSummary(page, 7)
+    await expectOutboxSentMessage(page, 7)
     await client.login(client.account)
-    await expectSavedItems(client, ['5 Pão', '✓ 5 Leite', '✓ 5 Ovos'])
+    await expectItemsOnServer(client, ['5 Pão', '✓ 5 Leite', '✓ 5 Ovos'])
     await expectListRows(page, ['5 Pão Mercado', '✓ Ovos 5 · Mercado', '✓ Leite 5 · Mercado'])
   })
 
   test('pending changes stay with their account and are not sent for another user who logs in in that tab', async t => {
-    const { page, client } = await openList(t, site, { items })
-    const other = await signedIn(t, site.server)
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await client.logout()
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await expectLoginWithPendingChanges(page)
     const postedUrls: string[] = []
     page.on('request', request => {
@@ -109,45 +109,45 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     })
     await submitLoginForm(page, other.account)
     await expectListRows(page, ['5 Chá Mercado'])
-    await itemCheckbox(page, 'Chá').click()
-    await page.getByText(translate('list.js.ticked', { type: 'Chá' })).waitFor()
+    await locateItemCheckbox(page, 'Chá').click()
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Chá' })).waitFor()
     assert.deepEqual(
       postedUrls.map(url => new URL(url).pathname),
       [`/listas/${await page.locator('item-list').getAttribute('list')}/marcar`],
       "only the second account's own tick is sent"
     )
-    await clearSession(page)
+    await clearBrowserCookies(page)
     await page.goto('/login?next=/carrinho/')
     await submitLoginForm(page, client.account)
-    await expectSentSummary(page, 1)
+    await expectOutboxSentMessage(page, 1)
     await expectListRows(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
   })
 
   test('after another account logs in in another tab, changes made on the old page are not applied to that account', async t => {
     // Block the event stream, which would switch the page to the other account before anything could be tapped.
-    const { page, client } = await openList(t, site, { items, blocksEventStream: true })
-    const other = await signedIn(t, site.server)
+    const { page, client } = await signUpAndOpenListPage(t, site, { items, blocksEventStream: true })
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await switchSession(page, other)
-    await itemCheckbox(page, 'Leite').click()
-    await page.locator('.note').getByText(translate('login.kept')).waitFor()
+    await locateItemCheckbox(page, 'Leite').click()
+    await page.locator('.note').getByText(translateToPortuguese('login.kept')).waitFor()
     await expectListRows(page, ['5 Chá Mercado'])
-    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+    await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
     await switchSession(page, client)
     await page.goto('/carrinho/')
-    await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
+    await expectItemsOnServer(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
     await expectListRows(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
 
     await switchSession(page, other)
-    await quickEntryField(page).fill('Prenda para a Ana')
-    await quickEntryButton(page).click()
+    await locateQuickEntryField(page).fill('Prenda para a Ana')
+    await locateQuickEntryButton(page).click()
     await expectListRows(page, ['5 Chá Mercado'])
-    await expectSavedItems(other, ['5 Chá'])
+    await expectItemsOnServer(other, ['5 Chá'])
   })
 
   test("after another account logs in in another tab, the page switches to that account's list", async t => {
-    const { page } = await openList(t, site, { items })
-    const other = await signedIn(t, site.server)
+    const { page } = await signUpAndOpenListPage(t, site, { items })
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await switchSession(page, other)
     // Make the page reconnect, as it does after time in the background.
@@ -156,15 +156,15 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
   })
 
   test('after another account logs in in another tab, the page reports pending changes even if the event stream notices first', async t => {
-    const { page } = await openList(t, site, { items })
-    const other = await signedIn(t, site.server)
+    const { page } = await signUpAndOpenListPage(t, site, { items })
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await page.route('**/marcar', () => {})
     // Tap first: once the stream reconnects after the other login, the page no longer has this item.
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await switchSession(page, other)
     await page.evaluate("dispatchEvent(new Event('online'))")
-    await page.locator('.note').getByText(translate('login.kept')).waitFor()
+    await page.locator('.note').getByText(translateToPortuguese('login.kept')).waitFor()
     await expectListRows(page, ['5 Chá Mercado'])
   })
 
@@ -172,10 +172,10 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     ['list.js.send', '✓ 5 Leite'],
     ['list.js.forget', '5 Leite']
   ] as const) {
-    test(`a tick made 13 hours before the login is held until the user chooses "${translate(choice)}"`, async t => {
-      const { page, client } = await openList(t, site, { items })
+    test(`a tick made 13 hours before the login is held until the user chooses "${translateToPortuguese(choice)}"`, async t => {
+      const { page, client } = await signUpAndOpenListPage(t, site, { items })
       await client.logout()
-      await itemCheckbox(page, 'Leite').click()
+      await locateItemCheckbox(page, 'Leite').click()
       await expectLoginWithPendingChanges(page)
       await page.addInitScript(`{
         const { now } = Date
@@ -183,58 +183,58 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
       }`)
       await submitLoginForm(page, client.account)
       const questions = page.locator('#questions')
-      await questions.getByText(translate('list.js.old', { count: 1 })).waitFor()
+      await questions.getByText(translateToPortuguese('list.js.old', { count: 1 })).waitFor()
       await client.login(client.account)
-      await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
-      await questions.getByRole('button', { name: translate(choice) }).click()
+      await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
+      await questions.getByRole('button', { name: translateToPortuguese(choice) }).click()
       await expectOutboxDrained(page)
-      await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', expectedMilk].sort())
+      await expectItemsOnServer(client, ['5 Ovos', '5 Pão', '5 Sal', expectedMilk].sort())
       await questions.locator('button').waitFor({ state: 'detached' })
     })
   }
 
   for (const storage of ['full', 'off']) {
     test(`the login page says that changes were not kept when browser storage is ${storage}`, async t => {
-      const { page, client } = await openList(t, site, { items })
+      const { page, client } = await signUpAndOpenListPage(t, site, { items })
       const throwingStub = `() => { throw new DOMException('no', 'QuotaExceededError') }`
       await page.addInitScript(
         storage === 'full'
           ? `IDBObjectStore.prototype.add = IDBObjectStore.prototype.put = ${throwingStub}`
           : `Object.defineProperty(window, 'indexedDB', { get: ${throwingStub} })`
       )
-      await openWithEventStream(page, '/carrinho/')
+      await openListAndAwaitEventStream(page, '/carrinho/')
       await client.logout()
-      await itemCheckbox(page, 'Leite').click()
+      await locateItemCheckbox(page, 'Leite').click()
       await page.waitForURL('**/login?kept=0&next=*')
-      await page.getByText(translate('login.notKept')).waitFor()
-      assert.equal(await page.getByText(translate('login.kept')).count(), 0)
+      await page.getByText(translateToPortuguese('login.notKept')).waitFor()
+      assert.equal(await page.getByText(translateToPortuguese('login.kept')).count(), 0)
     })
   }
 
   test('ticks are sent despite invalid data that another release left in sessionStorage', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     for (const staleValue of ['{"taps":[]}', '[null,7,{"path":"/carrinho/marcar"}]', 'nothing']) {
       await page.evaluate(
         `sessionStorage.setItem('carrinho-kept-' + document.body.dataset.user, ${JSON.stringify(staleValue)})`
       )
       await page.reload()
-      await itemCheckbox(page, 'Leite').click()
-      const isTicked = await itemCheckbox(page, 'Leite').isChecked()
-      await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', isTicked ? '✓ 5 Leite' : '5 Leite'].sort())
+      await locateItemCheckbox(page, 'Leite').click()
+      const isTicked = await locateItemCheckbox(page, 'Leite').isChecked()
+      await expectItemsOnServer(client, ['5 Ovos', '5 Pão', '5 Sal', isTicked ? '✓ 5 Leite' : '5 Leite'].sort())
     }
   })
 
   test('a pending tick of an item that was removed before the login is reported as not saved', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     await client.logout()
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await expectLoginWithPendingChanges(page)
     await client.login(client.account)
     await client.get('/carrinho/')
     const milk = (await client.items()).find(({ tipo }) => tipo === 'Leite')
     await client.postJson('/apagar_artigo', { id: milk?.id })
     await submitLoginForm(page, client.account)
-    await expectSentSummary(page, 1, 0)
+    await expectOutboxSentMessage(page, 1, 0)
     await page.locator('#questions .wrong').getByText('Leite').waitFor()
     await expectListRows(
       page,
@@ -243,13 +243,13 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
   })
 
   test('logging out sends pending changes first', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     const held: Route[] = []
     let isHolding = true
     await page.route('**/marcar', route => (isHolding ? void held.push(route) : route.continue()))
-    await itemCheckbox(page, 'Leite').click()
-    await itemCheckbox(page, 'Pão').click()
-    await itemCheckbox(page, 'Pão').click()
+    await locateItemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Pão').click()
+    await locateItemCheckbox(page, 'Pão').click()
     await eventually(async () => assert.ok(held.length > 0))
     isHolding = false
     const order: string[] = []
@@ -258,24 +258,24 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     // Pause the clock: on a slow machine, sending may take longer than the logout is willing to wait.
     await page.clock.install()
     await page.clock.pauseAt(Date.now() + 60_000)
-    await logOut(page)
-    await page.getByText(translate('flash.signedOut')).waitFor()
+    await logOutInBrowser(page)
+    await page.getByText(translateToPortuguese('flash.signedOut')).waitFor()
     assert.deepEqual(order, ['tick', 'tick', 'tick', 'log-out'])
     await client.login(client.account)
-    await expectSavedItems(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
+    await expectItemsOnServer(client, ['5 Ovos', '5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
   test('pending changes are also applied when the user navigates away before a response arrives', async t => {
-    const { page, client } = await openList(t, site, { items })
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
     const held: Route[] = []
     await page.route('**/marcar', route => void held.push(route))
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await eventually(async () => assert.ok(held.length > 0))
-    await itemCheckbox(page, 'Leite').click()
-    await itemCheckbox(page, 'Pão').click()
+    await locateItemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Pão').click()
     await page.unroute('**/marcar')
     await page.goto('/servidor')
-    await expectSavedItems(client, ['5 Leite', '5 Ovos', '5 Sal', '✓ 5 Pão'])
+    await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Sal', '✓ 5 Pão'])
     await page.goto('/carrinho/')
     await expectListRows(page, ['5 Ovos Mercado', '5 Leite Mercado', '5 Sal Mercado', '✓ Pão 5 · Mercado'])
   })

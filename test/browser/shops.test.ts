@@ -1,19 +1,24 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { signedIn } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, openPage, sharedBrowserSite, translate } from './browser.ts'
+import { createSignedInBrowser } from '../helper.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
+} from './browser.ts'
 
 describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   for (const path of ['/lojas', '/lojas?loja=Lidl']) {
     test(`${path}: rows can be reordered by dragging and with the buttons, and the order is saved`, async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       const names = ['Aldi', 'Bazar', 'Lidl', 'Talho']
       for (const name of names) {
         await client.addItem(path === '/lojas' ? { tipo: 'Sal', local: name } : { tipo: name, local: 'Lidl' })
       }
-      const page = await openPage(t, site, { as: client })
+      const page = await openIsolatedPage(t, site, { as: client })
       await page.setViewportSize({ width: 360, height: 740 })
       await page.goto(path)
       const expectOrder = async (order: string[]) => {
@@ -35,14 +40,14 @@ describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
         await Promise.all([page.waitForNavigation(), page.mouse.up()])
       }
       await drag(0, 2)
-      await page.getByText(translate('flash.placed', { name: 'Aldi', place: 3 })).waitFor()
+      await page.getByText(translateToPortuguese('flash.placed', { name: 'Aldi', place: 3 })).waitFor()
       await expectOrder(['Bazar', 'Lidl', 'Aldi', 'Talho'])
       await drag(3, 0)
       await expectOrder(['Talho', 'Bazar', 'Lidl', 'Aldi'])
       await drag(0, 3)
       await expectOrder(['Bazar', 'Lidl', 'Aldi', 'Talho'])
 
-      const up = page.getByRole('button', { name: `${translate('shops.up')}: Talho`, exact: true })
+      const up = page.getByRole('button', { name: `${translateToPortuguese('shops.up')}: Talho`, exact: true })
       await Promise.all([page.waitForNavigation(), up.press('Enter')])
       await expectOrder(['Bazar', 'Lidl', 'Talho', 'Aldi'])
       await page.reload()

@@ -1,26 +1,32 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { eventually, newAccount, signedIn } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, expectFocus, openPage, sharedBrowserSite, translate } from './browser.ts'
+import { createSignedInBrowser, eventually, generateAccountDetails } from '../helper.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  expectFocus,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
+} from './browser.ts'
 
 describe('suggestions with JavaScript', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('selected suggestions are added with one button, which shows their count', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Arroz', 'Leite', 'Pão']) await client.addItem({ tipo })
     const ids = (await client.items()).map(({ id }) => id)
     await client.postJson('/carrinho/marcar', { done: ids, open: [] })
     for (const id of ids) await client.postJson('/apagar_artigo', { id })
-    const page = await openPage(t, site, { as: client })
+    const page = await openIsolatedPage(t, site, { as: client })
     await eventually(async () => {
       await page.goto('/carrinho/habituais')
       assert.equal(await page.getByRole('checkbox').count(), 3)
     })
     await page.getByRole('checkbox', { name: 'Arroz' }).click()
-    await page.getByRole('button', { name: translate('usual.js.one') }).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('usual.js.one') }).waitFor()
     await page.getByRole('checkbox', { name: 'Pão' }).click()
-    await page.getByRole('button', { name: translate('usual.js.many', { count: 2 }) }).click()
+    await page.getByRole('button', { name: translateToPortuguese('usual.js.many', { count: 2 }) }).click()
     await page.waitForURL('**/carrinho/')
     assert.deepEqual((await client.items()).map(({ tipo }) => tipo).sort(), ['Arroz', 'Pão'])
     await client.addItem({ tipo: 'Leite' })
@@ -29,15 +35,17 @@ describe('suggestions with JavaScript', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('the sign-up form suggests a correction for an e-mail typo, and accepting it submits with the typed password', async t => {
-    const page = await openPage(t, site)
-    const account = newAccount()
+    const page = await openIsolatedPage(t, site)
+    const account = generateAccountDetails()
     const email = `${account.email.split('@')[0]}@gmail`
     await page.goto('/signup')
-    await page.getByLabel(translate('label.name')).fill(account.name)
-    await page.getByLabel(translate('label.email')).fill(email)
-    await page.getByLabel(translate('label.password')).fill(account.password)
-    await page.getByRole('button', { name: translate('signup.title') }).click()
-    const correctionButton = page.getByRole('button', { name: translate('email.use', { email: `${email}.com` }) })
+    await page.getByLabel(translateToPortuguese('label.name')).fill(account.name)
+    await page.getByLabel(translateToPortuguese('label.email')).fill(email)
+    await page.getByLabel(translateToPortuguese('label.password')).fill(account.password)
+    await page.getByRole('button', { name: translateToPortuguese('signup.title') }).click()
+    const correctionButton = page.getByRole('button', {
+      name: translateToPortuguese('email.use', { email: `${email}.com` })
+    })
     await expectFocus(correctionButton)
     await correctionButton.click()
     await page.waitForURL('**/carrinho/')

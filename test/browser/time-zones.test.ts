@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { TIME_FORMATS, type TimeFormatName } from '../../src/i18n/times.ts'
-import { signedIn } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, openPage, sharedBrowserSite } from './browser.ts'
+import { createSignedInBrowser } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, setUpSuiteSiteWithChromium } from './browser.ts'
 
 describe('dates and times in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test("are shown in the browser's time zone", async t => {
     const timeZone = 'Pacific/Kiritimati' // UTC+14, so the date usually differs too
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite' })
-    const page = await openPage(t, site, { as: client, timezoneId: timeZone })
+    const page = await openIsolatedPage(t, site, { as: client, timezoneId: timeZone })
     for (const path of ['/carrinho/historico', '/conta', '/carrinho/imprimir']) {
       await page.goto(path)
       const times = await page
@@ -28,7 +28,7 @@ describe('dates and times in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test("the history groups changes by day in the browser's time zone", async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
     // These fall on one day in UTC, but on two days in Lisbon's summer time.
     const timestamps = ['2026-07-01T22:30Z', '2026-07-01T22:50Z', '2026-07-01T23:10Z'].map(Date.parse)
@@ -39,7 +39,7 @@ describe('dates and times in a browser', BROWSER_SUITE_OPTIONS, () => {
       await site.database.query(
         `update changes set at = ${moment} where list_id = ${list?.id} and version = ${index + 1}`
       )
-    const page = await openPage(t, site, { as: client, timezoneId: 'Europe/Lisbon' })
+    const page = await openIsolatedPage(t, site, { as: client, timezoneId: 'Europe/Lisbon' })
     await page.goto('/carrinho/historico')
     const hasDayHeading = await page
       .locator('.changes li')

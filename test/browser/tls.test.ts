@@ -4,13 +4,26 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
-import { createTempFolder, freePort, newAccount, skipWithoutHaproxy, startHaproxy, startServer } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, clickLogOut, openPage, sharedBrowserSite, translate } from './browser.ts'
+import {
+  createTempFolder,
+  generateAccountDetails,
+  reserveFreePort,
+  skipWithoutHaproxy,
+  startTestHaproxy,
+  startTestServerProcess
+} from '../helper.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  clickLogOut,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
+} from './browser.ts'
 
 const run = promisify(execFile)
 
 describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   test('the browser stores the __Host- cookies, and logging out clears web storage but not the CSRF, device and language cookies', async t => {
     const folder = await createTempFolder(t)
@@ -34,8 +47,8 @@ describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (ski
     ])
     const combinedPem = join(folder, 'both.pem')
     await writeFile(combinedPem, `${await readFile(certificate, 'utf8')}${await readFile(key, 'utf8')}`)
-    const server = await startServer(t, { ...site.database.env, PORT: String(await freePort()) })
-    const haproxy = await startHaproxy(
+    const server = await startTestServerProcess(t, { ...site.database.env, PORT: String(await reserveFreePort()) })
+    const haproxy = await startTestHaproxy(
       t,
       ({ port }) => `
 global
@@ -55,14 +68,14 @@ backend web
 `
     )
     const url = `https://localhost:${haproxy.port}`
-    const page = await openPage(t, site, { baseURL: url, ignoreHTTPSErrors: true })
-    const account = newAccount()
+    const page = await openIsolatedPage(t, site, { baseURL: url, ignoreHTTPSErrors: true })
+    const account = generateAccountDetails()
     await page.goto(`${url}/signup`)
-    await page.getByLabel(translate('label.name')).fill(account.name)
-    await page.getByLabel(translate('label.email')).fill(account.email)
-    await page.getByLabel(translate('label.password')).fill(account.password)
-    await page.getByRole('button', { name: translate('signup.title') }).click()
-    await page.getByRole('heading', { name: translate('list.title') }).waitFor()
+    await page.getByLabel(translateToPortuguese('label.name')).fill(account.name)
+    await page.getByLabel(translateToPortuguese('label.email')).fill(account.email)
+    await page.getByLabel(translateToPortuguese('label.password')).fill(account.password)
+    await page.getByRole('button', { name: translateToPortuguese('signup.title') }).click()
+    await page.getByRole('heading', { name: translateToPortuguese('list.title') }).waitFor()
     const getCookieNames = async () => (await page.context().cookies()).map(({ name }) => name).sort()
     assert.deepEqual(await getCookieNames(), [
       '__Host-carrinho_csrf',
@@ -71,12 +84,12 @@ backend web
     ])
 
     await page.getByRole('button', { name: 'Português' }).click()
-    await page.getByRole('heading', { name: translate('list.title') }).waitFor()
+    await page.getByRole('heading', { name: translateToPortuguese('list.title') }).waitFor()
     const readStorage = () => page.evaluate('[sessionStorage.getItem("kept"), localStorage.getItem("kept")]')
     await page.evaluate('sessionStorage.setItem("kept", "1"); localStorage.setItem("kept", "1")')
     assert.deepEqual(await readStorage(), ['1', '1'])
     await clickLogOut(page)
-    await page.locator('.note').getByText(translate('flash.signedOut')).waitFor()
+    await page.locator('.note').getByText(translateToPortuguese('flash.signedOut')).waitFor()
     assert.deepEqual(await readStorage(), [null, null])
     assert.deepEqual(await getCookieNames(), ['__Host-carrinho_csrf', '__Host-carrinho_known', '__Host-carrinho_lang'])
     // Close the browser before the servers, because it may still be loading an icon.

@@ -1,27 +1,27 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page, Request } from 'playwright-core'
-import { type Account, type Client, eventually, signedIn } from '../helper.ts'
+import { createSignedInBrowser, eventually, type TestAccountDetails, type TestBrowser } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickLogOut,
   expectListRows,
   expectLoginWithPendingChanges,
   expectOutboxDrained,
-  expectSentSummary,
-  expectSuggestion,
-  itemCheckbox,
-  logIn,
-  logOut,
-  openList,
-  sharedBrowserSite,
+  expectOutboxSentMessage,
+  expectSuggestionOnServer,
+  locateItemCheckbox,
+  logInInBrowser,
+  logOutInBrowser,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
   submitLoginForm,
-  translate
+  translateToPortuguese
 } from './browser.ts'
 
-type SignedInClient = Client & { account: Account }
+type SignedInClient = TestBrowser & { account: TestAccountDetails }
 
-const expectTicked = (client: Client, expected: string[]) =>
+const expectTicked = (client: TestBrowser, expected: string[]) =>
   eventually(async () => {
     const rows = (await client.items()) as unknown as { tipo: string; done: boolean }[]
     assert.deepEqual(
@@ -31,19 +31,19 @@ const expectTicked = (client: Client, expected: string[]) =>
   })
 
 describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
 
   /**
    * Opens Ana's list, and creates Bea with tea on her list. Records each write from the browser with the account of its
    * page.
    */
   async function open(t: TestContext, { blocksEventStream = false } = {}) {
-    const { page, client: ana } = await openList(t, site, {
+    const { page, client: ana } = await signUpAndOpenListPage(t, site, {
       items: [{ tipo: 'Pão' }, { tipo: 'Leite' }],
       allowsNetworkErrors: true,
       blocksEventStream
     })
-    const bea = await signedIn(t, site.server)
+    const bea = await createSignedInBrowser(t, site.server)
     await bea.addItem({ tipo: 'Chá' })
     const writes: { account: string | undefined; path: string; status: number }[] = []
     const recordWrite = async (request: Request) => {
@@ -61,8 +61,8 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
     let isOffline = true
     // Abort all requests of her page, including list refreshes.
     await page.route('**/*', route => (isOffline ? route.abort() : route.continue()))
-    await itemCheckbox(page, 'Leite').click()
-    await page.getByText(translate('list.js.waiting', { type: 'Leite' })).waitFor()
+    await locateItemCheckbox(page, 'Leite').click()
+    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
     return () => {
       isOffline = false
     }
@@ -70,17 +70,17 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
 
   /** Logs Bea in, ticks her item, and logs her out. */
   async function runBeasSession(page: Page, bea: SignedInClient): Promise<void> {
-    await logIn(page, bea.account)
+    await logInInBrowser(page, bea.account)
     await expectListRows(page, ['5 Chá Mercado'])
-    await itemCheckbox(page, 'Chá').click()
-    await page.getByText(translate('list.js.ticked', { type: 'Chá' })).waitFor()
-    await logOut(page)
-    await page.getByText(translate('flash.signedOut')).waitFor()
+    await locateItemCheckbox(page, 'Chá').click()
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Chá' })).waitFor()
+    await logOutInBrowser(page)
+    await page.getByText(translateToPortuguese('flash.signedOut')).waitFor()
   }
 
   /** Asserts that Ana's tick is saved and reported, and that Bea's list is as Bea left it. */
   async function expectBothTicksSaved(page: Page, ana: SignedInClient, bea: SignedInClient): Promise<void> {
-    await expectSentSummary(page, 1)
+    await expectOutboxSentMessage(page, 1)
     await ana.login(ana.account)
     await expectTicked(ana, ['Leite'])
     await bea.login(bea.account)
@@ -91,10 +91,10 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
   test("one account's pending changes survive the other's logout in the same tab", async t => {
     const { page, ana, bea, writes } = await open(t)
     await ana.logout()
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await expectLoginWithPendingChanges(page)
     await runBeasSession(page, bea)
-    await logIn(page, ana.account)
+    await logInInBrowser(page, ana.account)
     await expectBothTicksSaved(page, ana, bea)
     assert.equal(new Set(writes.map(({ account }) => account)).size, 2)
     assert.ok(writes.every(({ account }) => account !== undefined))
@@ -103,7 +103,7 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
   test("pending changes survive the other account's logout in another tab, while the first tab is on the login page", async t => {
     const { page, ana, bea, otherTab } = await open(t)
     await ana.logout()
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await expectLoginWithPendingChanges(page)
     const tab = await otherTab()
     await runBeasSession(tab, bea)
@@ -132,71 +132,71 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
     const reconnect = await tickWhileOffline(page)
     const tab = await otherTab()
     await tab.context().clearCookies()
-    await logIn(tab, bea.account)
+    await logInInBrowser(tab, bea.account)
     await expectListRows(tab, ['5 Chá Mercado'])
     reconnect()
     // Ana's tab switches to Bea's list.
-    await page.locator('.note').getByText(translate('login.kept')).waitFor()
+    await page.locator('.note').getByText(translateToPortuguese('login.kept')).waitFor()
     await expectListRows(page, ['5 Chá Mercado'])
     await expectTicked(bea, [])
-    await itemCheckbox(tab, 'Chá').click()
+    await locateItemCheckbox(tab, 'Chá').click()
     // Wait for the refresh, or this tab would refresh after the logout and go to the login page.
     await expectListRows(page, ['✓ Chá 5 · Mercado'])
-    await logOut(tab)
-    await logIn(page, ana.account)
+    await logOutInBrowser(tab)
+    await logInInBrowser(page, ana.account)
     await expectBothTicksSaved(page, ana, bea)
   })
 
   test("pending changes survive the other account's session after navigating to another page", async t => {
     const { page, ana, bea, otherTab } = await open(t)
     await page.route('**/marcar', route => route.abort())
-    await itemCheckbox(page, 'Leite').click()
-    await page.getByText(translate('list.js.waiting', { type: 'Leite' })).waitFor()
+    await locateItemCheckbox(page, 'Leite').click()
+    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
     await page.goto('/servidor')
     const tab = await otherTab()
     await tab.context().clearCookies()
     await runBeasSession(tab, bea)
     await page.unroute('**/marcar')
-    await logIn(page, ana.account)
+    await logInInBrowser(page, ana.account)
     await expectBothTicksSaved(page, ana, bea)
   })
 
   test("pending changes survive their own account's logout when they cannot be sent", async t => {
     const { page, ana, bea } = await open(t)
     await page.route('**/marcar', route => route.abort())
-    await itemCheckbox(page, 'Leite').click()
-    await page.getByText(translate('list.js.waiting', { type: 'Leite' })).waitFor()
+    await locateItemCheckbox(page, 'Leite').click()
+    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
     await clickLogOut(page)
-    await page.getByText(translate('logout.waiting')).waitFor()
-    await page.getByRole('button', { name: translate('account.logout') }).click()
+    await page.getByText(translateToPortuguese('logout.waiting')).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('account.logout') }).click()
     await page.waitForURL('**/')
     await page.unroute('**/marcar')
     await runBeasSession(page, bea)
-    await logIn(page, ana.account)
+    await logInInBrowser(page, ana.account)
     await expectBothTicksSaved(page, ana, bea)
   })
 
   test('no change is left pending after a logout when the server is reachable', async t => {
     const { page } = await open(t)
     await page.evaluate(`sessionStorage.setItem('carrinho-cluster', '{}')`)
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await clickLogOut(page)
-    await page.getByText(translate('flash.signedOut')).waitFor()
+    await page.getByText(translateToPortuguese('flash.signedOut')).waitFor()
     await expectOutboxDrained(page)
   })
 
   test('the login page stops claiming that changes are kept once the storage was cleared', async t => {
     const { page, ana } = await open(t)
     await ana.logout()
-    await itemCheckbox(page, 'Leite').click()
+    await locateItemCheckbox(page, 'Leite').click()
     await expectLoginWithPendingChanges(page)
     // Simulate a user who clears the browser's storage.
     await page.evaluate(
       "new Promise(done => Object.assign(indexedDB.deleteDatabase('carrinho'), { onsuccess: done, onblocked: done }))"
     )
     await page.reload()
-    await page.getByText(translate('login.keptGone')).waitFor()
-    assert.equal(await page.getByText(translate('login.kept')).count(), 0)
+    await page.getByText(translateToPortuguese('login.keptGone')).waitFor()
+    assert.equal(await page.getByText(translateToPortuguese('login.kept')).count(), 0)
   })
 
   test("an old page does not show the other account's suggestions", async t => {
@@ -207,13 +207,13 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
     // An item counts as bought once it is ticked and removed.
     await bea.postJson('/carrinho/marcar', { done: [id], open: [] })
     await bea.postJson('/apagar_artigo', { id })
-    await expectSuggestion(bea, 'ch')
+    await expectSuggestionOnServer(bea, 'ch')
     const tab = await otherTab()
     await tab.context().clearCookies()
-    await logIn(tab, bea.account)
+    await logInInBrowser(tab, bea.account)
     await tab.waitForURL('**/carrinho/')
     const suggestionsResponse = page.waitForResponse('**/sugestoes?q=Ch')
-    await page.getByLabel(translate('quick.label'), { exact: true }).pressSequentially('Ch')
+    await page.getByLabel(translateToPortuguese('quick.label'), { exact: true }).pressSequentially('Ch')
     assert.equal((await suggestionsResponse).status(), 401)
     assert.equal(await page.locator('.chips').count(), 0)
   })

@@ -2,21 +2,21 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { joinList } from '../helper/invitations.ts'
-import type { Env } from '../helper/processes.ts'
+import { shareFirstListViaForms } from '../helper/invitations.ts'
+import type { TestEnvVariables } from '../helper/processes.ts'
 import {
-  type Client,
+  buildWebHaproxyConfig,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
-  signedIn,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestBrowser,
   type TestServer,
-  TIMEOUTS,
-  webBalancerConfig
+  TIMEOUTS
 } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, launchChromium, openPage } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, launchChromium, openIsolatedPage } from './browser.ts'
 
 /** The number of actions that each browser performs in a run, in rapid succession. */
 const ACTIONS_PER_BROWSER = 200
@@ -69,13 +69,18 @@ const readRows = (page: Page): Promise<string[]> =>
   )
 
 /** Kills and restarts the web servers in turn until `act` has finished. */
-async function withRollingKills<T>(t: TestContext, servers: TestServer[], env: Env, act: () => Promise<T>): Promise<T> {
+async function withRollingKills<T>(
+  t: TestContext,
+  servers: TestServer[],
+  env: TestEnvVariables,
+  act: () => Promise<T>
+): Promise<T> {
   let isDone = false
   const killLoop = (async () => {
     for (let n = 0; !isDone; n = (n + 1) % servers.length) {
       const { port, name, kill } = servers[n] as TestServer
       await kill()
-      servers[n] = await startServer(t, { ...env, PORT: String(port), SERVER_NAME: name })
+      servers[n] = await startTestServerProcess(t, { ...env, PORT: String(port), SERVER_NAME: name })
       await sleep(2_000)
     }
   })()
@@ -90,14 +95,14 @@ async function withRollingKills<T>(t: TestContext, servers: TestServer[], env: E
 describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
   test(`end with the same list after ${ACTIONS_PER_BROWSER} random actions each, while the web servers are killed in turn`, async t => {
     const { env, query } = await createTestDatabase(t, 'mariadb')
-    const servers: TestServer[] = await Promise.all([startServer(t, env), startServer(t, env)])
-    const proxy = await startHaproxy(t, webBalancerConfig(servers))
+    const servers: TestServer[] = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
+    const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
     const browser = await launchChromium()
     t.after(() => browser.close())
 
     /** Opens a page. `acknowledged` collects the versions of the changes that the server acknowledged to it. */
-    const open = async (client: Client, path: string) => {
-      const page = await openPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
+    const open = async (client: TestBrowser, path: string) => {
+      const page = await openIsolatedPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
       const acknowledged: number[] = []
       await page.goto(path)
       page.on('response', async response => {
@@ -109,9 +114,9 @@ describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skip
       return { page, acknowledged }
     }
     const openBoth = async () => {
-      const [ana, rui] = [await signedIn(t, proxy), await signedIn(t, proxy)]
+      const [ana, rui] = [await createSignedInBrowser(t, proxy), await createSignedInBrowser(t, proxy)]
       await ana.addItem({ tipo: 'Leite' })
-      const base = await joinList(ana, rui)
+      const base = await shareFirstListViaForms(ana, rui)
       const list = Number(/\d+/.exec(base)?.[0])
       const [row] = await query(`select version from lists where id = ${list}`)
       return {

@@ -1,38 +1,41 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { startTcpProxy } from '../helper.ts'
+import { startFaultInjectingTcpProxy } from '../helper.ts'
 import {
-  addItem,
+  addItemViaQuickEntry,
   BROWSER_SUITE_OPTIONS,
+  clickRemoveItem,
   expectListRows,
   expectLoginWithPendingChanges,
-  expectSentSummary,
-  openList,
-  quickEntryButton,
-  quickEntryField,
-  removeItem,
-  sharedBrowserSite,
+  expectOutboxSentMessage,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
   submitLoginForm,
   toQuickEntryLine,
-  translate
+  translateToPortuguese
 } from './browser.ts'
 
 describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => {
-  const site = sharedBrowserSite()
+  const site = setUpSuiteSiteWithChromium()
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
   test('retries an addition with the same idempotency key when its responses are lost, and adds the item once', async t => {
     const lossyProxy = await startLossyProxy(t)
-    const { page, client } = await openList(t, site, { baseURL: lossyProxy.url, allowsNetworkErrors: true })
+    const { page, client } = await signUpAndOpenListPage(t, site, {
+      baseURL: lossyProxy.url,
+      allowsNetworkErrors: true
+    })
     lossyProxy.isLosing = true
-    await addItem(page, milk)
+    await addItemViaQuickEntry(page, milk)
     await page
       .locator('outbox-state')
-      .getByText(translate('list.js.unsentCount', { count: 1 }))
+      .getByText(translateToPortuguese('list.js.unsentCount', { count: 1 }))
       .waitFor()
-    assert.equal(await quickEntryField(page).inputValue(), '')
+    assert.equal(await locateQuickEntryField(page).inputValue(), '')
     lossyProxy.isLosing = false
-    await expectSentSummary(page, 1)
+    await expectOutboxSentMessage(page, 1)
     await expectListRows(page, ['6 Leite Mercado'])
     assert.ok(lossyProxy.posts > 1)
     assert.equal(lossyProxy.keys.size, 1)
@@ -41,7 +44,7 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
 
   test('adds the item once when Chromium resubmits a form whose response was lost', async t => {
     const lossyProxy = await startLossyProxy(t)
-    const { page } = await openList(t, site, {
+    const { page } = await signUpAndOpenListPage(t, site, {
       baseURL: lossyProxy.url,
       allowsNetworkErrors: true,
       javaScriptEnabled: false
@@ -50,30 +53,30 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
     lossyProxy.onLoss = () => {
       lossyProxy.isLosing = false
     }
-    await addItem(page, milk)
-    await page.getByText(translate('flash.alreadyAdded', { type: 'Leite' })).waitFor()
+    await addItemViaQuickEntry(page, milk)
+    await page.getByText(translateToPortuguese('flash.alreadyAdded', { type: 'Leite' })).waitFor()
     await expectListRows(page, ['6 Leite Mercado'])
     assert.equal(lossyProxy.posts, 2)
   })
 
   test('retries an addition and a removal while the server is unreachable, and applies both when it returns', async t => {
-    const proxy = await startTcpProxy(t, site.server.port)
-    const { page } = await openList(t, site, {
+    const proxy = await startFaultInjectingTcpProxy(t, site.server.port)
+    const { page } = await signUpAndOpenListPage(t, site, {
       items: [{ tipo: 'Sal' }],
       baseURL: `http://127.0.0.1:${proxy.port}`,
       allowsNetworkErrors: true
     })
     await proxy.cut()
-    await addItem(page, milk)
-    await removeItem(page, 'Sal')
+    await addItemViaQuickEntry(page, milk)
+    await clickRemoveItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
     await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await page
       .locator('outbox-state')
-      .getByText(translate('list.js.unsentCount', { count: 2 }))
+      .getByText(translateToPortuguese('list.js.unsentCount', { count: 2 }))
       .waitFor()
     await proxy.restore()
-    await expectSentSummary(page, 2)
+    await expectOutboxSentMessage(page, 2)
     await expectListRows(page, ['6 Leite Mercado'])
     await page.reload()
     await expectListRows(page, ['6 Leite Mercado'])
@@ -81,18 +84,18 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
 
   test('applies a removal once when its responses are lost, and shows it as saved when a response arrives', async t => {
     let isLosing = true
-    const { port } = await startTcpProxy(t, site.server.port, chunk =>
+    const { port } = await startFaultInjectingTcpProxy(t, site.server.port, chunk =>
       isLosing && /^POST \S+\/apagar /.test(chunk.toString()) ? 'lose' : undefined
     )
-    const { page, client } = await openList(t, site, {
+    const { page, client } = await signUpAndOpenListPage(t, site, {
       items: [{ tipo: 'Sal' }, { tipo: 'Pão' }],
       baseURL: `http://127.0.0.1:${port}`,
       allowsNetworkErrors: true
     })
-    await removeItem(page, 'Sal')
-    await page.getByText(translate('list.js.waiting', { type: 'Sal' })).waitFor()
+    await clickRemoveItem(page, 'Sal')
+    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Sal' })).waitFor()
     isLosing = false
-    await expectSentSummary(page, 1)
+    await expectOutboxSentMessage(page, 1)
     await page.locator('#items', { hasNotText: 'Sal' }).waitFor()
     assert.deepEqual(
       (await client.items()).map(({ tipo }) => tipo),
@@ -101,35 +104,35 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
   })
 
   test('retries an addition after a 503 and a 500 from the load balancer', async t => {
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     let postCount = 0
     await page.route('/carrinho/', route => {
       if (route.request().method() !== 'POST' || ++postCount > 2) return route.fallback()
       // HAProxy returns 500 when the server's connection closes after a `102 Processing`.
       return route.fulfill({ status: postCount === 1 ? 503 : 500, body: 'an answer of the balancer alone' })
     })
-    await addItem(page, milk)
+    await addItemViaQuickEntry(page, milk)
     await expectListRows(page, ['6 Leite Mercado'])
     assert.equal(postCount, 3)
   })
 
   test('retries with a new CSRF token automatically when the old one has expired', async t => {
-    const { page } = await openList(t, site)
+    const { page } = await signUpAndOpenListPage(t, site)
     await page.context().clearCookies({ name: 'carrinho_csrf' })
-    await addItem(page, milk)
+    await addItemViaQuickEntry(page, milk)
     await expectListRows(page, ['6 Leite Mercado'])
     await page.context().clearCookies({ name: 'carrinho_csrf' })
-    await removeItem(page, 'Leite')
+    await clickRemoveItem(page, 'Leite')
     await expectListRows(page, [])
   })
 
   test('without JavaScript, the expired-form page preserves the input for resubmission', async t => {
-    const { page } = await openList(t, site, { javaScriptEnabled: false })
+    const { page } = await signUpAndOpenListPage(t, site, { javaScriptEnabled: false })
     await page.context().clearCookies({ name: 'carrinho_csrf' })
-    await addItem(page, milk)
-    await page.getByRole('heading', { name: translate('csrf.expired.title') }).waitFor()
-    assert.equal(await quickEntryField(page).inputValue(), toQuickEntryLine(milk))
-    await page.getByRole('button', { name: translate('resend.submit') }).click()
+    await addItemViaQuickEntry(page, milk)
+    await page.getByRole('heading', { name: translateToPortuguese('csrf.expired.title') }).waitFor()
+    assert.equal(await locateQuickEntryField(page).inputValue(), toQuickEntryLine(milk))
+    await page.getByRole('button', { name: translateToPortuguese('resend.submit') }).click()
     await expectListRows(page, ['6 Leite Mercado'])
   })
 
@@ -137,46 +140,46 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
     const titleSuffix = javaScriptEnabled ? '' : ' without JavaScript'
 
     test(`preserves the input across the login when the session has ended${titleSuffix}`, async t => {
-      const { page, client } = await openList(t, site, { javaScriptEnabled })
+      const { page, client } = await signUpAndOpenListPage(t, site, { javaScriptEnabled })
       await client.logout()
-      await addItem(page, milk)
+      await addItemViaQuickEntry(page, milk)
       if (javaScriptEnabled) await expectLoginWithPendingChanges(page)
       else await page.waitForURL('**/login?next=*')
       await submitLoginForm(page, client.account)
       if (!javaScriptEnabled) {
         await page.waitForURL('**/carrinho/?*')
-        assert.equal(await quickEntryField(page).inputValue(), toQuickEntryLine(milk))
-        await quickEntryButton(page).click()
+        assert.equal(await locateQuickEntryField(page).inputValue(), toQuickEntryLine(milk))
+        await locateQuickEntryButton(page).click()
       }
       await expectListRows(page, ['6 Leite Mercado'])
       assert.equal(new URL(page.url()).search, '')
     })
 
     test(`adds another item after back navigation${titleSuffix}`, async t => {
-      const { page } = await openList(t, site, { javaScriptEnabled })
-      await addItem(page, milk)
+      const { page } = await signUpAndOpenListPage(t, site, { javaScriptEnabled })
+      await addItemViaQuickEntry(page, milk)
       await expectListRows(page, ['6 Leite Mercado'])
       await page.goto('/servidor')
       await page.goBack()
       if (!javaScriptEnabled) await page.goBack()
-      await addItem(page, { type: 'Pão', shop: 'Padaria' })
+      await addItemViaQuickEntry(page, { type: 'Pão', shop: 'Padaria' })
       await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
     })
 
     test(`does not drop a different item that a cached page sends with a used idempotency key${titleSuffix}`, async t => {
-      const { page } = await openList(t, site, { javaScriptEnabled })
+      const { page } = await signUpAndOpenListPage(t, site, { javaScriptEnabled })
       const usedKey = await page.locator('#quick [name=operation]').inputValue()
-      await addItem(page, milk)
+      await addItemViaQuickEntry(page, milk)
       await expectListRows(page, ['6 Leite Mercado'])
       await page
         .locator('#quick [name=operation], #items [name=operation]')
         .evaluateAll((inputs, key) => inputs.map(input => Object.assign(input, { value: key })).length, usedKey)
       const bread = { type: 'Pão', quantity: '1', shop: 'Padaria' }
-      await addItem(page, bread)
+      await addItemViaQuickEntry(page, bread)
       if (!javaScriptEnabled) {
-        await page.getByText(translate('operation.reused')).waitFor()
-        assert.equal(await quickEntryField(page).inputValue(), toQuickEntryLine(bread))
-        await quickEntryButton(page).click()
+        await page.getByText(translateToPortuguese('operation.reused')).waitFor()
+        assert.equal(await locateQuickEntryField(page).inputValue(), toQuickEntryLine(bread))
+        await locateQuickEntryButton(page).click()
       }
       await expectListRows(page, ['6 Leite Mercado', '1 Pão Padaria'])
     })
@@ -185,7 +188,7 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
   /** Starts a proxy that forwards every request, but drops the responses to additions while `isLosing` is set. */
   async function startLossyProxy(t: TestContext) {
     const lossyProxy = { url: '', isLosing: false, onLoss: () => {}, posts: 0, keys: new Set<string>() }
-    const { port } = await startTcpProxy(t, site.server.port, chunk => {
+    const { port } = await startFaultInjectingTcpProxy(t, site.server.port, chunk => {
       const text = chunk.toString()
       for (const [, key = ''] of text.matchAll(/&operation=([^&\s]+)/g)) lossyProxy.keys.add(key)
       if (!text.startsWith('POST /carrinho/')) return undefined

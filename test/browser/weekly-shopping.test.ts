@@ -3,25 +3,25 @@ import { mkdirSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import {
+  buildWebHaproxyConfig,
   createTestDatabase,
   eventually,
-  newAccount,
+  generateAccountDetails,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  webBalancerConfig
+  startTestHaproxy,
+  startTestServerProcess
 } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
-  itemCheckbox,
   launchChromium,
-  openPage,
-  quantityButton,
-  quickEntryButton,
-  quickEntryField,
+  locateItemCheckbox,
+  locateQuantityButton,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  openIsolatedPage,
   submitSignupForm,
-  translate
+  translateToPortuguese
 } from './browser.ts'
 
 /** Set `CARRINHO_STILLS=docs/week` to retake the screenshots of docs/list.md. */
@@ -43,12 +43,12 @@ async function emulateSlowPhone(page: Page): Promise<void> {
 describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
   test('a new user on a slow phone adds, ticks and clears 12 items while a web server is killed', async t => {
     const { env, query } = await createTestDatabase(t, 'mariadb')
-    const servers = await Promise.all([startServer(t, env), startServer(t, env)])
-    const proxy = await startHaproxy(t, webBalancerConfig(servers))
+    const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
+    const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
     const browser = await launchChromium()
     t.after(() => browser.close())
     const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 1, isMobile: true, hasTouch: true }
-    const page = await openPage(t, { browser, server: proxy }, { ...phone, allowsNetworkErrors: true })
+    const page = await openIsolatedPage(t, { browser, server: proxy }, { ...phone, allowsNetworkErrors: true })
     await emulateSlowPhone(page)
     let screenshotCount = 0
     const screenshot = async (name: string) => {
@@ -60,17 +60,17 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
 
     await page.goto('/')
     await page
-      .getByRole('link', { name: translate('signup.title') })
+      .getByRole('link', { name: translateToPortuguese('signup.title') })
       .first()
       .tap()
-    await submitSignupForm(page, newAccount())
-    await page.getByText(translate('list.empty.title')).waitFor()
+    await submitSignupForm(page, generateAccountDetails())
+    await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
     await screenshot('empty')
 
     const addEntries = async (text: string) => {
-      await quickEntryField(page).fill(text)
-      await quickEntryButton(page).tap()
-      await eventually(async () => assert.equal(await quickEntryField(page).inputValue(), ''))
+      await locateQuickEntryField(page).fill(text)
+      await locateQuickEntryButton(page).tap()
+      await eventually(async () => assert.equal(await locateQuickEntryField(page).inputValue(), ''))
     }
     await addEntries('2 kg laranjas @Pingo Doce')
     await addEntries('3x leite @Pingo Doce')
@@ -81,35 +81,35 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
     )
     await eventually(async () => assert.equal(await page.locator('#items li').count(), 12))
     await screenshot('written')
-    await quantityButton(page, 'leite').tap()
+    await locateQuantityButton(page, 'leite').tap()
     await page
       .locator('.panel')
-      .getByRole('button', { name: translate('list.more') })
+      .getByRole('button', { name: translateToPortuguese('list.more') })
       .tap()
     // Close the panel, or the next tap on a row would only close it.
-    await quantityButton(page, 'leite').tap()
+    await locateQuantityButton(page, 'leite').tap()
     const rows = await page.locator('#items li .i').allTextContents()
     t.diagnostic(rows.join(', '))
     for (const [n, name] of rows.entries()) {
       if (n === 4) void servers[0]?.kill()
-      await itemCheckbox(page, name).tap()
-      assert.equal(await itemCheckbox(page, name).isChecked(), true)
+      await locateItemCheckbox(page, name).tap()
+      assert.equal(await locateItemCheckbox(page, name).isChecked(), true)
       if (n === 2) await screenshot('shopping')
     }
     await eventually(async () => assert.equal(await page.locator('.done li').count(), rows.length))
     await screenshot('bought')
-    await page.getByRole('button', { name: translate('list.clear') }).tap()
-    await page.getByText(translate('list.empty.title')).waitFor()
+    await page.getByRole('button', { name: translateToPortuguese('list.clear') }).tap()
+    await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
     await page.reload()
-    await page.getByText(translate('list.empty.title')).waitFor()
+    await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
 
-    await quickEntryField(page).pressSequentially('lar')
+    await locateQuickEntryField(page).pressSequentially('lar')
     const suggestion = page.locator('.chips').getByRole('button', { name: 'laranjas' })
     await suggestion.waitFor()
     await screenshot('next-week')
     await suggestion.tap()
-    assert.equal(await quickEntryField(page).inputValue(), '2 kg laranjas @Pingo Doce')
-    await quickEntryButton(page).tap()
+    assert.equal(await locateQuickEntryField(page).inputValue(), '2 kg laranjas @Pingo Doce')
+    await locateQuickEntryButton(page).tap()
     await expectListRows(page, ['2 kg laranjas Pingo Doce'])
 
     // Each user action, including a paste and a clear, is exactly one change, regardless of retries.

@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
-import { startInProcessSite } from '../helper/in-process.ts'
-import { createPhoto, eventually, signedIn, suiteScope, TIMEOUTS } from '../helper.ts'
+import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
+import { createSignedInBrowser, createSuiteCleanupScope, eventually, generateTestJpeg, TIMEOUTS } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
+  expectItemsOnServer,
   expectOutboxDrained,
-  expectSavedItems,
   launchChromium,
-  openPage,
-  translate
+  openIsolatedPage,
+  translateToPortuguese
 } from './browser.ts'
-import { expectPendingCount, getPageAccountId, writeOutboxEntries } from './outbox.ts'
+import { expectUnsentChangeCount, getPageAccountId, writeOutboxEntries } from './outbox.ts'
 
 // One test at a time: the server runs in this process, on the fake clock.
 describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {
   // The servers outlive the pages, whose requests would otherwise fail while a test ends.
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let browser: Browser
   before(async () => {
     browser = await launchChromium()
@@ -24,7 +24,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
   after(() => browser?.close())
 
   const startSite = async (t: TestContext, limit: number) => {
-    const server = await startInProcessSite(scope, () => {}, { WRITE_LIMIT: String(limit) })
+    const server = await startInProcessServerWithNewDb(scope, () => {}, { WRITE_LIMIT: String(limit) })
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
     return { browser, server }
   }
@@ -33,7 +33,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
 
   test('a full outbox waits at the limit, and then saves each of its 1,000 changes once and in order', async t => {
     const site = await startSite(t, 600)
-    const page = await openPage(t, site, { as: await signedIn(t, site.server) })
+    const page = await openIsolatedPage(t, site, { as: await createSignedInBrowser(t, site.server) })
     await page.goto('/carrinho/')
     const account = await getPageAccountId(page)
     const names = Array.from({ length: 1000 }, (_, n) => `Artigo ${n}`)
@@ -51,7 +51,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
     await Promise.all([waitForRejection(page), page.reload()])
     // Wait for more rejections than it takes for an entry to count as stuck.
     for (let retry = 0; retry < 3; retry++) await waitForRejection(page)
-    await expectPendingCount(page, 400)
+    await expectUnsentChangeCount(page, 400)
     assert.equal(await page.locator('#questions p').count(), 0, 'the user has nothing to decide')
 
     t.mock.timers.tick(60_000)
@@ -65,28 +65,28 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
 
   test('without JavaScript, a rate-limited form can be resubmitted with one click', async t => {
     const site = await startSite(t, 1)
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Sal' })
-    const page = await openPage(t, site, { as: client, javaScriptEnabled: false })
+    const page = await openIsolatedPage(t, site, { as: client, javaScriptEnabled: false })
     await page.goto('/carrinho/')
     await page.locator('[name="entry"]').fill('2 limões\n3 peras')
     await page.locator('#quick .send').click()
-    await page.getByRole('heading', { name: translate('tooManyWrites.title') }).waitFor()
+    await page.getByRole('heading', { name: translateToPortuguese('tooManyWrites.title') }).waitFor()
     t.mock.timers.tick(60_000)
-    await page.getByRole('button', { name: translate('resend.submit') }).click()
-    await expectSavedItems(client, ['5 Sal', '2 limões', '3 peras'])
+    await page.getByRole('button', { name: translateToPortuguese('resend.submit') }).click()
+    await expectItemsOnServer(client, ['5 Sal', '2 limões', '3 peras'])
   })
 
   test('a rate-limited picture upload waits in the outbox and is sent later', async t => {
     const site = await startSite(t, 1)
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
-    const page = await openPage(t, site, { as: client })
+    const page = await openIsolatedPage(t, site, { as: client })
     await page.goto(`/carrinho/artigo/${(await client.items())[0]?.id}/fotografias`)
-    const file = { name: 'foto.jpg', mimeType: 'image/jpeg', buffer: await createPhoto() }
+    const file = { name: 'foto.jpg', mimeType: 'image/jpeg', buffer: await generateTestJpeg() }
     await page.locator('input[type="file"]').setInputFiles(file)
     await page.locator('picture-form .send').click()
-    await page.getByText(translate('picture.js.kept')).waitFor()
+    await page.getByText(translateToPortuguese('picture.js.kept')).waitFor()
     t.mock.timers.tick(60_000)
     await expectOutboxDrained(page)
     await page.reload()
@@ -95,7 +95,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
 
   test('the cluster demo page retries its writes at the limit', async t => {
     const site = await startSite(t, 2)
-    const page = await openPage(t, site)
+    const page = await openIsolatedPage(t, site)
     await page.goto('/cluster')
     await Promise.all([waitForRejection(page), page.locator('#write').click()])
     t.mock.timers.tick(60_000)

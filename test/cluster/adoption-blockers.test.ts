@@ -2,55 +2,61 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { CliError } from '../../src/shared/errors.ts'
 import { inspectSchema, migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine, runCli } from '../helper.ts'
+import { forEachEngine, runCliInChildProcess } from '../helper.ts'
 import {
-  createDatabaseWithTables,
-  legacyMysqlTables,
-  legacyPostgresTables,
-  legacyRowInserts,
-  legacyTablesFor,
+  buildLegacyMysqlSetupSql,
+  buildLegacyPostgresSetupSql,
+  buildLegacySetupSql,
+  createTestDatabaseFromSql,
+  LEGACY_ROW_INSERT_STATEMENTS,
   openTestStore,
-  runMigrateCommand
+  runMigrateCliOrFail
 } from './legacy-tables.ts'
 
 const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]; message: RegExp }[]> = {
   mariadb: [
     {
       title: 'an extra required column',
-      tables: [...legacyMysqlTables(), 'alter table clientes add nif char(9) not null'],
+      tables: [...buildLegacyMysqlSetupSql(), 'alter table clientes add nif char(9) not null'],
       message: /clientes\.nif/
     },
     {
       title: 'a missing legacy column',
-      tables: [...legacyMysqlTables(), 'alter table clientes drop nome'],
+      tables: [...buildLegacyMysqlSetupSql(), 'alter table clientes drop nome'],
       message: /no column nome.*add column/
     },
     {
       title: 'a generated column',
-      tables: [...legacyMysqlTables(), 'alter table clientes drop nome, add nome varchar(255) as (upper(email))'],
+      tables: [
+        ...buildLegacyMysqlSetupSql(),
+        'alter table clientes drop nome, add nome varchar(255) as (upper(email))'
+      ],
       message: /clientes\.nome is a generated column/
     },
     {
       title: 'an id at the 32-bit limit',
-      tables: [...legacyMysqlTables(), "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')"],
+      tables: [
+        ...buildLegacyMysqlSetupSql(),
+        "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')"
+      ],
       message: /used up its ids/
     },
     {
       title: 'an id above the 32-bit limit',
       tables: [
-        ...legacyMysqlTables('', 'bigint primary key auto_increment'),
+        ...buildLegacyMysqlSetupSql('', 'bigint primary key auto_increment'),
         "insert into compras values (9007199254740993, 1, 'x', 1, 'y')"
       ],
       message: /compras has used up/
     },
     {
       title: 'auto_increment at the 32-bit limit',
-      tables: [...legacyMysqlTables(), 'alter table compras auto_increment = 2147483647'],
+      tables: [...buildLegacyMysqlSetupSql(), 'alter table compras auto_increment = 2147483647'],
       message: /compras has used up/
     },
     {
       title: 'duplicate ids',
-      tables: [...legacyMysqlTables('', 'int'), legacyRowInserts[0] ?? ''],
+      tables: [...buildLegacyMysqlSetupSql('', 'int'), LEGACY_ROW_INSERT_STATEMENTS[0] ?? ''],
       message: /clientes\.id_cliente has 2 row/
     },
     {
@@ -68,7 +74,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'non-numeric quantities',
       tables: [
-        ...legacyMysqlTables(),
+        ...buildLegacyMysqlSetupSql(),
         'alter table compras modify quantidade varchar(20)',
         "insert into compras values (20, 1, 'x', 'uma dúzia', 'y')"
       ],
@@ -76,7 +82,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     },
     {
       title: 'a binary column in place of text',
-      tables: [...legacyMysqlTables(), 'alter table clientes modify password varbinary(255)'],
+      tables: [...buildLegacyMysqlSetupSql(), 'alter table clientes modify password varbinary(255)'],
       message: /clientes\.password holds bytes/
     },
     {
@@ -90,14 +96,14 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'the sessions table of another application',
       tables: [
-        ...legacyMysqlTables(),
+        ...buildLegacyMysqlSetupSql(),
         'create table sessions (id int primary key, session_id varchar(255), data blob)'
       ],
       message: /table sessions belongs to another application/
     },
     {
       title: 'the schema_migrations table of another application',
-      tables: [...legacyMysqlTables(), 'create table schema_migrations (version varchar(255) primary key)'],
+      tables: [...buildLegacyMysqlSetupSql(), 'create table schema_migrations (version varchar(255) primary key)'],
       message: /table schema_migrations belongs to another application/
     },
     {
@@ -108,7 +114,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'a unique index that a foreign key depends on',
       tables: [
-        ...legacyMysqlTables(),
+        ...buildLegacyMysqlSetupSql(),
         'alter table clientes add unique index by_email (email)',
         'create table other (email varchar(255), foreign key (email) references clientes (email))'
       ],
@@ -119,7 +125,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'an extra required column',
       tables: [
-        ...legacyPostgresTables(),
+        ...buildLegacyPostgresSetupSql(),
         'alter table clientes add nif char(9)',
         "update clientes set nif = 'x'",
         'alter table clientes alter nif set not null'
@@ -128,37 +134,40 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     },
     {
       title: 'a missing legacy column',
-      tables: [...legacyPostgresTables(), 'alter table clientes drop nome'],
+      tables: [...buildLegacyPostgresSetupSql(), 'alter table clientes drop nome'],
       message: /no column nome.*add column/
     },
     {
       title: 'a capitalised column name',
-      tables: [...legacyPostgresTables(), 'alter table clientes rename nome to "Nome"'],
+      tables: [...buildLegacyPostgresSetupSql(), 'alter table clientes rename nome to "Nome"'],
       message: /rename column "Nome" to "nome"/
     },
     {
       title: 'a generated column',
       tables: [
-        ...legacyPostgresTables(),
+        ...buildLegacyPostgresSetupSql(),
         "alter table clientes drop nome, add nome varchar generated always as (email || 'x') stored"
       ],
       message: /clientes\.nome is a generated column/
     },
     {
       title: 'an id at the 32-bit limit',
-      tables: [...legacyPostgresTables(), "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')"],
+      tables: [
+        ...buildLegacyPostgresSetupSql(),
+        "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')"
+      ],
       message: /used up its ids/
     },
     {
       title: 'a sequence at the 32-bit limit',
-      tables: [...legacyPostgresTables(), "select setval('compras_id_compras_seq', 2147483647)"],
+      tables: [...buildLegacyPostgresSetupSql(), "select setval('compras_id_compras_seq', 2147483647)"],
       message: /compras has used up/
     },
     {
       title: 'duplicate ids',
       tables: [
-        ...legacyPostgresTables('integer').map(line => line.replace(' references clientes', '')),
-        legacyRowInserts[0] ?? ''
+        ...buildLegacyPostgresSetupSql('integer').map(line => line.replace(' references clientes', '')),
+        LEGACY_ROW_INSERT_STATEMENTS[0] ?? ''
       ],
       message: /clientes\.id_cliente has 2 row/
     },
@@ -170,7 +179,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'non-numeric quantities',
       tables: [
-        ...legacyPostgresTables('serial primary key', 'text', 'text'),
+        ...buildLegacyPostgresSetupSql('serial primary key', 'text', 'text'),
         "insert into compras values (20, 1, 'x', 'uma dúzia', 'y')"
       ],
       message: /compras\.quantidade .*1 row/
@@ -202,7 +211,7 @@ const blockers: Record<'mariadb' | 'postgres', { title: string; tables: string[]
     {
       title: 'a unique constraint that a foreign key depends on',
       tables: [
-        ...legacyPostgresTables(),
+        ...buildLegacyPostgresSetupSql(),
         'alter table clientes add constraint by_email unique (email)',
         'create table other (email varchar(255) references clientes (email))'
       ],
@@ -216,7 +225,7 @@ forEachEngine(
   engine => {
     for (const { title, tables, message } of blockers[engine as 'mariadb' | 'postgres']) {
       test(title, async t => {
-        const database = await createDatabaseWithTables(t, engine, tables)
+        const database = await createTestDatabaseFromSql(t, engine, tables)
         const readColumns = () =>
           database.query(
             `select table_name, column_name, data_type, is_nullable from information_schema.columns where table_schema not in ('pg_catalog', 'information_schema', 'mysql', 'sys', 'performance_schema') ${engine === 'mariadb' ? 'and table_schema = database()' : ''} order by 1, 2`
@@ -234,8 +243,8 @@ forEachEngine(
 
 forEachEngine('blockers in both legacy tables', engine => {
   test('a blocker of clientes that mentions compras does not hide the blockers of compras', async t => {
-    const database = await createDatabaseWithTables(t, engine, [
-      ...legacyTablesFor(engine),
+    const database = await createTestDatabaseFromSql(t, engine, [
+      ...buildLegacySetupSql(engine),
       "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')",
       "insert into compras values (2147483647, 1, 'x', 1, 'y')"
     ])
@@ -250,20 +259,20 @@ forEachEngine(
   'command-line output about an existing schema',
   engine => {
     test('migrate and status print blockers without a stack trace, and migrate lists its repairs', async t => {
-      const tables = engine === 'mariadb' ? legacyMysqlTables('engine = MyISAM') : legacyPostgresTables()
-      const database = await createDatabaseWithTables(t, engine as 'mariadb' | 'postgres', [
+      const tables = engine === 'mariadb' ? buildLegacyMysqlSetupSql('engine = MyISAM') : buildLegacyPostgresSetupSql()
+      const database = await createTestDatabaseFromSql(t, engine as 'mariadb' | 'postgres', [
         ...tables,
         'alter table clientes drop password'
       ])
       for (const command of ['migrate', 'status']) {
-        const { code, stderr } = await runCli([command], database.env)
+        const { code, stderr } = await runCliInChildProcess([command], database.env)
         assert.equal(code, 1, stderr)
         assert.match(stderr, /^clientes has no column password: alter table .* add column/)
         assert.doesNotMatch(stderr, /^\s+at /m)
       }
       await database.query("alter table clientes add column password varchar(255) not null default ''")
-      assert.match(await runMigrateCommand(database), /^repaired: .*(MyISAM|counter)/)
-      const status = await runCli(['status'], database.env)
+      assert.match(await runMigrateCliOrFail(database), /^repaired: .*(MyISAM|counter)/)
+      const status = await runCliInChildProcess(['status'], database.env)
       assert.equal(status.code, 0, status.stderr)
     })
   },

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { createHmac, pbkdf2Sync, scryptSync } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  Client,
   createTestDatabase,
+  extractVisibleText,
   forEachEngine,
-  migrate,
-  runCli,
-  startServer,
-  type TestDatabase,
-  visibleText
+  migrateTestDatabase,
+  runCliInChildProcess,
+  startTestServerProcess,
+  TestBrowser,
+  type TestDatabase
 } from '../helper.ts'
 
 /** The legacy schema, as printed in the lab guide, section 2.1.3. */
@@ -106,7 +106,7 @@ forEachEngine(
       assert.equal(customers.length, customerRows.length)
       assert.equal(items[1]?.tipo, 'Maçãs')
       for (let run = 1; run <= 2; run++) {
-        await migrate(database.env)
+        await migrateTestDatabase(database.env)
         assert.deepEqual(await database.query(SELECT_CUSTOMERS), customers)
         assert.deepEqual(await database.query(SELECT_PURCHASES), items)
       }
@@ -114,8 +114,8 @@ forEachEngine(
 
     test('login accepts Werkzeug hashes and upgrades them to argon2id', async t => {
       const database = await createLegacyDatabase(t, engine)
-      await migrate(database.env)
-      const server = await startServer(t, database.env)
+      await migrateTestDatabase(database.env)
+      const server = await startTestServerProcess(t, database.env)
       for (const [user, id] of [
         [users.pbkdf2, 1],
         [users.scrypt, 2],
@@ -125,29 +125,32 @@ forEachEngine(
         const readPasswordHash = async () =>
           String((await database.query(`select password from clientes where id_cliente = ${id}`))[0]?.password)
         const before = await readPasswordHash()
-        assert.notEqual((await new Client(t, server).tryLogin({ ...user, password: `${user.password}x` })).status, 303)
+        assert.notEqual(
+          (await new TestBrowser(t, server).tryLogin({ ...user, password: `${user.password}x` })).status,
+          303
+        )
         assert.equal(await readPasswordHash(), before, 'a wrong password leaves the hash unchanged')
-        const client = new Client(t, server)
+        const client = new TestBrowser(t, server)
         await client.login(user)
         assert.match(await readPasswordHash(), /^\$argon2id\$/)
         const names = (await client.items()).map(item => item.tipo).sort()
         const expectedNames = purchases.filter(([owner]) => owner === id).map(([, tipo]) => tipo)
         assert.deepEqual(names, expectedNames.sort())
-        await new Client(t, server).login(user)
-        await new Client(t, server).login({ ...user, email: user.email.toLowerCase() })
+        await new TestBrowser(t, server).login(user)
+        await new TestBrowser(t, server).login({ ...user, email: user.email.toLowerCase() })
       }
     })
 
     test('existing items are shown, and new items can hold text outside latin1', async t => {
       const database = await createLegacyDatabase(t, engine)
-      await migrate(database.env)
-      const server = await startServer(t, database.env)
-      const client = new Client(t, server)
+      await migrateTestDatabase(database.env)
+      const server = await startTestServerProcess(t, database.env)
+      const client = new TestBrowser(t, server)
       await client.login(users.pbkdf2)
       assert.equal((await client.addItem({ tipo: '🍊 Ελιές 日本', local: 'Łódź' })).status, 303)
-      const page = visibleText((await client.get('/carrinho/')).text)
+      const page = extractVisibleText((await client.get('/carrinho/')).text)
       for (const text of ['Laranjas', 'Peras', '🍊 Ελιές 日本', 'Łódź']) assert.ok(page.includes(text), text)
-      const first = new Client(t, server)
+      const first = new TestBrowser(t, server)
       await first.login(users.first)
       assert.deepEqual(
         (await first.items()).map(item => [item.tipo, item.quantidade]),
@@ -158,46 +161,46 @@ forEachEngine(
 
     test('a plaintext password is rejected until `carrinho user passwd` replaces it', async t => {
       const database = await createLegacyDatabase(t, engine)
-      await migrate(database.env)
-      const before = await runCli(['status'], database.env)
+      await migrateTestDatabase(database.env)
+      const before = await runCliInChildProcess(['status'], database.env)
       assert.equal(before.code, 0, before.stderr)
       assert.match(before.stdout, /plain.*\b2\b|\b2\b.*plain/i, 'status counts plaintext passwords')
-      const server = await startServer(t, database.env)
-      assert.notEqual((await new Client(t, server).tryLogin(users.plain)).status, 303)
+      const server = await startTestServerProcess(t, database.env)
+      assert.notEqual((await new TestBrowser(t, server).tryLogin(users.plain)).status, 303)
       const newPassword = 'uma palavra-passe nova'
-      const changed = await runCli(
+      const changed = await runCliInChildProcess(
         ['user', 'passwd', users.plain.email, '--password-stdin'],
         database.env,
         `${newPassword}\n`
       )
       assert.equal(changed.code, 0, changed.stderr)
-      const client = new Client(t, server)
+      const client = new TestBrowser(t, server)
       await client.login({ ...users.plain, password: newPassword })
       assert.deepEqual(
         (await client.items()).map(item => item.tipo),
         ['<b>Negrito</b>']
       )
-      assert.notEqual((await new Client(t, server).tryLogin(users.plain)).status, 303)
-      const after = await runCli(['status'], database.env)
+      assert.notEqual((await new TestBrowser(t, server).tryLogin(users.plain)).status, 303)
+      const after = await runCliInChildProcess(['status'], database.env)
       assert.match(after.stdout, /plain.*\b1\b|\b1\b.*plain/i)
     })
 
     test('only the first of two accounts with the same e-mail address can log in, as in Flask', async t => {
       const database = await createLegacyDatabase(t, engine)
-      await migrate(database.env)
-      const server = await startServer(t, database.env)
-      const client = new Client(t, server)
+      await migrateTestDatabase(database.env)
+      const server = await startTestServerProcess(t, database.env)
+      const client = new TestBrowser(t, server)
       await client.login(users.first)
-      assert.ok(visibleText((await client.get('/conta')).text).includes(users.first.name))
-      assert.notEqual((await new Client(t, server).tryLogin(users.second)).status, 303)
-      const visitor = new Client(t, server)
+      assert.ok(extractVisibleText((await client.get('/conta')).text).includes(users.first.name))
+      assert.notEqual((await new TestBrowser(t, server).tryLogin(users.second)).status, 303)
+      const visitor = new TestBrowser(t, server)
       await visitor.get('/signup')
       assert.equal((await visitor.post('/signup', { ...users.second })).status, 400, 'the e-mail is taken')
     })
 
     test('the next migrate adopts an account that Flask inserted after the first', async t => {
       const database = await createLegacyDatabase(t, engine)
-      await migrate(database.env)
+      await migrateTestDatabase(database.env)
       const password = 'chegou depois'
       const hash = werkzeugPbkdf2(password, 'depois99')
       await database.query('insert into clientes(nome, email, password) values (?, ?, ?)', [
@@ -205,9 +208,9 @@ forEachEngine(
         'lia@example.org',
         hash
       ])
-      await migrate(database.env)
-      const server = await startServer(t, database.env)
-      await new Client(t, server).login({ email: 'lia@example.org', password })
+      await migrateTestDatabase(database.env)
+      const server = await startTestServerProcess(t, database.env)
+      await new TestBrowser(t, server).login({ email: 'lia@example.org', password })
     })
   },
   { only: ['mariadb'] }

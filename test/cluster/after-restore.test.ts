@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
-import { MAX_ID } from '../../src/lists/ids.ts'
+import { MAX_DATABASE_ID } from '../../src/lists/ids.ts'
 import {
   ApiClient,
-  backUpAndRestore,
-  type Client,
-  createApiToken,
+  cloneDatabaseViaBackup,
+  createSignedInBrowser,
+  createTestApiToken,
   createTestDatabase,
   forEachEngine,
-  runCli,
-  signedIn,
-  skipWithoutBackup,
-  startServer,
+  runCliInChildProcess,
+  skipWithoutDumpProgram,
+  startTestServerProcess,
+  type TestBrowser,
   type TestDatabase
 } from '../helper.ts'
 
@@ -23,32 +23,32 @@ interface Changes {
 }
 
 async function migrateAfterRestore(database: TestDatabase): Promise<string> {
-  const { code, stdout, stderr } = await runCli(['migrate', '--after-restore'], database.env)
+  const { code, stdout, stderr } = await runCliInChildProcess(['migrate', '--after-restore'], database.env)
   assert.equal(code, 0, stderr)
   assert.match(stdout, /^advanced ids and versions by \d{7}$/m)
   return stderr
 }
 
 /** Posts a form the way the browser's outbox does: with an idempotency key, accepting JSON. */
-async function postLikeOutbox(client: Client, path: string, fields: Record<string, string> = {}) {
+async function postLikeOutbox(client: TestBrowser, path: string, fields: Record<string, string> = {}) {
   await client.get('/carrinho/')
   const reply = await client.post(path, { operation: randomUUID(), ...fields }, { accept: 'application/json' })
   return { code: reply.status, ...(reply.json() as { id: number; version: number; ids: number[]; missing: number[] }) }
 }
 
 forEachEngine('migrate --after-restore', engine => {
-  const options = { skip: skipWithoutBackup(engine) ?? false }
+  const options = { skip: skipWithoutDumpProgram(engine) ?? false }
 
   async function start(t: TestContext) {
     const database = await createTestDatabase(t, engine)
-    const server = await startServer(t, database.env)
-    return { database, server, ana: await signedIn(t, server) }
+    const server = await startTestServerProcess(t, database.env)
+    return { database, server, ana: await createSignedInBrowser(t, server) }
   }
 
   /** Creates an account, a list and two items, and returns their ids and the version of Ana's first list. */
-  async function issueIds(t: TestContext, server: { url: string }, ana: Client, entry: string) {
+  async function issueIds(t: TestContext, server: { url: string }, ana: TestBrowser, entry: string) {
     ana.moveTo(server)
-    const [, account] = /data-user="(\d+)"/.exec((await signedIn(t, server)).page) ?? []
+    const [, account] = /data-user="(\d+)"/.exec((await createSignedInBrowser(t, server)).page) ?? []
     const list = await postLikeOutbox(ana, '/listas/', { name: entry.slice(0, 2) })
     const { ids, version } = await postLikeOutbox(ana, '/carrinho/', { entry })
     return { account: Number(account), list: list.id, item: Math.min(...ids), lastItem: Math.max(...ids), version }
@@ -60,13 +60,13 @@ forEachEngine('migrate --after-restore', engine => {
     async t => {
       const { database, server, ana } = await start(t)
       await ana.addItem({ tipo: 'Sal' })
-      const copies = [await backUpAndRestore(t, database), await backUpAndRestore(t, database)] as const
+      const copies = [await cloneDatabaseViaBackup(t, database), await cloneDatabaseViaBackup(t, database)] as const
       let before = await issueIds(t, server, ana, 'Aa\nAb')
       const lost = before
 
       for (const [round, copy] of [copies[0], copies[1], copies[1]].entries()) {
         await migrateAfterRestore(copy)
-        const restarted = await startServer(t, copy.env)
+        const restarted = await startTestServerProcess(t, copy.env)
         const after = await issueIds(t, restarted, ana, `B${'abc'[round]}\nC${'abc'[round]}`)
         assert.ok(after.item > before.lastItem, `round ${round}: ${JSON.stringify({ before, after })}`)
         for (const name of ['account', 'list', 'version'] as const) assert.ok(after[name] > before[name], name)
@@ -85,14 +85,14 @@ forEachEngine('migrate --after-restore', engine => {
     test(`an API client gets a full sync, never "unchanged", for a first list that ${state}`, options, async t => {
       const { database, server, ana } = await start(t)
       if (state === 'had changes') await ana.addItem({ tipo: 'Sal' })
-      const token = await createApiToken({ database }, ana.account.email)
-      const restored = await backUpAndRestore(t, database)
+      const token = await createTestApiToken({ database }, ana.account.email)
+      const restored = await cloneDatabaseViaBackup(t, database)
       await ana.addItem({ tipo: 'Lost' })
       const beforeRestore = await new ApiClient(server, token).get('/lists/first/items')
       const { version } = (await new ApiClient(server, token).get('/lists/first/changes?since=0')).json() as Changes
 
       await migrateAfterRestore(restored)
-      const restarted = await startServer(t, restored.env)
+      const restarted = await startTestServerProcess(t, restored.env)
       ana.moveTo(restarted)
       await ana.addItem({ tipo: 'New' })
       const apiClient = new ApiClient(restarted, token)
@@ -131,13 +131,13 @@ forEachEngine('migrate --after-restore', engine => {
 
   test('warns near the 32-bit limit and leaves ids available', options, async t => {
     const { database, ana } = await start(t)
-    const high = MAX_ID - 1_500_000
+    const high = MAX_DATABASE_ID - 1_500_000
     await database.query(
       `insert into compras (id_compras, id_cliente, tipo, quantidade, local) select ${high}, id_cliente, 'Sal', 1, '' from clientes`
     )
     for (let round = 0; round < 2; round++)
       assert.match(await migrateAfterRestore(database), /compras\.id_compras is close to its limit/)
     const [id = 0] = (await postLikeOutbox(ana, '/carrinho/', { entry: 'Pão' })).ids
-    assert.ok(id > high + 100_000 && id < MAX_ID - 100_000, String(id))
+    assert.ok(id > high + 100_000 && id < MAX_DATABASE_ID - 100_000, String(id))
   })
 })

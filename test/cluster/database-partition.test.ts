@@ -9,28 +9,28 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
   ApiClient,
-  assertProblem,
-  type Client,
-  createApiToken,
+  assertProblemResponse,
+  buildWebHaproxyConfig,
+  createSignedInBrowser,
+  createTestApiToken,
   createTestDatabase,
-  defer,
-  type Engine,
   eventually,
+  type FaultInjectingTcpProxy,
   forEachEngine,
-  request,
-  type Scope,
+  registerTestCleanup,
   scaledTimeout,
-  signedIn,
+  sendTestRequest,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  startTcpProxy,
-  type TcpProxy,
+  sleepMs,
+  startFaultInjectingTcpProxy,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestBrowser,
+  type TestCleanupScope,
   type TestDatabase,
+  type TestDatabaseEngine,
   type TestServer,
-  wait,
-  waitForRoundRobin,
-  webBalancerConfig
+  waitUntilServersAlternate
 } from '../helper.ts'
 
 const WEB_CFG = readFileSync(fileURLToPath(new URL('../../lab/config/haproxy/web.cfg', import.meta.url)), 'utf8')
@@ -57,25 +57,25 @@ const labBalancerConfig =
       .replaceAll('${HOSTNAME}', 'haproxy')
 
 /** Starts two web servers behind the lab's balancer. Each reaches the shared database through its own TCP proxy. */
-async function startSite(t: Scope, engine: Engine, serverTimeoutMs?: string) {
+async function startSite(t: TestCleanupScope, engine: TestDatabaseEngine, serverTimeoutMs?: string) {
   const database = await createTestDatabase(t, engine)
   const port = Number(new URL(database.url as string).port)
-  const proxies = await Promise.all([startTcpProxy(t, port), startTcpProxy(t, port)])
-  const servers = (await Promise.all(proxies.map(proxy => startServer(t, database.envWithPort(proxy.port))))) as [
-    TestServer,
-    TestServer
-  ]
-  const balancer = await startHaproxy(t, labBalancerConfig(servers, serverTimeoutMs))
+  const proxies = await Promise.all([startFaultInjectingTcpProxy(t, port), startFaultInjectingTcpProxy(t, port)])
+  const servers = (await Promise.all(
+    proxies.map(proxy => startTestServerProcess(t, database.envWithPort(proxy.port)))
+  )) as [TestServer, TestServer]
+  const balancer = await startTestHaproxy(t, labBalancerConfig(servers, serverTimeoutMs))
   // Wait until the servers are peers: the balancer has checked them, and each has read the other from the database.
   await eventually(async () => {
-    for (const { url } of servers) assert.match((await request(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
+    for (const { url } of servers)
+      assert.match((await sendTestRequest(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
   })
   const [first, second] = servers
-  return { database, proxies: proxies as [TcpProxy, TcpProxy], first, second, balancer }
+  return { database, proxies: proxies as [FaultInjectingTcpProxy, FaultInjectingTcpProxy], first, second, balancer }
 }
 
 const getReadiness = async ({ url }: TestServer) => {
-  const { status, text } = await request(`${url}/health/ready`)
+  const { status, text } = await sendTestRequest(`${url}/health/ready`)
   return `${status} ${text}`
 }
 
@@ -84,7 +84,7 @@ const getReadiness = async ({ url }: TestServer) => {
  * its own idempotency key. An error response counts as a failure unless an interim response preceded it: the balancer
  * cannot retry such a request, so the page does, and so does this loop.
  */
-function startShopping(client: Client) {
+function startShopping(client: TestBrowser) {
   const failures: string[] = []
   let longestMs = 0
   let added = 1
@@ -110,7 +110,7 @@ function startShopping(client: Client) {
       longestMs = Math.max(longestMs, performance.now() - startedAt)
       if (reply.status === 303) added++
       else if (reply.status !== 200) failures.push(`${reply.status} from ${reply.headers['x-served-by']}`)
-      await wait(20)
+      await sleepMs(20)
     }
   })()
   return {
@@ -133,21 +133,21 @@ async function readFirstStatusLine(port: number, lines: string[]): Promise<strin
 }
 
 /** Locks the items table, so that reads block until the test ends. */
-async function lockItems(t: Scope, { engine, url = '' }: TestDatabase): Promise<void> {
+async function lockItems(t: TestCleanupScope, { engine, url = '' }: TestDatabase): Promise<void> {
   if (engine === 'mariadb') {
     const connection = await mysql.createConnection(url)
-    defer(t, () => connection.end())
+    registerTestCleanup(t, () => connection.end())
     await connection.query('lock tables compras write')
   } else {
     const connection = new pg.Client({ connectionString: url })
     await connection.connect()
-    defer(t, () => connection.end())
+    registerTestCleanup(t, () => connection.end())
     await connection.query('begin')
     await connection.query('lock table compras in access exclusive mode')
   }
 }
 
-const cookieHeader = (client: Client) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+const cookieHeader = (client: TestBrowser) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
 describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
@@ -155,9 +155,9 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     engine => {
       test('reports not ready, and the peer serves its requests, applying each write once', async t => {
         const { proxies, first, second, balancer } = await startSite(t, engine)
-        const clients: Client[] = []
-        while (clients.length < 6) clients.push(await signedIn(t, balancer))
-        const directClient = await signedIn(t, first)
+        const clients: TestBrowser[] = []
+        while (clients.length < 6) clients.push(await createSignedInBrowser(t, balancer))
+        const directClient = await createSignedInBrowser(t, first)
         const shoppers = clients.map(startShopping)
         await Promise.all(shoppers.map(({ started }) => started))
         proxies[0].freeze()
@@ -167,7 +167,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.match(await getReadiness(second), /^200 /)
         const { status, headers } = await directClient.get('/carrinho/')
         assert.deepEqual([status, headers['x-carrinho-elsewhere']], [504, second.name])
-        await wait(1_000)
+        await sleepMs(1_000)
         await proxies[0].restore()
         await eventually(async () => assert.match(await getReadiness(first), /^200 /))
         const outcomes = await Promise.all(shoppers.map(shopper => shopper.stop()))
@@ -187,7 +187,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('reports not ready when only full-size packets are dropped, in either direction', async t => {
         const { proxies, first, second } = await startSite(t, engine)
-        const client = await signedIn(t, first)
+        const client = await createSignedInBrowser(t, first)
         for (const direction of ['responses', 'requests'] as const) {
           proxies[0].dropLargePackets(direction)
           await eventually(async () =>
@@ -227,7 +227,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('returns 503, not 504, after an interim response, because the balancer can no longer retry', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
-        const client = await signedIn(t, first)
+        const client = await createSignedInBrowser(t, first)
         await lockItems(t, database)
         const pageRequest = http.get(`${first.url}/carrinho/`, {
           agent: false,
@@ -244,8 +244,8 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('returns 504 database_elsewhere to API clients, and the peer applies the retry idempotently', async t => {
         const { database, proxies, first, second, balancer } = await startSite(t, engine)
-        const { account } = await signedIn(t, balancer)
-        const token = await createApiToken({ database }, account.email, 'write')
+        const { account } = await createSignedInBrowser(t, balancer)
+        const token = await createTestApiToken({ database }, account.email, 'write')
         const [direct, balanced] = [new ApiClient(first, token), new ApiClient(balancer, token)]
         assert.equal((await direct.get('/account')).status, 200)
         proxies[0].freeze()
@@ -253,7 +253,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         const add = (apiClient: ApiClient) =>
           apiClient.post('/lists/first/items', { name: 'Cerejas' }, { headers: { 'idempotency-key': 'cherries' } })
         for (const reply of [await direct.get('/account'), await direct.get('/lists/first/items'), await add(direct)]) {
-          assertProblem(reply, 504, 'database_elsewhere')
+          assertProblemResponse(reply, 504, 'database_elsewhere')
           assert.equal(reply.headers['x-carrinho-elsewhere'], second.name)
           assert.ok(Number(reply.headers['retry-after']) > 0, reply.headers['retry-after'])
         }
@@ -268,8 +268,8 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('does not let the balancer retry a write without an idempotency key, and the page keeps the input', async t => {
         const { proxies, first, second } = await startSite(t, engine)
-        const singleServerBalancer = await startHaproxy(t, labBalancerConfig([first, first]))
-        const client = await signedIn(t, singleServerBalancer)
+        const singleServerBalancer = await startTestHaproxy(t, labBalancerConfig([first, first]))
+        const client = await createSignedInBrowser(t, singleServerBalancer)
         await client.get('/carrinho/')
         proxies[0].freeze()
         await eventually(async () => assert.match(await getReadiness(first), /^503 /))
@@ -287,19 +287,19 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     engine => {
       test('is taken out of rotation although its small responses get through', async t => {
         const { env } = await createTestDatabase(t, engine)
-        const [first, second] = await Promise.all([startServer(t, env), startServer(t, env)])
-        const proxy = await startTcpProxy(t, first.port)
-        const balancer = await startHaproxy(t, webBalancerConfig([{ name: 'first', port: proxy.port }, second]))
-        await waitForRoundRobin(balancer)
+        const [first, second] = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
+        const proxy = await startFaultInjectingTcpProxy(t, first.port)
+        const balancer = await startTestHaproxy(t, buildWebHaproxyConfig([{ name: 'first', port: proxy.port }, second]))
+        await waitUntilServersAlternate(balancer)
         proxy.dropLargePackets('responses')
         await eventually(async () => {
           for (let n = 0; n < 4; n++) {
-            const { headers } = await request(`${balancer.url}/whoami`)
+            const { headers } = await sendTestRequest(`${balancer.url}/whoami`)
             assert.equal(headers['x-served-by'], second.name)
           }
         })
         await proxy.restore()
-        await waitForRoundRobin(balancer)
+        await waitUntilServersAlternate(balancer)
       })
     },
     { only: ['sqlite'] }
@@ -310,7 +310,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     engine => {
       test('both servers stay ready, requests wait, and only browsers get interim responses', async t => {
         const { proxies, first, second, balancer } = await startSite(t, engine, scaledTimeout(1600))
-        const client = await signedIn(t, balancer)
+        const client = await createSignedInBrowser(t, balancer)
         const cookie = `cookie: ${cookieHeader(client)}`
         for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/')
@@ -319,7 +319,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         const apiStatuses = Promise.all([statusFor('*/*'), statusFor('application/json')])
         const browserStatus = statusFor('text/html')
         const directStatus = readFirstStatusLine(first.port, ['GET /carrinho/ HTTP/1.1', 'host: x', cookie])
-        await Promise.all([wait(3_000), browserStatus])
+        await Promise.all([sleepMs(3_000), browserStatus])
         for (const server of [first, second]) assert.match(await getReadiness(server), /^200 /)
         for (const proxy of proxies) await proxy.restore()
         assert.equal((await page).status, 200)
@@ -330,7 +330,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('when the peer recovers first, a request waiting on the other server is still served there', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
-        const client = await signedIn(t, first)
+        const client = await createSignedInBrowser(t, first)
         for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/', { 'x-carrinho-interim': '102' })
         // The first server sends 102 once it knows that both have lost the database. The request above has then had its

@@ -3,24 +3,28 @@ import { test } from 'node:test'
 import mysql from 'mysql2'
 import { createMariadbUser, queryAsMariadbAdmin } from '../helper/mariadb-accounts.ts'
 import {
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
   forEachEngine,
-  getDatabasePort,
-  runCli,
-  type Scope,
-  signedIn,
+  getTestDatabasePort,
+  runCliInChildProcess,
   skipUnlessInCi,
-  startDedicatedDatabase,
-  startServer,
-  startTcpProxy,
+  startFaultInjectingTcpProxy,
+  startPerTestDatabaseServer,
+  startTestServerProcess,
+  type TestCleanupScope,
   type TestDatabase
 } from '../helper.ts'
 
 /** Asserts that non-ASCII texts are unchanged, both when read over a separate connection and through the server. */
-async function assertTextRoundTrips(t: Scope, database: TestDatabase, env: Record<string, string | undefined>) {
-  const server = await startServer(t, env)
-  const client = await signedIn(t, server)
+async function assertTextRoundTrips(
+  t: TestCleanupScope,
+  database: TestDatabase,
+  env: Record<string, string | undefined>
+) {
+  const server = await startTestServerProcess(t, env)
+  const client = await createSignedInBrowser(t, server)
   const texts = ['🥖 baguete', 'Café', '€ 5', 'Ελιές 日本']
   for (const tipo of texts) assert.equal((await client.addItem({ tipo })).status, 303)
   const stored = await database.query('select tipo from compras order by id_compras')
@@ -38,13 +42,13 @@ forEachEngine(
       const database = await createTestDatabase(t, engine, { migrate: false, create: 'character set latin1' })
       const handshakeSent = new WeakSet<object>()
       // Simulates skip-character-set-client-handshake: the session starts in latin1, whatever the client requested.
-      const proxy = await startTcpProxy(t, getDatabasePort(database), (chunk, connection) => {
+      const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database), (chunk, connection) => {
         if (!handshakeSent.has(connection)) chunk[12] = 8
         handshakeSent.add(connection)
         return undefined
       })
       const env = database.envWithPort(proxy.port)
-      assert.equal((await runCli(['migrate'], env)).code, 0)
+      assert.equal((await runCliInChildProcess(['migrate'], env)).code, 0)
       await assertTextRoundTrips(t, database, env)
     })
 
@@ -56,7 +60,7 @@ forEachEngine(
       await database.query(
         `set global init_connect = ${mysql.escape("set names latin1, autocommit = 0, lc_messages = 'de_DE', sql_mode = 'ANSI_QUOTES'")}`
       )
-      assert.equal((await runCli(['migrate'], env)).code, 0)
+      assert.equal((await runCliInChildProcess(['migrate'], env)).code, 0)
       await assertTextRoundTrips(t, database, env)
     })
   },
@@ -68,7 +72,7 @@ forEachEngine(
   engine => {
     test('queries bypass the cache, which does not report a rolled-back transaction', async t => {
       const cache = ['--query-cache-type=ON', '--query-cache-size=16M']
-      const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t), {
+      const ownServer = await startPerTestDatabaseServer(t, engine as 'mariadb', await createTempFolder(t), {
         options: cache
       })
       if (ownServer === undefined) return t.skip(skipUnlessInCi('MariaDB is not installed'))
@@ -81,7 +85,7 @@ forEachEngine(
       await database.query('select version from schema_migrations')
       assert.equal(await countCached(), before + 1, 'queries of other clients are cached')
 
-      const client = await signedIn(t, await startServer(t, database.env))
+      const client = await createSignedInBrowser(t, await startTestServerProcess(t, database.env))
       assert.equal((await client.addItem({ tipo: 'Leite' })).status, 303)
       for (let i = 0; i < 2; i++) assert.equal((await client.items()).length, 1)
       assert.equal(await countCached(), before + 1)
@@ -94,16 +98,16 @@ forEachEngine(
   'a database server that has reached max_prepared_stmt_count',
   engine => {
     test('running and newly started web servers fall back to unprepared statements', async t => {
-      const ownServer = await startDedicatedDatabase(t, engine as 'mariadb', await createTempFolder(t))
+      const ownServer = await startPerTestDatabaseServer(t, engine as 'mariadb', await createTempFolder(t))
       if (ownServer === undefined) return t.skip(skipUnlessInCi('MariaDB is not installed'))
       const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })
-      const server = await startServer(t, database.env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, server)
       assert.equal((await client.addItem({ tipo: 'Pão' })).status, 303)
       await database.query('set global max_prepared_stmt_count = 0')
 
-      const lateServer = await startServer(t, database.env)
-      assert.equal((await runCli(['status'], database.env)).code, 0)
+      const lateServer = await startTestServerProcess(t, database.env)
+      assert.equal((await runCliInChildProcess(['status'], database.env)).code, 0)
       for (const current of [server, lateServer]) {
         client.moveTo(current)
         const texts = ["d'água", 'a\\b "c" ? %', '🥖'].map(text => `${text} ${current.name}`)

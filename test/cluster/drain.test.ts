@@ -2,20 +2,20 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import {
   addItemDuringShutdown,
-  Client,
+  buildWebHaproxyConfig,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
+  extractVisibleText,
   forEachEngine,
-  request,
   scaledTimeout,
-  signedIn,
+  sendTestRequest,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
+  startTestHaproxy,
+  startTestServerProcess,
+  TestBrowser,
   type TestServer,
-  visibleText,
-  waitForRoundRobin,
-  webBalancerConfig
+  waitUntilServersAlternate
 } from '../helper.ts'
 
 /**
@@ -25,7 +25,7 @@ import {
 const expectedStatus = (path: string) => (path === 'add' ? 303 : 200)
 
 /** Sends requests continuously over keep-alive connections until stopped. */
-function startLoad(client: Client, paths: string[]) {
+function startLoad(client: TestBrowser, paths: string[]) {
   const responses: { status: number; server: string; path: string }[] = []
   const failures: string[] = []
   let isStopping = false
@@ -37,7 +37,7 @@ function startLoad(client: Client, paths: string[]) {
         responses.push({ status: reply.status, server: String(reply.headers['x-served-by']), path })
         if (reply.status !== expectedStatus(path)) {
           failures.push(
-            `${path} returned ${reply.status} (${reply.headers['x-served-by'] ?? 'HAProxy'}): ${visibleText(reply.text)}`
+            `${path} returned ${reply.status} (${reply.headers['x-served-by'] ?? 'HAProxy'}): ${extractVisibleText(reply.text)}`
           )
         }
       } catch (error) {
@@ -60,19 +60,23 @@ forEachEngine(
   engine => {
     test('after SIGTERM the server reports not ready at once, keeps serving for DRAIN_MS and exits with 0', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '60000' })
+      const client = await createSignedInBrowser(t, server)
       server.process.kill('SIGTERM')
       await eventually(async () => {
-        const ready = await request(`${server.url}/health/ready`)
+        const ready = await sendTestRequest(`${server.url}/health/ready`)
         assert.equal(ready.status, 503)
         assert.match(ready.text, /drain/i)
       })
-      assert.equal((await request(`${server.url}/health/live`)).status, 200, 'the server stays live while draining')
+      assert.equal(
+        (await sendTestRequest(`${server.url}/health/live`)).status,
+        200,
+        'the server stays live while draining'
+      )
       assert.ok(await client.isSignedIn())
       assert.equal((await client.addItem()).status, 303)
 
-      const shortDrainServer = await startServer(t, { ...env, DRAIN_MS: '1500' })
+      const shortDrainServer = await startTestServerProcess(t, { ...env, DRAIN_MS: '1500' })
       const startedAt = performance.now()
       assert.equal(await shortDrainServer.stop(), 0)
       const endedMs = performance.now() - startedAt
@@ -81,11 +85,11 @@ forEachEngine(
 
     test('a request in flight when the listener closes is completed', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...env, DRAIN_MS: '100' })
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '100' })
+      const client = await createSignedInBrowser(t, server)
       assert.equal(await addItemDuringShutdown(client, server.url, () => server.process.kill('SIGTERM')), 303)
       assert.equal(await server.exited, 0)
-      const next = await startServer(t, env)
+      const next = await startTestServerProcess(t, env)
       client.moveTo(next)
       assert.deepEqual(
         (await client.items()).map(item => item.tipo),
@@ -95,8 +99,8 @@ forEachEngine(
 
     test('idle connections do not delay shutdown', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...env, DRAIN_MS: '0' })
-      const client = new Client(t, server)
+      const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '0' })
+      const client = new TestBrowser(t, server)
       await client.get('/')
       // A server that does not exit by itself is killed and has no exit code.
       assert.equal(await server.stop(), 0)
@@ -110,10 +114,10 @@ forEachEngine(
         ['SIGHUP', 'SIGTERM'],
         ['SIGINT', 'SIGHUP']
       ] as const) {
-        const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
+        const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '60000' })
         const startedAt = performance.now()
         server.process.kill(first)
-        await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 503))
+        await eventually(async () => assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 503))
         await eventually(() => {
           server.process.kill(second)
           assert.ok(server.process.exitCode !== null, 'the process is still running')
@@ -126,7 +130,7 @@ forEachEngine(
 
     test('a signal during start-up stops the server', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...env, DRAIN_MS: '0' }, { waitFor: 'none' })
+      const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '0' }, { waitFor: 'none' })
       await server.stop()
       assert.notEqual(server.process.signalCode, 'SIGKILL', 'the server exited without being killed')
     })
@@ -140,10 +144,10 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
     engine => {
       test('are used round robin and share a session', async t => {
         const { env } = await createTestDatabase(t, engine)
-        const servers = await Promise.all([startServer(t, env), startServer(t, env)])
-        const proxy = await startHaproxy(t, webBalancerConfig(servers))
-        await waitForRoundRobin(proxy)
-        const client = await signedIn(t, proxy)
+        const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
+        const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
+        await waitUntilServersAlternate(proxy)
+        const client = await createSignedInBrowser(t, proxy)
         const servedBy: string[] = []
         for (let n = 0; n < 10; n++) {
           const reply = await client.get('/carrinho/')
@@ -156,10 +160,13 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
       test('a rolling restart causes no failed request under continuous load', async t => {
         const { env } = await createTestDatabase(t, engine)
         const options = { ...env, DRAIN_MS: scaledTimeout(1000) }
-        let servers: TestServer[] = await Promise.all([startServer(t, options), startServer(t, options)])
-        const proxy = await startHaproxy(t, webBalancerConfig(servers))
-        await waitForRoundRobin(proxy)
-        const clients = await Promise.all([1, 2, 3].map(() => signedIn(t, proxy)))
+        let servers: TestServer[] = await Promise.all([
+          startTestServerProcess(t, options),
+          startTestServerProcess(t, options)
+        ])
+        const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
+        await waitUntilServersAlternate(proxy)
+        const clients = await Promise.all([1, 2, 3].map(() => createSignedInBrowser(t, proxy)))
         const loads = clients.map(client => startLoad(client, ['/carrinho/', 'add', '/']))
         const countResponses = () => loads.reduce((sum, load) => sum + load.responses.length, 0)
         const waitForTraffic = async (mark: number) =>
@@ -169,7 +176,11 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
           await waitForTraffic(countResponses())
           assert.equal(await server.stop(), 0)
           await waitForTraffic(countResponses())
-          const restarted = await startServer(t, { ...options, PORT: String(server.port), SERVER_NAME: server.name })
+          const restarted = await startTestServerProcess(t, {
+            ...options,
+            PORT: String(server.port),
+            SERVER_NAME: server.name
+          })
           servers = servers.with(index, restarted)
           const marks = loads.map(load => load.responses.length)
           await eventually(() => {

@@ -3,14 +3,14 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { createStoreFixture } from '../helper/store-fixture.ts'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
   forEachEngine,
-  getDatabasePort,
-  signedIn,
-  startServer,
-  startTcpProxy,
+  getTestDatabasePort,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  TestBrowser,
   TIMEOUTS
 } from '../helper.ts'
 
@@ -23,16 +23,16 @@ forEachEngine(
     test('loses its lock while it is frozen, and applies its change once when it resumes', async t => {
       const database = await createTestDatabase(t, engine)
       let onInsert = () => {}
-      const proxy = await startTcpProxy(t, getDatabasePort(database), chunk => {
+      const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database), chunk => {
         if (/insert into .compras/.test(chunk.toString('latin1'))) onInsert()
         return undefined
       })
       const [frozen, other] = await Promise.all([
-        startServer(t, database.envWithPort(proxy.port)),
-        startServer(t, database.env)
+        startTestServerProcess(t, database.envWithPort(proxy.port)),
+        startTestServerProcess(t, database.env)
       ])
-      const client = await signedIn(t, frozen)
-      const otherClient = new Client(t, other)
+      const client = await createSignedInBrowser(t, frozen)
+      const otherClient = new TestBrowser(t, other)
       await otherClient.login(client.account)
       // Bypass the proxy: a PostgreSQL connection sends a statement's text only once, and the proxy must see it to stop
       // the server.
@@ -79,9 +79,9 @@ forEachEngine(
   engine => {
     test('the database sends TCP keepalives every second, so that it can release the locks', async t => {
       const database = await createTestDatabase(t, engine)
-      const port = getDatabasePort(database)
-      const server = await startServer(t, database.env)
-      assert.equal((await (await signedIn(t, server)).addItem({ tipo: 'Sal' })).status, 303)
+      const port = getTestDatabasePort(database)
+      const server = await startTestServerProcess(t, database.env)
+      assert.equal((await (await createSignedInBrowser(t, server)).addItem({ tipo: 'Sal' })).status, 303)
       await eventually(async () => {
         // For each connection on the database side: the port, the state, the timer type and its expiry in 1/100 s.
         const timers = [...(await readFile('/proc/net/tcp', 'utf8')).matchAll(TCP_CONNECTION)]

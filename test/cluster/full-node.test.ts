@@ -4,44 +4,44 @@ import { classifyMysqlError } from '../../src/store/drivers/mysql-errors.ts'
 import { classifyPostgresError } from '../../src/store/drivers/postgres-errors.ts'
 import { classifySqliteError } from '../../src/store/drivers/sqlite-errors.ts'
 import {
-  addItemForm,
-  addUntilFull,
-  assertRecovers,
-  assertServerReportsFull,
-  copyAccounts,
+  addItemsUntilStorageFull,
+  assertRecoversFromFullStorage,
+  assertServerReportsStorageFull,
+  buildAddItemFormFields,
+  buildDatabaseHaproxyConfig,
+  copyAccountsToTestDatabase,
+  createSignedInBrowser,
   createTestDatabase,
-  type Engine,
   forEachEngine,
-  mountSmallDisk,
-  request,
-  roundRobinConfig,
-  type Scope,
-  type SmallDisk,
-  signedIn,
+  mountSmallTestDisk,
+  type SmallTestDisk,
+  sendTestRequest,
   skipUnlessInCi,
   skipWithoutHaproxy,
-  skipWithoutMount,
-  startDedicatedDatabase,
-  startHaproxy,
-  startServer,
-  type TestDatabase
+  skipWithoutTmpfs,
+  startPerTestDatabaseServer,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestCleanupScope,
+  type TestDatabase,
+  type TestDatabaseEngine
 } from '../helper.ts'
 
-type ServerEngine = Exclude<Engine, 'sqlite'>
+type ServerEngine = Exclude<TestDatabaseEngine, 'sqlite'>
 
-const skip = skipUnlessInCi(skipWithoutMount()) ?? false
+const skip = skipUnlessInCi(skipWithoutTmpfs()) ?? false
 
 /**
  * Creates a database on a server with its own small disk, or returns undefined if the engine is not installed. All such
  * servers use the same credentials and database name.
  */
 async function createDatabaseOnSmallDisk(
-  t: Scope,
+  t: TestCleanupScope,
   engine: ServerEngine
-): Promise<{ disk: SmallDisk; database: TestDatabase } | undefined> {
-  const disk = await mountSmallDisk(t, 160 * 1024)
+): Promise<{ disk: SmallTestDisk; database: TestDatabase } | undefined> {
+  const disk = await mountSmallTestDisk(t, 160 * 1024)
   const options = engine === 'mariadb' ? ['--innodb-log-file-size=8M'] : []
-  const server = await startDedicatedDatabase(t, engine, disk.folder, { options, password: 'the same everywhere' })
+  const server = await startPerTestDatabaseServer(t, engine, disk.folder, { options, password: 'the same everywhere' })
   return server === undefined
     ? undefined
     : { disk, database: await createTestDatabase(t, engine, { server, name: 'lists' }) }
@@ -58,13 +58,13 @@ forEachEngine(
       const setup = await createDatabaseOnSmallDisk(t, engine)
       if (!setup) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const { disk, database } = setup
-      const server = await startServer(t, database.env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, server)
       disk.fill()
-      const fillResult = await addUntilFull(client, 2000)
-      await assertServerReportsFull(server, client, fillResult.added)
+      const fillResult = await addItemsUntilStorageFull(client, 2000)
+      await assertServerReportsStorageFull(server, client, fillResult.added)
       disk.free()
-      await assertRecovers(server, client, fillResult)
+      await assertRecoversFromFullStorage(server, client, fillResult)
     })
 
     test('writes are retried on a node with free space, and no request fails', {
@@ -72,21 +72,23 @@ forEachEngine(
     }, async t => {
       const [small, large] = [await createDatabaseOnSmallDisk(t, engine), await createDatabaseOnSmallDisk(t, engine)]
       if (!small || !large) return t.skip(skipUnlessInCi(`no ${engine} to start`))
-      const direct = await startServer(t, large.database.env)
-      const client = await signedIn(t, direct)
-      await copyAccounts(large.database, small.database)
+      const direct = await startTestServerProcess(t, large.database.env)
+      const client = await createSignedInBrowser(t, direct)
+      await copyAccountsToTestDatabase(large.database, small.database)
       // Fill the small node until it rejects items.
-      const fillingServer = await startServer(t, small.database.env)
+      const fillingServer = await startTestServerProcess(t, small.database.env)
       client.moveTo(fillingServer)
       small.disk.fill()
-      const itemsOnSmall = (await addUntilFull(client, 2000)).added.length
+      const itemsOnSmall = (await addItemsUntilStorageFull(client, 2000)).added.length
       await fillingServer.stop()
 
-      const { port } = await startHaproxy(t, ({ port }) => roundRobinConfig(port, [small.database, large.database]))
-      const server = await startServer(t, large.database.envWithPort(port))
+      const { port } = await startTestHaproxy(t, ({ port }) =>
+        buildDatabaseHaproxyConfig(port, [small.database, large.database])
+      )
+      const server = await startTestServerProcess(t, large.database.envWithPort(port))
       client.moveTo(server)
       await client.get('/carrinho/')
-      const form = addItemForm(client, { local: 'x'.repeat(140) })
+      const form = buildAddItemFormFields(client, { local: 'x'.repeat(140) })
       const add = async (n: number) => {
         const type = `${n} `.padEnd(140, '.')
         const reply = await client.postRaw('/carrinho/', { ...form, product_type: type, operation: `elsewhere-${n}` })
@@ -99,13 +101,13 @@ forEachEngine(
         Number((await database.query('select count(*) as n from compras'))[0]?.n)
       assert.equal(await count(large), 40)
       assert.equal(await count(small), itemsOnSmall)
-      const { text } = await request(`${server.url}/metrics`)
+      const { text } = await sendTestRequest(`${server.url}/metrics`)
       assert.match(
         text,
         /carrinho_database_retries_total\{[^}]*cause="(1114|53100)"[^}]*\} [1-9]/,
         'some writes were retried'
       )
-      assert.equal((await request(`${server.url}/health/ready`)).status, 200)
+      assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200)
     })
   },
   { only: ['mariadb', 'postgres'] }
@@ -146,15 +148,15 @@ forEachEngine(
     for (const [code, message] of diskFullErrors[engine]) {
       test(`the write is retried, then fails with a page that keeps the input: ${message}`, async t => {
         const database = await createTestDatabase(t, engine)
-        const server = await startServer(t, database.env)
-        const client = await signedIn(t, server)
+        const server = await startTestServerProcess(t, database.env)
+        const client = await createSignedInBrowser(t, server)
         for (const statement of diskFullTriggers[engine](code, message)) await database.query(statement)
-        const fillResult = await addUntilFull(client, 1)
-        await assertServerReportsFull(server, client, [])
-        const { text } = await request(`${server.url}/metrics`)
+        const fillResult = await addItemsUntilStorageFull(client, 1)
+        await assertServerReportsStorageFull(server, client, [])
+        const { text } = await sendTestRequest(`${server.url}/metrics`)
         assert.match(text, new RegExp(`carrinho_storage_full_total\\{[^}]*cause="${code}"[^}]*\\} 2\n`))
         await database.query(engine === 'postgres' ? 'drop trigger no_room on compras' : 'drop trigger no_room')
-        await assertRecovers(server, client, fillResult)
+        await assertRecoversFromFullStorage(server, client, fillResult)
       })
     }
   },

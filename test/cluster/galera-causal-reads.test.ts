@@ -1,26 +1,34 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createConnection, type RowDataPacket } from 'mysql2/promise'
-import { startGalera } from '../helper/galera.ts'
-import { Client, createTestDatabase, defer, eventually, signedIn, skipUnlessInCi, startServer } from '../helper.ts'
+import { startTestGaleraCluster } from '../helper/galera.ts'
+import {
+  createSignedInBrowser,
+  createTestDatabase,
+  eventually,
+  registerTestCleanup,
+  skipUnlessInCi,
+  startTestServerProcess,
+  TestBrowser
+} from '../helper.ts'
 
 /** The read waits until the test lets the node catch up, so no timeout may end it. */
 const longTimeouts = { DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
 
 test('a read on a lagging Galera node waits for the write that another node acknowledged', async t => {
-  const nodes = await startGalera(t)
+  const nodes = await startTestGaleraCluster(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
   if (!nodes) return t.skip(skipReason)
   const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
   const onSecondNode = { ...database.envWithPort(Number(new URL(nodes[1]).port)), ...longTimeouts }
   const [first, causal, nonCausal] = await Promise.all([
-    startServer(t, database.env),
-    startServer(t, onSecondNode),
-    startServer(t, { ...onSecondNode, CAUSAL_READS: 'off' })
+    startTestServerProcess(t, database.env),
+    startTestServerProcess(t, onSecondNode),
+    startTestServerProcess(t, { ...onSecondNode, CAUSAL_READS: 'off' })
   ])
-  const writer = await signedIn(t, first)
+  const writer = await createSignedInBrowser(t, first)
   const readNames = async (server: { url: string }) => {
-    const reader = new Client(t, server)
+    const reader = new TestBrowser(t, server)
     for (const [name, value] of writer.cookies) reader.cookies.set(name, value)
     return (await reader.items()).map(({ tipo }) => tipo).sort()
   }
@@ -31,7 +39,7 @@ test('a read on a lagging Galera node waits for the write that another node ackn
 
   // While it holds this lock, the second node receives writes but does not apply them.
   const admin = await createConnection(nodes[1])
-  defer(t, () => admin.end())
+  registerTestCleanup(t, () => admin.end())
   await admin.query('flush tables with read lock')
   assert.equal((await writer.addItem({ tipo: 'Sal' })).status, 303)
   assert.deepEqual(await readNames(nonCausal), ['Leite'], 'the node lags')

@@ -5,15 +5,15 @@ import { openStore } from '../../src/open-store.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { TEST_SESSION_SECRET } from '../helper/databases.ts'
 import { skipUnlessInCi } from '../helper/engines.ts'
-import { startGalera } from '../helper/galera.ts'
-import { defer } from '../helper/scope.ts'
+import { startTestGaleraCluster } from '../helper/galera.ts'
+import { registerTestCleanup } from '../helper/scope.ts'
 import { createTestDatabase } from '../helper.ts'
 
 const MAIL_COUNT = 300
 const TIMEOUT_MS = 60_000
 
 test('each mail is claimed once when web servers on two Galera nodes compete for it', async t => {
-  const nodes = await startGalera(t)
+  const nodes = await startTestGaleraCluster(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
   if (!nodes) return t.skip(skipReason)
   const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
@@ -21,7 +21,7 @@ test('each mail is claimed once when web servers on two Galera nodes compete for
     nodes.map(async node => {
       const env = database.envWithPort(Number(new URL(node).port))
       const store = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), NOOP_STORE_EVENTS)
-      defer(t, () => store.dialect.close(0))
+      registerTestCleanup(t, () => store.dialect.close(0))
       return store
     })
   )

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { createConnection } from 'mysql2/promise'
 import { readConfig } from '../../src/config/config.ts'
-import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
 import { toItemContent } from '../../src/lists/changes/list-writer.ts'
 import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
@@ -12,10 +12,10 @@ import { openStore, type Store } from '../../src/open-store.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { TEST_SESSION_SECRET } from '../helper/databases.ts'
 import { skipUnlessInCi } from '../helper/engines.ts'
-import { startGalera } from '../helper/galera.ts'
-import { defer } from '../helper/scope.ts'
-import { createRandom } from '../helper/seed.ts'
-import { buildItemContent, createTestDatabase, type TestDatabase } from '../helper.ts'
+import { startTestGaleraCluster } from '../helper/galera.ts'
+import { registerTestCleanup } from '../helper/scope.ts'
+import { createSeededTestRandom } from '../helper/seed.ts'
+import { buildTestItemContent, createTestDatabase, type TestDatabase } from '../helper.ts'
 
 const LIST_COUNT = 8
 const WRITERS_PER_NODE = 2
@@ -24,7 +24,7 @@ const TARGET_ABORTS = Number(process.env.CARRINHO_TEST_ABORTS ?? 400)
 const ITEM_NAMES = ['Leite', 'Pão', 'Sal', 'Alho', 'Figos', 'Arroz']
 const TIMEOUT_MS = 60_000
 
-const random = createRandom('galera writers')
+const random = createSeededTestRandom('galera writers')
 const pickRandom = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)] as T
 
 /** Counts this node's transactions that another node's write aborted, either while open or at commit. */
@@ -61,7 +61,10 @@ async function writeRandomly(
         ? await itemService.addItems(
             db,
             list,
-            [buildItemContent({ name: pickRandom(ITEM_NAMES) }), buildItemContent({ name: pickRandom(ITEM_NAMES) })],
+            [
+              buildTestItemContent({ name: pickRandom(ITEM_NAMES) }),
+              buildTestItemContent({ name: pickRandom(ITEM_NAMES) })
+            ],
             {
               key,
               merge: true
@@ -107,7 +110,7 @@ async function replayChanges(database: TestDatabase, accountId: number, acknowle
 }
 
 test('concurrent changes to a list through two Galera nodes are atomic', async t => {
-  const nodes = await startGalera(t)
+  const nodes = await startTestGaleraCluster(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
   if (!nodes) return t.skip(skipReason)
   const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
@@ -120,7 +123,7 @@ test('concurrent changes to a list through two Galera nodes are atomic', async t
     nodes.map(async node => {
       const env = database.envWithPort(Number(new URL(node).port))
       const store = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), events)
-      defer(t, () => store.dialect.close(0))
+      registerTestCleanup(t, () => store.dialect.close(0))
       return store
     })
   )
@@ -131,7 +134,7 @@ test('concurrent changes to a list through two Galera nodes are atomic', async t
     await first.accounts.add(first.createSession(TIMEOUT_MS), { name: 'Ana', email, emailKey: email, password: '!' })
     const account = await first.accounts.findByEmailKey(first.createSession(TIMEOUT_MS), email)
     assert.ok(account)
-    lists.push({ access: createOwnerAccess(account.id), acknowledged: new Map() })
+    lists.push({ access: createOwnerListAccess(account.id), acknowledged: new Map() })
   }
 
   let aborts = 0
@@ -167,7 +170,7 @@ test('concurrent changes to a list through two Galera nodes are atomic', async t
     const next = await createItemService(first).addItems(
       first.createSession(TIMEOUT_MS),
       access,
-      [buildItemContent()],
+      [buildTestItemContent()],
       { merge: true }
     )
     assert.equal(next.status, 'done', 'the list accepts another change')

@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type TestContext, test } from 'node:test'
-import { startLabBalancer } from '../helper/lab-balancer.ts'
-import { defer, request, skipWithoutHaproxy, wait } from '../helper.ts'
+import { startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
+import { registerTestCleanup, sendTestRequest, skipWithoutHaproxy, sleepMs } from '../helper.ts'
 
 const skip = skipWithoutHaproxy()
 
@@ -25,14 +25,14 @@ async function startEchoServer(t: TestContext): Promise<number> {
   const server = http.createServer((request, response) => response.end(JSON.stringify(request.rawHeaders)))
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
-  defer(t, () => server.close())
+  registerTestCleanup(t, () => server.close())
   return (server.address() as AddressInfo).port
 }
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
   test(`${name}: forged forwarding headers do not reach the web server`, { skip }, async t => {
-    const { site } = await startLabBalancer(t, name, await startEchoServer(t))
-    const response = await request(site, { headers: { ...FORGED_HEADERS, 'X-Own': 'kept' } })
+    const { site } = await startHaproxyWithLabConfig(t, name, await startEchoServer(t))
+    const response = await sendTestRequest(site, { headers: { ...FORGED_HEADERS, 'X-Own': 'kept' } })
     assert.equal(response.status, 200, response.text)
     const rawHeaders = response.json() as string[]
     const names = rawHeaders.filter((_, index) => index % 2 === 0).map(text => text.toLowerCase())
@@ -50,7 +50,7 @@ for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg']) {
 test('web.cfg: requests interim responses for browsers, but not for API clients', {
   skip
 }, async t => {
-  const { site } = await startLabBalancer(t, 'web.cfg', await startEchoServer(t))
+  const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', await startEchoServer(t))
   for (const [headers, expectsInterim] of [
     [{ accept: 'text/html,application/xhtml+xml' }, true],
     [{ accept: 'application/json', 'sec-fetch-mode': 'cors' }, true],
@@ -58,7 +58,7 @@ test('web.cfg: requests interim responses for browsers, but not for API clients'
     [{ accept: '*/*' }, false],
     [{ accept: 'application/json', 'x-carrinho-interim': '102' }, false]
   ] as const) {
-    const rawHeaders = ((await request(site, { headers })).json() as string[]).map(text => text.toLowerCase())
+    const rawHeaders = ((await sendTestRequest(site, { headers })).json() as string[]).map(text => text.toLowerCase())
     const index = rawHeaders.indexOf('x-carrinho-interim')
     assert.equal(
       index < 0 ? undefined : rawHeaders[index + 1],
@@ -70,16 +70,16 @@ test('web.cfg: requests interim responses for browsers, but not for API clients'
 
 for (const name of ['web.cfg', 'web-report.cfg', 'web-three.cfg', 'db.cfg', 'db-report.cfg']) {
   test(`${name}: the statistics page's 401 response states its credentials`, { skip }, async t => {
-    const { site, statistics } = await startLabBalancer(t, name, await startEchoServer(t))
+    const { site, statistics } = await startHaproxyWithLabConfig(t, name, await startEchoServer(t))
     const pages = [`${statistics}/stats`, ...(name === 'web-three.cfg' ? [`${site}/haproxy_stats`] : [])]
     for (const page of pages) {
       // HAProxy closes the connection after a 401 without announcing it.
-      const challenge = await request(page, { headers: { connection: 'close' } })
+      const challenge = await sendTestRequest(page, { headers: { connection: 'close' } })
       assert.equal(challenge.status, 401)
       const [, user, password] = /user (\w+), password (\w+)/.exec(challenge.text) ?? []
       assert.match(String(challenge.headers['www-authenticate']), new RegExp(`user ${user}, password ${password}`))
       const authorization = `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`
-      assert.equal((await request(page, { headers: { authorization } })).status, 200)
+      assert.equal((await sendTestRequest(page, { headers: { authorization } })).status, 200)
     }
   })
 }
@@ -98,8 +98,8 @@ test('web.cfg: retries reads and writes with an idempotency key after a dropped 
   })
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
-  defer(t, () => server.close())
-  const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
+  registerTestCleanup(t, () => server.close())
+  const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', (server.address() as AddressInfo).port)
   const key = { 'idempotency-key': '8a7d4c0e-3f5b-4c3a-9a57-0c5f0a1f7d11' }
   const form = { 'content-type': 'application/x-www-form-urlencoded' }
   for (const [method, headers, body, isRetried] of [
@@ -117,7 +117,7 @@ test('web.cfg: retries reads and writes with an idempotency key after a dropped 
     const bodyOptions =
       body === undefined ? {} : { body, headers: { ...headers, 'content-length': String(body.length) } }
     // When a reused connection breaks, HAProxy closes the client's connection too, without a response.
-    const status = await request(`${site}${path}`, { method, headers, ...bodyOptions }).then(
+    const status = await sendTestRequest(`${site}${path}`, { method, headers, ...bodyOptions }).then(
       reply => reply.status,
       () => 502
     )
@@ -140,8 +140,8 @@ test('web.cfg: bodies larger than the buffer and slow uploads neither time out n
   })
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
-  defer(t, () => server.close())
-  const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
+  registerTestCleanup(t, () => server.close())
+  const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', (server.address() as AddressInfo).port)
   const send = async (path: string, headers: http.OutgoingHttpHeaders, parts: number, pauseMs: number) => {
     const upload = http.request(`${site}${path}`, {
       method: 'POST',
@@ -150,7 +150,7 @@ test('web.cfg: bodies larger than the buffer and slow uploads neither time out n
     })
     const responsePromise = once(upload, 'response') as Promise<[http.IncomingMessage]>
     for (let part = 0; part < parts; part++) {
-      if (part > 0) await wait(pauseMs)
+      if (part > 0) await sleepMs(pauseMs)
       upload.write(Buffer.alloc(20_480 / parts, 'a'))
     }
     upload.end()
@@ -179,8 +179,8 @@ test('web.cfg: an event stream stays open through a pause of several seconds', {
   })
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
-  defer(t, () => server.close())
-  const { site } = await startLabBalancer(t, 'web.cfg', (server.address() as AddressInfo).port)
-  const reply = await request(`${site}/eventos`)
+  registerTestCleanup(t, () => server.close())
+  const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', (server.address() as AddressInfo).port)
+  const reply = await sendTestRequest(`${site}/eventos`)
   assert.match(reply.text, /event: alive[\s\S]*event: list/)
 })

@@ -4,21 +4,21 @@ import http from 'node:http'
 import net from 'node:net'
 import { describe, test } from 'node:test'
 import {
+  buildWebHaproxyConfig,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
   forEachEngine,
-  getDatabasePort,
-  request,
-  type Scope,
+  getTestDatabasePort,
   scaledTimeout,
-  signedIn,
+  sendTestRequest,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  startTcpProxy,
+  startFaultInjectingTcpProxy,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestCleanupScope,
   type TestServer,
-  waitForRoundRobin,
-  webBalancerConfig
+  waitUntilServersAlternate
 } from '../helper.ts'
 
 /** HAProxy's server timeout. The lab's is shorter, but a test machine may be busy. */
@@ -58,12 +58,12 @@ const cookieHeader = (client: { cookies: Map<string, string> }) =>
 const interimHeader = { 'x-carrinho-interim': '102' }
 
 /** Starts a server that reaches its database through a proxy, and signs in a client. */
-async function startSite(t: Scope) {
+async function startSite(t: TestCleanupScope) {
   const database = await createTestDatabase(t, 'mariadb')
-  const proxy = await startTcpProxy(t, getDatabasePort(database))
+  const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database))
   const env = { ...database.envWithPort(proxy.port), ...longTimeouts }
-  const server = await startServer(t, env)
-  const client = await signedIn(t, server)
+  const server = await startTestServerProcess(t, env)
+  const client = await createSignedInBrowser(t, server)
   const cookie = cookieHeader(client)
   return {
     env,
@@ -107,7 +107,7 @@ forEachEngine(
 
     test('sends no 102 to a client that is not a trusted balancer', async t => {
       const { env, cookie, duringOutage } = await startSite(t)
-      const distrusting = await startServer(t, { ...env, TRUST_PROXY: '192.0.2.1' })
+      const distrusting = await startTestServerProcess(t, { ...env, TRUST_PROXY: '192.0.2.1' })
       const send = () => startRequest(`${distrusting.url}/carrinho/`, { ...interimHeader, cookie }).response
       assert.deepEqual(await duringOutage(4, send), { status: 200, interim: [] })
     })
@@ -120,7 +120,7 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
     'a web server',
     () => {
       const balancer = (servers: TestServer[]) =>
-        webBalancerConfig(servers, {
+        buildWebHaproxyConfig(servers, {
           isChecked: false,
           defaults: [
             `timeout server ${SERVER_TIMEOUT_MS}ms`,
@@ -132,23 +132,23 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
 
       test("does not hit the balancer's timeout while it waits for its database", async t => {
         const { server, client, duringOutage } = await startSite(t)
-        client.moveTo(await startHaproxy(t, balancer([server])))
+        client.moveTo(await startTestHaproxy(t, balancer([server])))
         const longerThanTimeout = SERVER_TIMEOUT_MS / INTERIM_INTERVAL_MS + 2
         assert.equal((await duringOutage(longerThanTimeout, () => client.get('/carrinho/'))).status, 200)
       })
 
       test('sends no interim response to an HTTP/1.0 client while it waits for its database', async t => {
         const { server, cookie, duringOutage } = await startSite(t)
-        const front = await startHaproxy(t, balancer([server]))
+        const front = await startTestHaproxy(t, balancer([server]))
         assert.match(await duringOutage(2, () => getWithHttp10(front.port, '/carrinho/', cookie)), /^HTTP\/1\.\d 200 /)
       })
 
       test('times out when frozen, and the write is applied once by the other server', async t => {
         const { env } = await createTestDatabase(t, 'mariadb')
-        const servers = await Promise.all([startServer(t, env), startServer(t, env)])
-        const front = await startHaproxy(t, balancer(servers))
-        await waitForRoundRobin(front)
-        const client = await signedIn(t, front)
+        const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
+        const front = await startTestHaproxy(t, balancer(servers))
+        await waitUntilServersAlternate(front)
+        const client = await createSignedInBrowser(t, front)
         const [frozen, other] = servers as [TestServer, TestServer]
         frozen.process.kill('SIGSTOP')
         t.after(() => frozen.process.kill('SIGCONT'))
@@ -161,7 +161,7 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
           assert.equal(reply.headers['x-served-by'], other.name)
         }
         frozen.process.kill('SIGCONT')
-        await eventually(async () => assert.equal((await request(`${frozen.url}/health/live`)).status, 200))
+        await eventually(async () => assert.equal((await sendTestRequest(`${frozen.url}/health/live`)).status, 200))
         assert.deepEqual((await client.items()).map(item => item.tipo).sort(), ['item 0', 'item 1', 'item 2', 'item 3'])
         assert.ok(Math.max(...durationsMs) > SERVER_TIMEOUT_MS / 2, 'the frozen server was tried first at least once')
       })

@@ -2,20 +2,20 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  assertAddedOnce,
-  type Client,
+  assertItemsAddedOnce,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
   forEachEngine,
-  type Item,
+  type LegacyJsonItem,
   legacyAddForm,
-  signedIn,
-  startServer,
+  startTestServerProcess,
+  type TestBrowser,
   type TestServer
 } from '../helper.ts'
 
 /** Adds items continuously until the server dies, appending each acknowledged name to `acknowledged`. */
-async function writeUntilKilled(client: Client, label: string, acknowledged: string[]): Promise<void> {
+async function writeUntilKilled(client: TestBrowser, label: string, acknowledged: string[]): Promise<void> {
   for (let n = 1; n <= 10_000; n++) {
     const tipo = `${label} item ${n}`
     const form = {
@@ -33,7 +33,7 @@ async function writeUntilKilled(client: Client, label: string, acknowledged: str
   }
 }
 
-async function killWhileWriting(server: TestServer, client: Client, round: number, acknowledged: string[]) {
+async function killWhileWriting(server: TestServer, client: TestBrowser, round: number, acknowledged: string[]) {
   const before = acknowledged.length
   client.moveTo(server)
   const writers = [1, 2, 3].map(writer => writeUntilKilled(client, `round ${round} writer ${writer}`, acknowledged))
@@ -54,14 +54,14 @@ async function killWhileWriting(server: TestServer, client: Client, round: numbe
   assert.ok(acknowledged.length >= target)
 }
 
-function assertNothingLost(items: Item[], acknowledged: string[]) {
+function assertNothingLost(items: LegacyJsonItem[], acknowledged: string[]) {
   const names = new Set(items.map(({ tipo }) => tipo))
   assert.deepEqual(
     acknowledged.filter(name => !names.has(name)),
     [],
     'acknowledged items were lost'
   )
-  assertAddedOnce(items, 1)
+  assertItemsAddedOnce(items, 1)
 }
 
 forEachEngine(
@@ -70,11 +70,11 @@ forEachEngine(
     test('loses no acknowledged write and does not block the next start, in 20 rounds', async t => {
       const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
-      let server = await startServer(t, env)
-      const client = await signedIn(t, server)
+      let server = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, server)
       for (let round = 1; round <= 20; round++) {
         await killWhileWriting(server, client, round, acknowledged)
-        server = await startServer(t, env)
+        server = await startTestServerProcess(t, env)
         client.moveTo(server)
         assertNothingLost(await client.items(), acknowledged)
       }
@@ -84,10 +84,10 @@ forEachEngine(
     test('does not affect a second server with the same DATA_DIR', async t => {
       const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
-      const survivor = await startServer(t, env)
-      const client = await signedIn(t, survivor)
+      const survivor = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, survivor)
       for (let round = 1; round <= 3; round++) {
-        const victim = await startServer(t, env)
+        const victim = await startTestServerProcess(t, env)
         await killWhileWriting(victim, client, round, acknowledged)
         client.moveTo(survivor)
         assertNothingLost(await client.items(), acknowledged)

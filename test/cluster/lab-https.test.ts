@@ -5,19 +5,19 @@ import { request as httpsRequest } from 'node:https'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
-import { createLabCertificate, startLabBalancer } from '../helper/lab-balancer.ts'
+import { createLabCertificate, startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
 import {
-  Client,
-  createPhoto,
+  createSignedInBrowser,
   createTempFolder,
   eventually,
-  request,
-  sharedSite,
-  signedIn,
-  signedInWithItem,
+  generateTestJpeg,
+  sendTestRequest,
+  setUpSuiteSite,
+  signUpUserForPictureTest,
   skipWithoutHaproxy,
-  startServer,
-  submitPictureForm
+  startTestServerProcess,
+  submitPictureForm,
+  TestBrowser
 } from '../helper.ts'
 
 const run = promisify(execFile)
@@ -41,11 +41,11 @@ test('the lab CA is created once by concurrent balancers, and cannot sign for a 
 })
 
 describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, () => {
-  const site = sharedSite('sqlite', {}, startServer)
+  const site = setUpSuiteSite('sqlite', {}, startTestServerProcess)
 
   test('has a certificate that is trusted only with the CA served at /lab.crt', async t => {
-    const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
-    const authority = await request(`${plain}/lab.crt`)
+    const { site: plain, https } = await startHaproxyWithLabConfig(t, 'web.cfg', site.server.port)
+    const authority = await sendTestRequest(`${plain}/lab.crt`)
     assert.equal(authority.headers['content-type'], 'application/x-x509-ca-cert')
     const getStatus = (ca?: string) =>
       new Promise((resolve, reject) => {
@@ -58,19 +58,19 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
   })
 
   test('gets __Host- cookies and HSTS over HTTPS, but not over plain HTTP', async t => {
-    const { site: plain, https } = await startLabBalancer(t, 'web.cfg', site.server.port)
-    const ana = await signedIn(t, { url: https })
+    const { site: plain, https } = await startHaproxyWithLabConfig(t, 'web.cfg', site.server.port)
+    const ana = await createSignedInBrowser(t, { url: https })
     assert.ok([...ana.cookies.keys()].every(name => name.startsWith('__Host-')))
     assert.ok((await ana.get('/conta')).headers['strict-transport-security'])
-    const rui = await signedIn(t, { url: plain })
+    const rui = await createSignedInBrowser(t, { url: plain })
     assert.ok([...rui.cookies.keys()].every(name => !name.startsWith('__Host-')))
     assert.equal((await rui.get('/conta')).headers['strict-transport-security'], undefined)
   })
 
   test('passes picture uploads and the event stream over HTTPS', async t => {
-    const { https } = await startLabBalancer(t, 'web.cfg', site.server.port)
-    const { client, id } = await signedInWithItem(t, { url: https })
-    const small = await createPhoto()
+    const { https } = await startHaproxyWithLabConfig(t, 'web.cfg', site.server.port)
+    const { client, id } = await signUpUserForPictureTest(t, { url: https })
+    const small = await generateTestJpeg()
     const large = Buffer.concat([small, Buffer.alloc(20 * 1024 * 1024 - small.length)])
     assert.equal((await submitPictureForm(client, id, large)).status, 303)
 
@@ -88,7 +88,7 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
     t.after(() => stream.destroy())
     await eventually(() => assert.match(received, /^event: /m))
     const before = received.length
-    const phone = new Client(t, { url: https })
+    const phone = new TestBrowser(t, { url: https })
     await phone.login(client.account)
     await phone.addItem({ tipo: 'Peras' })
     await eventually(() => assert.match(received.slice(before), /^event: list$/m))

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkLedger } from '../../lab/checker/ledger.ts'
+import { checkWriteDurability } from '../../lab/checker/ledger.ts'
 import { measureLiveUpdateDelays } from '../../lab/checker/live-updates.ts'
-import { checkReads, describeReads } from '../../lab/checker/reads.ts'
-import { describeWrites, median } from '../../lab/checker/statistics.ts'
-import { collectWrites } from '../../lab/checker/writes.ts'
+import { checkReadConsistency, describeReadConsistency } from '../../lab/checker/reads.ts'
+import { describeWriteCountsByKind, median } from '../../lab/checker/statistics.ts'
+import { groupAttemptsIntoWrites } from '../../lab/checker/writes.ts'
 import { SimulatedCustomer } from '../../lab/workload/customer.ts'
-import { isWriteAction, type LiveUpdateRecord, type RequestRecord } from '../../lab/workload/history.ts'
+import { isWorkloadWriteKind, type LiveUpdateRecord, type RequestRecord } from '../../lab/workload/history.ts'
 import {
+  buildWebHaproxyConfig,
   createTestDatabase,
   eventually,
   forEachEngine,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  TIMEOUTS,
-  webBalancerConfig
+  startTestHaproxy,
+  startTestServerProcess,
+  TIMEOUTS
 } from '../helper.ts'
 
 const WRITES_BEFORE = 40
@@ -28,8 +28,8 @@ forEachEngine(
       skip: skipWithoutHaproxy() ?? false
     }, async t => {
       const { env } = await createTestDatabase(t, engine)
-      const [firstServer, secondServer] = [await startServer(t, env), await startServer(t, env)]
-      const haproxy = await startHaproxy(t, webBalancerConfig([firstServer, secondServer]))
+      const [firstServer, secondServer] = [await startTestServerProcess(t, env), await startTestServerProcess(t, env)]
+      const haproxy = await startTestHaproxy(t, buildWebHaproxyConfig([firstServer, secondServer]))
       const history: RequestRecord[] = []
       const options = {
         site: haproxy.url,
@@ -56,7 +56,7 @@ forEachEngine(
       const waitForWrites = (count: number) =>
         eventually(
           () => {
-            const writes = history.filter(({ what, outcome }) => isWriteAction(what) && outcome === 'ok')
+            const writes = history.filter(({ what, outcome }) => isWorkloadWriteKind(what) && outcome === 'ok')
             assert.ok(writes.length >= count, `${writes.length} of ${count} writes`)
           },
           { timeoutMs: TIMEOUTS.start }
@@ -72,15 +72,15 @@ forEachEngine(
       for (const customer of lists.flat()) await customer.readFinalList()
       for (const customer of lists.flat()) customer.close()
 
-      const { ledger, verdict, evidence } = checkLedger(history)
-      t.diagnostic(`${describeWrites(history)}; ${evidence.join('; ')}`)
+      const { ledger, verdict, evidence } = checkWriteDurability(history)
+      t.diagnostic(`${describeWriteCountsByKind(history)}; ${evidence.join('; ')}`)
       assert.equal(verdict, 'good', evidence.join('; '))
       assert.equal(ledger.unknown, 0)
-      const reads = checkReads(history)
-      t.diagnostic(describeReads(reads))
+      const reads = checkReadConsistency(history)
+      t.diagnostic(describeReadConsistency(reads))
       assert.equal(reads.wrong, 0, reads.examples.join('; '))
       const writeKinds = new Set(
-        collectWrites(history).flatMap(({ what, outcome }) => (outcome === 'ok' ? [what] : []))
+        groupAttemptsIntoWrites(history).flatMap(({ what, outcome }) => (outcome === 'ok' ? [what] : []))
       )
       assert.ok(writeKinds.size >= 5, `only ${[...writeKinds].join(', ')}`)
       assert.ok(

@@ -3,18 +3,18 @@ import { test } from 'node:test'
 import { createLoginThrottle } from '../../src/accounts/login/throttle.ts'
 import { createPasswordHasher } from '../../src/accounts/passwords/hashing.ts'
 import { createAccountService } from '../../src/accounts/service.ts'
-import { createOwnerAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import type { Store } from '../../src/open-store.ts'
 import { inspectSchema, migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine } from '../helper.ts'
 import {
-  createDatabaseWithTables,
-  legacyEmails,
-  legacyMysqlTables,
-  legacyPostgresTables,
-  legacyRowInserts,
-  legacySqliteTables,
+  buildLegacyMysqlSetupSql,
+  buildLegacyPostgresSetupSql,
+  createTestDatabaseFromSql,
+  LEGACY_ROW_INSERT_STATEMENTS,
+  LEGACY_SQLITE_SETUP_SQL,
+  LEGACY_TEST_EMAIL_ADDRESSES,
   openTestStore,
   TEST_PASSWORD
 } from './legacy-tables.ts'
@@ -30,7 +30,7 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
     loginLimit: 50
   })
   const itemService = createItemService(store)
-  const listAccess = (accountId: number) => createOwnerAccess(accountId)
+  const listAccess = (accountId: number) => createOwnerListAccess(accountId)
   const add = async (accountId: number, name: string) => {
     const item = { name, thousandths: 9_999_000, unit: '', shop: 'y'.repeat(140), note: 'ã'.repeat(500) }
     return (await itemService.addItems(db, listAccess(accountId), [item])).status
@@ -75,22 +75,29 @@ interface LegacySchema {
 
 const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> = {
   mariadb: [
-    { title: 'MyISAM', tables: legacyMysqlTables('engine = MyISAM row_format = fixed'), expectedRepair: /MyISAM/ },
-    { title: 'Aria', tables: legacyMysqlTables('engine = Aria transactional = 1'), expectedRepair: /Aria/ },
+    {
+      title: 'MyISAM',
+      tables: buildLegacyMysqlSetupSql('engine = MyISAM row_format = fixed'),
+      expectedRepair: /MyISAM/
+    },
+    { title: 'Aria', tables: buildLegacyMysqlSetupSql('engine = Aria transactional = 1'), expectedRepair: /Aria/ },
     ...['compact', 'redundant'].map(format => ({
       title: `${format} row format with an index on a long text column`,
       tables: [
-        ...legacyMysqlTables(`row_format = ${format} character set latin1`),
+        ...buildLegacyMysqlSetupSql(`row_format = ${format} character set latin1`),
         'create index by_email on clientes (email)',
         'create index by_both on clientes (nome, email)'
       ]
     })),
-    { title: 'utf8mb3', tables: legacyMysqlTables('character set utf8mb3') },
-    { title: 'latin1 with a binary collation', tables: legacyMysqlTables('character set latin1 collate latin1_bin') },
+    { title: 'utf8mb3', tables: buildLegacyMysqlSetupSql('character set utf8mb3') },
+    {
+      title: 'latin1 with a binary collation',
+      tables: buildLegacyMysqlSetupSql('character set latin1 collate latin1_bin')
+    },
     {
       title: 'mixed collations',
       tables: [
-        ...legacyMysqlTables('character set utf8mb4 collate utf8mb4_general_ci'),
+        ...buildLegacyMysqlSetupSql('character set utf8mb4 collate utf8mb4_general_ci'),
         'alter table compras convert to character set latin1',
         'alter table clientes modify email varchar(255) character set utf8mb3 collate utf8mb3_bin not null'
       ]
@@ -98,51 +105,54 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
     {
       title: 'Flask-SQLAlchemy, with unique names and e-mails',
       tables: [
-        ...legacyMysqlTables('', 'integer not null auto_increment, primary key (id_cliente)').slice(0, 1),
+        ...buildLegacyMysqlSetupSql('', 'integer not null auto_increment, primary key (id_cliente)').slice(0, 1),
         'create table compras (id_compras integer not null auto_increment, id_cliente integer, tipo varchar(80), quantidade integer, local varchar(80), primary key (id_compras), unique key one_a_customer (id_cliente), foreign key (id_cliente) references clientes (id_cliente))',
         'alter table clientes modify nome varchar(80) null, add unique (nome), add constraint email unique (email), add unique index ix_clientes_both (nome, password)',
         'create table alembic_version (version_num varchar(32) not null)',
-        ...legacyRowInserts
+        ...LEGACY_ROW_INSERT_STATEMENTS
       ],
       expectedRepair: /unique|once/
     },
     {
       title: 'a dump without primary keys or auto_increment',
-      tables: legacyMysqlTables('', 'int(11)')
+      tables: buildLegacyMysqlSetupSql('', 'int(11)')
     },
     {
       title: 'primary keys without auto_increment, and a row with id 0',
       tables: [
-        ...legacyMysqlTables('', 'bigint not null primary key'),
+        ...buildLegacyMysqlSetupSql('', 'bigint not null primary key'),
         "insert into clientes values (0, 'Zero', 'zero@example.org', 'x')"
       ],
-      emails: [...legacyEmails, 'zero@example.org']
+      emails: [...LEGACY_TEST_EMAIL_ADDRESSES, 'zero@example.org']
     },
-    { title: 'small ids', tables: legacyMysqlTables('', 'tinyint not null auto_increment primary key') },
-    { title: 'unsigned ids', tables: legacyMysqlTables('', 'bigint(20) unsigned not null auto_increment primary key') },
+    { title: 'small ids', tables: buildLegacyMysqlSetupSql('', 'tinyint not null auto_increment primary key') },
+    {
+      title: 'unsigned ids',
+      tables: buildLegacyMysqlSetupSql('', 'bigint(20) unsigned not null auto_increment primary key')
+    },
     {
       title: 'a CSV import',
       tables: [
         'create table clientes (id_cliente int, nome text, email text, password text)',
         'create table compras (id_compras int, id_cliente varchar(20), tipo text, quantidade varchar(20), local text)',
-        ...legacyRowInserts,
+        ...LEGACY_ROW_INSERT_STATEMENTS,
         "insert into clientes values (8, null, null, null), (10, 'Csv', 'csv@example.org\\r', 'x')",
         "insert into compras values (10, '7', 'Ovos', ' 12 ', null), (11, '7', 'Sal', null, 'x')"
       ],
-      emails: [...legacyEmails, 'csv@example.org']
+      emails: [...LEGACY_TEST_EMAIL_ADDRESSES, 'csv@example.org']
     },
-    { title: 'short columns', tables: legacyMysqlTables('', undefined, 'char(40) not null') },
+    { title: 'short columns', tables: buildLegacyMysqlSetupSql('', undefined, 'char(40) not null') },
     {
       title: 'extra columns, including a generated one',
       tables: [
-        ...legacyMysqlTables(),
+        ...buildLegacyMysqlSetupSql(),
         'alter table clientes add criado timestamp default current_timestamp, add pontos int not null default 0, add nif char(9) null unique, add email_minusculo varchar(255) as (lower(email)) stored, add unique (email_minusculo)'
       ]
     },
     {
       title: 'an e-mail key that ignores accents',
       tables: [
-        ...legacyMysqlTables(),
+        ...buildLegacyMysqlSetupSql(),
         'alter table clientes add email_key varchar(255) character set utf8mb4 collate utf8mb4_unicode_ci, add unique index clientes_email_key (email_key)'
       ]
     }
@@ -150,35 +160,41 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
   postgres: [
     {
       title: 'serial columns whose sequence lags behind explicit ids',
-      tables: legacyPostgresTables(),
+      tables: buildLegacyPostgresSetupSql(),
       expectedRepair: /counter/
     },
-    { title: 'identity', tables: legacyPostgresTables('integer generated by default as identity primary key') },
+    { title: 'identity', tables: buildLegacyPostgresSetupSql('integer generated by default as identity primary key') },
     {
       title: 'identity always',
       tables: [
-        ...legacyPostgresTables('integer generated always as identity primary key').slice(0, 2),
-        ...legacyRowInserts.map(row => row.replace(') values', ') overriding system value values'))
+        ...buildLegacyPostgresSetupSql('integer generated always as identity primary key').slice(0, 2),
+        ...LEGACY_ROW_INSERT_STATEMENTS.map(row => row.replace(') values', ') overriding system value values'))
       ]
     },
-    { title: 'no sequence', tables: legacyPostgresTables('integer primary key') },
+    { title: 'no sequence', tables: buildLegacyPostgresSetupSql('integer primary key') },
     {
       title: 'no primary key and no sequence',
-      tables: legacyPostgresTables('integer').map(line => line.replace(' references clientes', ''))
+      tables: buildLegacyPostgresSetupSql('integer').map(line => line.replace(' references clientes', ''))
     },
-    { title: 'ids with a constant default', tables: legacyPostgresTables('integer default 0 primary key') },
-    { title: 'big ids', tables: legacyPostgresTables('bigserial primary key') },
-    { title: 'small ids', tables: legacyPostgresTables('smallserial primary key') },
-    { title: 'text and numeric columns', tables: legacyPostgresTables('serial primary key', 'text', 'numeric(10,2)') },
-    { title: 'short columns', tables: legacyPostgresTables('serial primary key', 'char(40) not null', 'text') },
+    { title: 'ids with a constant default', tables: buildLegacyPostgresSetupSql('integer default 0 primary key') },
+    { title: 'big ids', tables: buildLegacyPostgresSetupSql('bigserial primary key') },
+    { title: 'small ids', tables: buildLegacyPostgresSetupSql('smallserial primary key') },
+    {
+      title: 'text and numeric columns',
+      tables: buildLegacyPostgresSetupSql('serial primary key', 'text', 'numeric(10,2)')
+    },
+    { title: 'short columns', tables: buildLegacyPostgresSetupSql('serial primary key', 'char(40) not null', 'text') },
     {
       title: 'a sequence that no column owns',
-      tables: ['create sequence of_mine', ...legacyPostgresTables("integer primary key default nextval('of_mine')")]
+      tables: [
+        'create sequence of_mine',
+        ...buildLegacyPostgresSetupSql("integer primary key default nextval('of_mine')")
+      ]
     },
     {
       title: 'unique names and e-mails, an index and a constraint',
       tables: [
-        ...legacyPostgresTables('serial primary key', 'varchar(80)'),
+        ...buildLegacyPostgresSetupSql('serial primary key', 'varchar(80)'),
         'alter table clientes add unique (nome), add constraint by_email unique (email)',
         'create unique index by_lower on clientes (lower(email))'
       ],
@@ -188,7 +204,7 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
       title: 'an accent-insensitive collation',
       tables: [
         "create collation no_accents (provider = icu, locale = 'und-u-ks-level1', deterministic = false)",
-        ...legacyPostgresTables(),
+        ...buildLegacyPostgresSetupSql(),
         'alter table clientes alter email type varchar(255) collate no_accents, alter nome type varchar(255) collate no_accents, add email_key varchar(255) collate no_accents unique'
       ]
     },
@@ -197,25 +213,27 @@ const legacySchemas: Record<'mariadb' | 'postgres' | 'sqlite', LegacySchema[]> =
       tables: [
         'create table clientes (id_cliente integer, nome text, email text, password text)',
         'create table compras (id_compras integer, id_cliente text, tipo text, quantidade text, local text)',
-        legacyRowInserts[0] ?? '',
+        LEGACY_ROW_INSERT_STATEMENTS[0] ?? '',
         "insert into compras values (1, '1', 'Pão', ' 2 ', 'Aqui'), (9, '7', 'Leite', '3.0', null), (10, '7', 'Sal', null, '')",
         "insert into clientes values (8, null, null, null), (10, 'Csv', E'csv@example.org\\r\\n', 'x')"
       ],
-      emails: [...legacyEmails, 'csv@example.org']
+      emails: [...LEGACY_TEST_EMAIL_ADDRESSES, 'csv@example.org']
     }
   ],
   sqlite: [
     {
       title: 'the tables of Flask-SQLAlchemy',
-      tables: legacySqliteTables
+      tables: LEGACY_SQLITE_SETUP_SQL
     }
   ]
 }
 
 forEachEngine('adopting an existing database', engine => {
-  for (const { title, tables, emails: accountEmails = legacyEmails, expectedRepair } of legacySchemas[engine]) {
+  for (const { title, tables, emails: accountEmails = LEGACY_TEST_EMAIL_ADDRESSES, expectedRepair } of legacySchemas[
+    engine
+  ]) {
     test(`works after migrate: ${title}`, async t => {
-      const database = await createDatabaseWithTables(t, engine, tables)
+      const database = await createTestDatabaseFromSql(t, engine, tables)
       const [before] = await database.query('select count(*) as n from clientes')
       const store = await openTestStore(t, database)
       const report = await migrate(store.dialect)

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import http from 'node:http'
 import { before, test } from 'node:test'
-import { joinList } from '../helper/invitations.ts'
+import { shareFirstListViaForms } from '../helper/invitations.ts'
 import {
-  type Client,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTestDatabase,
   eventually,
   forEachEngine,
-  request,
-  type Scope,
-  signedIn,
-  startServer,
-  suiteScope,
+  sendTestRequest,
+  startTestServerProcess,
+  type TestBrowser,
+  type TestCleanupScope,
   type TestDatabase,
   type TestServer
 } from '../helper.ts'
@@ -22,7 +22,7 @@ interface ListUpdate {
 }
 
 /** Opens the event stream as a browser's EventSource would. Returns the updates received and the stream's state. */
-async function listen(t: Scope & { after(callback: () => void): void }, client: Client) {
+async function listen(t: TestCleanupScope & { after(callback: () => void): void }, client: TestBrowser) {
   const updates: ListUpdate[] = []
   const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
@@ -48,19 +48,22 @@ async function listen(t: Scope & { after(callback: () => void): void }, client: 
 }
 
 forEachEngine('live updates', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
   let [serverA, serverB] = [] as TestServer[] as [TestServer, TestServer]
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    ;[serverA, serverB] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
+    ;[serverA, serverB] = await Promise.all([
+      startTestServerProcess(scope, database.env),
+      startTestServerProcess(scope, database.env)
+    ])
   })
 
   test('reach a member on another web server, and stop when the member is removed', async t => {
-    const [ana, rui] = [await signedIn(t, serverA), await signedIn(t, serverB)]
+    const [ana, rui] = [await createSignedInBrowser(t, serverA), await createSignedInBrowser(t, serverB)]
     await ana.addItem({ tipo: 'Maçãs' })
-    const list = Number(/\d+/.exec(await joinList(ana, rui))?.[0])
+    const list = Number(/\d+/.exec(await shareFirstListViaForms(ana, rui))?.[0])
     assert.ok(list > 0)
 
     const stream = await listen(t, rui)
@@ -86,9 +89,9 @@ forEachEngine('live updates', engine => {
   })
 
   test('require a login, and the stream closes when the server shuts down', async t => {
-    assert.equal((await request(`${serverA.url}/eventos`)).status, 401)
-    const ownServer = await startServer(t, database.env)
-    const ana = await signedIn(t, ownServer)
+    assert.equal((await sendTestRequest(`${serverA.url}/eventos`)).status, 401)
+    const ownServer = await startTestServerProcess(t, database.env)
+    const ana = await createSignedInBrowser(t, ownServer)
     const { state } = await listen(t, ana)
     assert.ok(state.isOpen)
     const ended = ownServer.stop()

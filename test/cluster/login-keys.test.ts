@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
+  extractVisibleText,
   forEachEngine,
-  newAccount,
-  runCli,
-  signedIn,
-  startServer,
-  visibleText
+  generateAccountDetails,
+  runCliInChildProcess,
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
-import { createDatabaseWithTables, legacyTablesFor, runMigrateCommand, TEST_PASSWORD } from './legacy-tables.ts'
+import { buildLegacySetupSql, createTestDatabaseFromSql, runMigrateCliOrFail, TEST_PASSWORD } from './legacy-tables.ts'
 
 forEachEngine('accounts are matched by their normalised e-mail key, byte for byte', engine => {
   const nearMisses = [
@@ -22,16 +22,20 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
   ]
 
   test('`user passwd` changes no account for a similar but different e-mail address', async t => {
-    const database = await createDatabaseWithTables(t, engine, legacyTablesFor(engine))
+    const database = await createTestDatabaseFromSql(t, engine, buildLegacySetupSql(engine))
     const readPasswords = () => database.query('select password from clientes order by id_cliente')
     // Test both before and after the rows are adopted.
-    await runMigrateCommand(database)
+    await runMigrateCliOrFail(database)
     await database.query('update clientes set email_key = null')
     for (const adopted of [false, true]) {
-      if (adopted) await runMigrateCommand(database)
+      if (adopted) await runMigrateCliOrFail(database)
       const before = await readPasswords()
       for (const email of nearMisses) {
-        const result = await runCli(['user', 'passwd', email, '--password-stdin'], database.env, TEST_PASSWORD)
+        const result = await runCliInChildProcess(
+          ['user', 'passwd', email, '--password-stdin'],
+          database.env,
+          TEST_PASSWORD
+        )
         assert.equal(result.code, 1, `${email}: ${result.stdout}`)
         assert.match(result.stderr, /no account/)
       }
@@ -40,8 +44,8 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
   })
 
   test('addresses that differ only by whitespace, case or invisible characters resolve to the oldest account', async t => {
-    const tables = legacyTablesFor(engine)
-    const database = await createDatabaseWithTables(t, engine, tables.slice(0, 2))
+    const tables = buildLegacySetupSql(engine)
+    const database = await createTestDatabaseFromSql(t, engine, tables.slice(0, 2))
     const storedEmails = [
       '\tÍNES@Example.org\r\n',
       'ínes@example.org',
@@ -57,9 +61,9 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
         [`Pessoa ${i + 1}`, email]
       )
     }
-    const output = await runMigrateCommand(database)
+    const output = await runMigrateCliOrFail(database)
     if (engine !== 'sqlite') assert.match(output, /adopted 3 account.*\n.*3 account\(s\), id_cliente 2, 4, 5/)
-    const server = await startServer(t, database.env)
+    const server = await startTestServerProcess(t, database.env)
     for (const [email, id] of [
       ['ínes@example.org', 1],
       [' ÍNES@EXAMPLE.ORG\t', 1],
@@ -67,21 +71,25 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
       ['\u200erui@example.org', 3],
       ['ines@example.org', 6]
     ] as const) {
-      const result = await runCli(['user', 'passwd', email, '--password-stdin'], database.env, TEST_PASSWORD)
+      const result = await runCliInChildProcess(
+        ['user', 'passwd', email, '--password-stdin'],
+        database.env,
+        TEST_PASSWORD
+      )
       assert.equal(result.code, 0, `${JSON.stringify(email)}: ${result.stderr}`)
-      const client = new Client(t, server)
+      const client = new TestBrowser(t, server)
       await client.login({ email, password: TEST_PASSWORD })
-      assert.ok(visibleText((await client.get('/conta')).text).includes(`Pessoa ${id}`), email)
+      assert.ok(extractVisibleText((await client.get('/conta')).text).includes(`Pessoa ${id}`), email)
     }
   })
 
   test('an account whose stored key has an invisible character can log in, even beside one without it', async t => {
     const database = await createTestDatabase(t, engine)
-    const server = await startServer(t, database.env)
+    const server = await startTestServerProcess(t, database.env)
     const [clean, hidden, alone] = ['ana@example.org', 'an\u200ba@example.org', 'so\u00adzinha@example.org']
-    await new Client(t, server).signup({ email: clean, name: 'Ana', password: `${TEST_PASSWORD} 1` })
-    await new Client(t, server).signup({ email: 'x@example.org', name: 'Outra', password: `${TEST_PASSWORD} 2` })
-    await new Client(t, server).signup({ email: 'y@example.org', name: 'Só', password: `${TEST_PASSWORD} 3` })
+    await new TestBrowser(t, server).signup({ email: clean, name: 'Ana', password: `${TEST_PASSWORD} 1` })
+    await new TestBrowser(t, server).signup({ email: 'x@example.org', name: 'Outra', password: `${TEST_PASSWORD} 2` })
+    await new TestBrowser(t, server).signup({ email: 'y@example.org', name: 'Só', password: `${TEST_PASSWORD} 3` })
     const placeholder = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
     const rekey = (to: string, from: string) =>
       database.query(
@@ -91,16 +99,16 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
     await rekey(hidden, 'x@example.org')
     await rekey(alone, 'y@example.org')
     const login = (email: string, n: number) =>
-      new Client(t, server).login({ email, password: `${TEST_PASSWORD} ${n}` })
+      new TestBrowser(t, server).login({ email, password: `${TEST_PASSWORD} ${n}` })
     await login(hidden, 2)
     await login(alone, 3)
     await login(clean, 1)
-    await runMigrateCommand(database)
+    await runMigrateCliOrFail(database)
     await login(hidden, 2)
     await login(clean, 1)
     await login(alone, 3)
     await login('sozinha@example.org', 3)
-    const visitor = new Client(t, server)
+    const visitor = new TestBrowser(t, server)
     await visitor.get('/signup')
     const taken = await visitor.post('/signup', {
       email: '\u202aana@example.org\u202c',
@@ -114,22 +122,25 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
 forEachEngine('a unique violation on an unrelated index', engine => {
   test('returns 500, not "already added" or "e-mail taken", until migrate repairs the schema', async t => {
     const database = await createTestDatabase(t, engine)
-    const server = await startServer(t, database.env)
-    const client = await signedIn(t, server)
+    const server = await startTestServerProcess(t, database.env)
+    const client = await createSignedInBrowser(t, server)
     assert.equal((await client.addItem({ tipo: 'Um' })).status, 303)
     await database.query('create unique index one_shop on compras (local)')
     await database.query('create unique index one_name on clientes (nome)')
     const rejected = await client.addItem({ tipo: 'Dois' })
     assert.equal(rejected.status, 500)
-    const visitor = new Client(t, server)
+    const visitor = new TestBrowser(t, server)
     await visitor.get('/signup')
-    assert.equal((await visitor.post('/signup', { ...newAccount(), name: client.account.name })).status, 500)
+    assert.equal(
+      (await visitor.post('/signup', { ...generateAccountDetails(), name: client.account.name })).status,
+      500
+    )
     if (engine === 'sqlite') await server.stop()
-    await runMigrateCommand(database)
-    const restarted = engine === 'sqlite' ? await startServer(t, database.env) : server
+    await runMigrateCliOrFail(database)
+    const restarted = engine === 'sqlite' ? await startTestServerProcess(t, database.env) : server
     client.moveTo(restarted)
     assert.equal((await client.addItem({ tipo: 'Dois' })).status, 303)
     assert.equal((await client.items()).length, 2)
-    await new Client(t, restarted).signup({ ...newAccount(), name: client.account.name })
+    await new TestBrowser(t, restarted).signup({ ...generateAccountDetails(), name: client.account.name })
   })
 })

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { formatDateTime } from '../../src/i18n/index.ts'
-import { createMailbox, type Mailbox } from '../helper/mailbox.ts'
+import { createTestSmtpServer, type TestSmtpServer } from '../helper/mailbox.ts'
 import {
-  Client,
+  createSuiteCleanupScope,
   createTestDatabase,
   eventually,
   forEachEngine,
-  getAccountIdByEmail,
-  newAccount,
-  type Scope,
-  startServer,
-  suiteScope,
+  generateAccountDetails,
+  queryTestAccountIdByEmail,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
   type TestDatabase,
   type TestServer
 } from '../helper.ts'
@@ -19,22 +19,22 @@ import {
 const HOUR_MS = 60 * 60_000
 
 forEachEngine('the mail limit, on two web servers', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
-  let mailbox: Mailbox
+  let mailbox: TestSmtpServer
   let servers: [TestServer, TestServer]
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    mailbox = await createMailbox()
+    mailbox = await createTestSmtpServer()
     await mailbox.open(scope)
-    const start = () => startServer(scope, { ...database.env, ...mailbox.env })
+    const start = () => startTestServerProcess(scope, { ...database.env, ...mailbox.env })
     servers = [await start(), await start()]
   })
 
-  const signUp = async (t: Scope, email: string) => {
-    const client = new Client(t, servers[0])
-    let { password } = await client.signup({ ...newAccount(), email })
+  const signUp = async (t: TestCleanupScope, email: string) => {
+    const client = new TestBrowser(t, servers[0])
+    let { password } = await client.signup({ ...generateAccountDetails(), email })
     let changes = 0
     const submit = async (page: string, action: string, form: Record<string, string>) => {
       await client.get(page)
@@ -137,7 +137,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
     for (let n = 0; n < 12; n++) await (await signUp(t, `ivo+${n}@example.org`)).changePassword()
     await waitForQueue()
     await owner.changePassword()
-    const id = await getAccountIdByEmail(database, email)
+    const id = await queryTestAccountIdByEmail(database, email)
     assert.ok((await waitForQueue()).some(({ account_id }) => Number(account_id) === id))
     // With two servers, the first few mails of the queue compete for the free slots.
     await servers[1].stop()

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { createMailbox, type Mailbox, skipRetryWait } from '../helper/mailbox.ts'
+import { createTestSmtpServer, makeMailRetriesDue, type TestSmtpServer } from '../helper/mailbox.ts'
 import {
-  Client,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTestDatabase,
   eventually,
   forEachEngine,
-  getAccountIdByEmail,
-  newAccount,
-  type Scope,
-  signedIn,
-  startServer,
-  suiteScope,
+  generateAccountDetails,
+  queryTestAccountIdByEmail,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
   type TestDatabase,
   type TestServer
 } from '../helper.ts'
@@ -19,16 +19,16 @@ import {
 const MAIL_COUNT = 40
 
 forEachEngine('mail delivery', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
-  let mailbox: Mailbox
-  const start = (t: Scope) => startServer(t, { ...database.env, ...mailbox.env })
+  let mailbox: TestSmtpServer
+  const start = (t: TestCleanupScope) => startTestServerProcess(t, { ...database.env, ...mailbox.env })
 
   const readQueue = () => database.query('select due_at, tries from mails')
   const waitForEmptyQueue = () => eventually(async () => assert.deepEqual(await readQueue(), []))
 
   const requestReset = async (server: TestServer, email: string) => {
-    const client = new Client(scope, server)
+    const client = new TestBrowser(scope, server)
     await client.get('/recuperar')
     const reply = await client.post('/recuperar', { email })
     assert.equal(reply.status, 303)
@@ -48,9 +48,9 @@ forEachEngine('mail delivery', engine => {
   }
 
   /** Starts a web server whose delivery of a mail stalls until `release` is called. */
-  const startServerMidDelivery = async (t: Parameters<typeof signedIn>[0]) => {
+  const startServerMidDelivery = async (t: Parameters<typeof createSignedInBrowser>[0]) => {
     const server = await start(t)
-    const { email } = (await signedIn(t, server)).account
+    const { email } = (await createSignedInBrowser(t, server)).account
     const offered = mailbox.attemptCount
     const release = holdDeliveries()
     await requestReset(server, email)
@@ -60,17 +60,17 @@ forEachEngine('mail delivery', engine => {
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    mailbox = await createMailbox()
+    mailbox = await createTestSmtpServer()
   })
 
   test('mail is queued while the SMTP server is down, then sent exactly once by two web servers', async t => {
     const [server, otherServer] = await Promise.all([start(t), start(t)])
-    const { email } = (await signedIn(t, server)).account
+    const { email } = (await createSignedInBrowser(t, server)).account
     await requestReset(server, email)
     await eventually(() =>
       assert.match([...server.logs, ...otherServer.logs].join('\n'), /ECONNREFUSED.*mail delivery failed, will retry/)
     )
-    const id = await getAccountIdByEmail(database, email)
+    const id = await queryTestAccountIdByEmail(database, email)
     const now = Date.now()
     for (let n = 1; n < MAIL_COUNT; n++) {
       await database.query(
@@ -81,7 +81,7 @@ forEachEngine('mail delivery', engine => {
     const release = holdDeliveries()
     await mailbox.open(scope)
     await eventually(() => assert.ok(mailbox.attemptCount > 0))
-    await skipRetryWait(database)
+    await makeMailRetriesDue(database)
     release()
     await waitForEmptyQueue()
     assert.deepEqual(
@@ -119,8 +119,8 @@ forEachEngine('mail delivery', engine => {
   test('a permanent rejection is not retried, a temporary one is, and the log has no e-mail address', async t => {
     const server = await start(t)
     const [unknownEmail, fullEmail] = [
-      (await signedIn(t, server)).account.email,
-      (await signedIn(t, server)).account.email
+      (await createSignedInBrowser(t, server)).account.email,
+      (await createSignedInBrowser(t, server)).account.email
     ]
     mailbox.onMail = async to =>
       to === unknownEmail
@@ -138,7 +138,7 @@ forEachEngine('mail delivery', engine => {
       assert.deepEqual(dueSoon, [true], 'one mail waits, for ten seconds at most')
     })
     mailbox.onMail = async () => undefined
-    await skipRetryWait(database)
+    await makeMailRetriesDue(database)
     await mailbox.waitForMails(fullEmail)
     await waitForEmptyQueue()
     assert.ok(!mailbox.mails.some(({ to }) => to === unknownEmail))
@@ -148,7 +148,7 @@ forEachEngine('mail delivery', engine => {
   test('a reset request for an unknown e-mail address is dropped without sending', async t => {
     const server = await start(t)
     const offered = mailbox.attemptCount
-    await requestReset(server, newAccount().email)
+    await requestReset(server, generateAccountDetails().email)
     await waitForEmptyQueue()
     assert.equal(mailbox.attemptCount, offered)
   })

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  assertAddedOnce,
+  assertItemsAddedOnce,
+  createSignedInBrowser,
   createTestDatabase,
-  type Engine,
   eventually,
   forEachEngine,
   legacyAddForm,
-  request,
   scaledTimeout,
-  signedIn,
-  startServer,
-  startTcpProxy
+  sendTestRequest,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  type TestDatabaseEngine
 } from '../helper.ts'
 
 /** Ways in which a faulty proxy, port or network could corrupt a database response. */
@@ -24,7 +24,7 @@ const corruptions: Record<string, (response: Buffer) => Buffer> = {
 }
 
 /** The wire response to a statement that returns no rows. */
-const emptyResults: Record<Exclude<Engine, 'sqlite'>, Buffer> = {
+const emptyResults: Record<Exclude<TestDatabaseEngine, 'sqlite'>, Buffer> = {
   mariadb: Buffer.from('0700000100000002000000', 'hex'),
   postgres: Buffer.from('I\0\0\0\x04Z\0\0\0\x05I', 'latin1')
 }
@@ -40,16 +40,19 @@ forEachEngine(
       let corrupt: ((response: Buffer) => Buffer) | undefined
       let interval = 1
       let responseCount = 0
-      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port), undefined, response =>
-        corrupt && ++responseCount % interval === 0 ? corrupt(response) : response
+      const proxy = await startFaultInjectingTcpProxy(
+        t,
+        Number(new URL(database.url as string).port),
+        undefined,
+        response => (corrupt && ++responseCount % interval === 0 ? corrupt(response) : response)
       )
-      const server = await startServer(t, {
+      const server = await startTestServerProcess(t, {
         ...database.envWithPort(proxy.port),
         DB_REQUEST_MS: scaledTimeout(1000),
         DB_STATEMENT_MS: scaledTimeout(300),
         DB_CONNECT_MS: scaledTimeout(300)
       })
-      const client = await signedIn(t, server)
+      const client = await createSignedInBrowser(t, server)
       await client.addItem({ tipo: 'leite' })
       const added = ['leite']
       for (const [title, corruption] of Object.entries(cases)) {
@@ -75,8 +78,8 @@ forEachEngine(
           items.some(item => item.tipo === tipo),
           tipo
         )
-      assertAddedOnce(items, 5)
-      assert.equal((await request(`${server.url}/health/live`)).status, 200)
+      assertItemsAddedOnce(items, 5)
+      assert.equal((await sendTestRequest(`${server.url}/health/live`)).status, 200)
       assert.ok(!server.logs.some(line => line.includes('"level":60')), 'nothing fatal in the log')
     })
   },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Dialect, Migrator } from '../../src/store/dialect.ts'
-import { loadMigrations, type Migration } from '../../src/store/migrations/files.ts'
+import type { DatabaseDialect, EngineMigrationAdapter } from '../../src/store/dialect.ts'
+import { loadMigrationFiles, type Migration } from '../../src/store/migrations/files.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import { createTestDatabase, forEachEngine } from '../helper.ts'
 import { openTestStore } from './legacy-tables.ts'
@@ -10,7 +10,7 @@ import { openTestStore } from './legacy-tables.ts'
  * Creates the schema from these migrations only, as the release that ended with them did, and inserts an account with
  * an item.
  */
-async function createSchemaFrom(migrations: Migration[], { migrator }: Dialect): Promise<void> {
+async function createSchemaFrom(migrations: Migration[], { migrator }: DatabaseDialect): Promise<void> {
   await migrator.withMigrationLock(
     () => {},
     async run => {
@@ -31,9 +31,9 @@ async function createSchemaFrom(migrations: Migration[], { migrator }: Dialect):
 }
 
 /** Runs `migrate` and returns the statements that it sends while holding the migration lock. */
-async function captureMigrateStatements(dialect: Dialect): Promise<string[]> {
+async function captureMigrateStatements(dialect: DatabaseDialect): Promise<string[]> {
   const sent: string[] = []
-  const withMigrationLock: Migrator['withMigrationLock'] = (report, work) =>
+  const withMigrationLock: EngineMigrationAdapter['withMigrationLock'] = (report, work) =>
     dialect.migrator.withMigrationLock(report, run =>
       work((sql, params) => {
         sent.push(sql)
@@ -45,7 +45,7 @@ async function captureMigrateStatements(dialect: Dialect): Promise<string[]> {
 }
 
 forEachEngine('migrate on a schema from an earlier release', engine => {
-  const known = loadMigrations(engine === 'mariadb' ? 'mysql' : engine)
+  const known = loadMigrationFiles(engine === 'mariadb' ? 'mysql' : engine)
   for (const [index, { name }] of known.entries()) {
     test(`runs no DDL except the pending migrations after ${name}`, async t => {
       const { dialect } = await openTestStore(t, await createTestDatabase(t, engine, { migrate: false }))

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  createSignedInBrowser,
   createTestDatabase,
-  type Engine,
   eventually,
   forEachEngine,
-  request,
-  runCli,
-  type Scope,
-  signedIn,
-  startServer,
-  type TestDatabase
+  runCliInChildProcess,
+  sendTestRequest,
+  startTestServerProcess,
+  type TestCleanupScope,
+  type TestDatabase,
+  type TestDatabaseEngine
 } from '../helper.ts'
 
 forEachEngine(
@@ -18,30 +18,30 @@ forEachEngine(
   engine => {
     test('is safe to run concurrently and repeatedly', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
-      const results = await Promise.all([1, 2, 3, 4].map(() => runCli(['migrate'], database.env)))
+      const results = await Promise.all([1, 2, 3, 4].map(() => runCliInChildProcess(['migrate'], database.env)))
       for (const { code, stderr } of results) assert.equal(code, 0, stderr)
       const versions = await database.query('select version from schema_migrations')
       assert.ok(versions.length > 0)
       assert.equal(new Set(versions.map(row => row.version)).size, versions.length)
-      const rerun = await runCli(['migrate'], database.env)
+      const rerun = await runCliInChildProcess(['migrate'], database.env)
       assert.equal(rerun.code, 0)
       assert.doesNotMatch(rerun.stdout, /repaired/, 'a schema created by migrate needs no repair')
       assert.deepEqual(await database.query('select version from schema_migrations'), versions)
-      const server = await startServer(t, database.env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, server)
       assert.equal((await client.addItem()).status, 303)
     })
 
     test('a server on an outdated schema reports not ready, with the reason, until migrate has run', async t => {
       const database = await createTestDatabase(t, engine, { migrate: false })
-      const server = await startServer(t, database.env, { waitFor: 'live' })
+      const server = await startTestServerProcess(t, database.env, { waitFor: 'live' })
       await eventually(async () => {
-        const ready = await request(`${server.url}/health/ready`)
+        const ready = await sendTestRequest(`${server.url}/health/ready`)
         assert.equal(ready.status, 503)
         assert.match(ready.text, /schema/i)
       })
-      assert.equal((await runCli(['migrate'], database.env)).code, 0)
-      await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
+      assert.equal((await runCliInChildProcess(['migrate'], database.env)).code, 0)
+      await eventually(async () => assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200))
     })
 
     test('fails without printing the password when it cannot connect', async t => {
@@ -49,13 +49,13 @@ forEachEngine(
       const url = new URL(String(database.url))
       const { password } = url
       url.password = 'a-wrong-password'
-      const wrongPassword = await runCli(['migrate'], { DB_HOST: url.href })
+      const wrongPassword = await runCliInChildProcess(['migrate'], { DB_HOST: url.href })
       assert.ok(wrongPassword.code !== 0 && wrongPassword.code !== null)
       assert.ok(wrongPassword.stderr.length > 0)
       assert.ok(!`${wrongPassword.stdout}${wrongPassword.stderr}`.includes('a-wrong-password'))
       url.password = password
       url.port = '1'
-      const unreachable = await runCli(['migrate'], { DB_HOST: url.href, DB_REQUEST_MS: '1000' })
+      const unreachable = await runCliInChildProcess(['migrate'], { DB_HOST: url.href, DB_REQUEST_MS: '1000' })
       assert.ok(unreachable.code !== 0 && unreachable.code !== null)
       assert.ok(!`${unreachable.stdout}${unreachable.stderr}`.includes(password))
     })
@@ -67,9 +67,9 @@ forEachEngine(
   'a migration while another holds the lock',
   engine => {
     test('reports that it is waiting, and outlasts a lease from a clock that was a day ahead', async t => {
-      const database = await createTestDatabase(t, engine as Engine)
+      const database = await createTestDatabase(t, engine as TestDatabaseEngine)
       const release = await holdLock(t, engine, database)
-      const waiting = runCli(['migrate'], database.env)
+      const waiting = runCliInChildProcess(['migrate'], database.env)
       await release()
       const { code, stderr } = await waiting
       assert.equal(code, 0, stderr)
@@ -83,7 +83,11 @@ forEachEngine(
  * Holds the migration lock and returns a function that releases it. On MariaDB the lock is the lease of a dead
  * migration whose clock was ahead; on PostgreSQL it is the advisory lock of a running one.
  */
-async function holdLock(t: Scope, engine: Engine, database: TestDatabase): Promise<() => Promise<unknown>> {
+async function holdLock(
+  t: TestCleanupScope,
+  engine: TestDatabaseEngine,
+  database: TestDatabase
+): Promise<() => Promise<unknown>> {
   if (engine === 'mariadb') {
     await database.query(
       'create table if not exists schema_lock (id int not null primary key, holder varchar(16) not null, expires_at bigint not null)'

@@ -6,20 +6,20 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import {
   addItemDuringShutdown,
-  buildChildEnv,
+  buildChildProcessEnv,
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
-  defer,
-  type Env,
   eventually,
   forEachEngine,
-  freePort,
-  killOnExit,
+  killChildOnExit,
   REPO_ROOT,
-  request,
-  type Scope,
-  signedIn,
-  startServer,
+  registerTestCleanup,
+  reserveFreePort,
+  sendTestRequest,
+  startTestServerProcess,
+  type TestCleanupScope,
+  type TestEnvVariables,
   TIMEOUTS
 } from '../helper.ts'
 
@@ -31,18 +31,24 @@ interface NpmStart {
 }
 
 /** Runs `npm start` in its own process group, as a shell or service manager would. */
-async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise<NpmStart> {
-  const port = await freePort()
+async function npmStart(t: TestCleanupScope, env: TestEnvVariables, command = ['npm', 'start']): Promise<NpmStart> {
+  const port = await reserveFreePort()
   const url = `http://127.0.0.1:${port}`
   const [file = '', ...args] = command
-  const child = killOnExit(
+  const child = killChildOnExit(
     spawn(file, args, {
       cwd: REPO_ROOT,
-      env: buildChildEnv({ HOST: '127.0.0.1', TRUST_PROXY: '127.0.0.1', DRAIN_MS: '100', ...env, PORT: String(port) }),
+      env: buildChildProcessEnv({
+        HOST: '127.0.0.1',
+        TRUST_PROXY: '127.0.0.1',
+        DRAIN_MS: '100',
+        ...env,
+        PORT: String(port)
+      }),
       detached: true
     })
   )
-  defer(t, () => {
+  registerTestCleanup(t, () => {
     try {
       process.kill(-(child.pid as number), 'SIGKILL')
     } catch {
@@ -55,7 +61,7 @@ async function npmStart(t: Scope, env: Env, command = ['npm', 'start']): Promise
       output += chunk
     })
   }
-  const assertReady = async () => assert.equal((await request(`${url}/health/ready`)).status, 200, output)
+  const assertReady = async () => assert.equal((await sendTestRequest(`${url}/health/ready`)).status, 200, output)
   await eventually(assertReady, { timeoutMs: TIMEOUTS.start })
   return { url, process: child, output: () => output }
 }
@@ -101,10 +107,10 @@ forEachEngine(
         const { env } = await createTestDatabase(t, engine)
         const npm = await npmStart(t, env, command)
         const ended = once(npm.process, 'exit')
-        const client = await signedIn(t, npm)
+        const client = await createSignedInBrowser(t, npm)
         assert.equal(await addItemDuringShutdown(client, npm.url, () => end(npm)), 303, npm.output())
         assert.equal((await ended)[0], code, npm.output())
-        const next = await startServer(t, env)
+        const next = await startTestServerProcess(t, env)
         client.moveTo(next)
         assert.deepEqual(
           (await client.items()).map(item => item.tipo),
@@ -130,7 +136,7 @@ test('npm start exits with 2 and one message for an invalid configuration', asyn
   const { env } = await createTestDatabase(t, 'sqlite')
   const { status, stderr } = spawnSync('npm', ['start'], {
     cwd: REPO_ROOT,
-    env: buildChildEnv({ ...env, PORT: 'none' }),
+    env: buildChildProcessEnv({ ...env, PORT: 'none' }),
     encoding: 'utf8'
   })
   assert.equal(status, 2, stderr)

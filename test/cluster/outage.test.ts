@@ -2,22 +2,22 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import pg from 'pg'
 import {
-  addItemForm,
-  assertAddedOnce,
-  assertFormPreserved,
-  Client,
+  assertFormValuesPreserved,
+  assertItemsAddedOnce,
+  buildAddItemFormFields,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
+  extractVisibleText,
   forEachEngine,
-  request,
-  type Scope,
   scaledTimeout,
-  signedIn,
-  startServer,
-  startTcpProxy,
+  sendTestRequest,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
   type TestDatabase,
-  type TestResponse,
-  visibleText
+  type TestResponse
 } from '../helper.ts'
 
 const shortTimeouts = {
@@ -26,9 +26,9 @@ const shortTimeouts = {
   DB_REQUEST_MS: scaledTimeout(2500)
 }
 
-async function behindProxy(t: Scope, database: TestDatabase) {
+async function behindProxy(t: TestCleanupScope, database: TestDatabase) {
   assert.ok(database.url)
-  const proxy = await startTcpProxy(t, Number(new URL(database.url).port))
+  const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port))
   return { proxy, env: { ...database.envWithPort(proxy.port), ...shortTimeouts } }
 }
 
@@ -43,13 +43,13 @@ forEachEngine(
     test('a server starts, is live, reports why it is not ready, and recovers automatically', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const directServer = await startServer(t, database.env)
-      const client = await signedIn(t, directServer)
+      const directServer = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, directServer)
       await proxy.cut()
 
-      const server = await startServer(t, env, { waitFor: 'live' })
+      const server = await startTestServerProcess(t, env, { waitFor: 'live' })
       client.moveTo(server)
-      const ready = await request(`${server.url}/health/ready`)
+      const ready = await sendTestRequest(`${server.url}/health/ready`)
       assert.equal(ready.status, 503)
       assert.match(ready.text, /database/i)
       const page = await client.get('/carrinho/')
@@ -59,31 +59,31 @@ forEachEngine(
       const jsonResponse = await client.getJson('/carrinho/')
       assertUnavailable(jsonResponse)
       assert.equal((jsonResponse.json() as { error: string }).error, 'database_unavailable')
-      const whoami = await request(`${server.url}/whoami`)
+      const whoami = await sendTestRequest(`${server.url}/whoami`)
       assert.equal(whoami.status, 200, '/whoami needs no database')
       assert.equal((whoami.json() as { server: string }).server, server.name)
 
       await proxy.restore()
-      await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
+      await eventually(async () => assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200))
       assert.equal((await client.get('/carrinho/')).status, 200, 'still signed in')
     })
 
     test('requests get 503 instead of a logout, and no acknowledged write is lost', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const server = await startServer(t, env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, server)
       await client.addItem({ tipo: 'Before' })
       await client.get('/carrinho/')
-      const form = addItemForm(client, { tipo: 'Typed during the outage' })
+      const form = buildAddItemFormFields(client, { tipo: 'Typed during the outage' })
 
       await proxy.cut()
       assertUnavailable(await client.get('/carrinho/'))
-      assert.equal((await request(`${server.url}/health/live`)).status, 200)
+      assert.equal((await sendTestRequest(`${server.url}/health/live`)).status, 200)
       const rejected = await client.postRaw('/carrinho/', form)
       assertUnavailable(rejected)
-      const resubmittedForm = assertFormPreserved(client, form)
-      const login = new Client(t, server)
+      const resubmittedForm = assertFormValuesPreserved(client, form)
+      const login = new TestBrowser(t, server)
       await login.get('/login')
       const attempt = await login.post('/login', { ...client.account })
       assertUnavailable(attempt)
@@ -99,21 +99,21 @@ forEachEngine(
     test('a server stays ready until READY_GRACE_MS has passed', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const lenient = await startServer(t, { ...env, READY_GRACE_MS: '600000' })
-      const strict = await startServer(t, { ...env, READY_GRACE_MS: '300' })
+      const lenient = await startTestServerProcess(t, { ...env, READY_GRACE_MS: '600000' })
+      const strict = await startTestServerProcess(t, { ...env, READY_GRACE_MS: '300' })
       await proxy.cut()
-      await eventually(async () => assert.equal((await request(`${strict.url}/health/ready`)).status, 503))
-      assert.equal((await request(`${lenient.url}/health/ready`)).status, 200)
-      assert.equal((await request(`${strict.url}/health/live`)).status, 200)
+      await eventually(async () => assert.equal((await sendTestRequest(`${strict.url}/health/ready`)).status, 503))
+      assert.equal((await sendTestRequest(`${lenient.url}/health/ready`)).status, 200)
+      assert.equal((await sendTestRequest(`${strict.url}/health/live`)).status, 200)
       await proxy.restore()
-      await eventually(async () => assert.equal((await request(`${strict.url}/health/ready`)).status, 200))
+      await eventually(async () => assert.equal((await sendTestRequest(`${strict.url}/health/ready`)).status, 200))
     })
 
     test('requests time out with 503 when the database hangs, and health checks do not wait for it', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const server = await startServer(t, env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, server)
       await client.addItem({ tipo: 'Before' })
       await client.get('/carrinho/')
       proxy.freeze()
@@ -126,8 +126,8 @@ forEachEngine(
       const pages = [client.get('/carrinho/'), client.getJson('/carrinho/'), client.get('/conta')]
       await Promise.all([
         ...pages.map(page => recordCompletion('page', page)),
-        recordCompletion('health', request(`${server.url}/health/ready`)),
-        recordCompletion('health', request(`${server.url}/health/live`))
+        recordCompletion('health', sendTestRequest(`${server.url}/health/ready`)),
+        recordCompletion('health', sendTestRequest(`${server.url}/health/live`))
       ])
       for (const reply of pages) assertUnavailable(await reply)
       assert.deepEqual(completionOrder.slice(0, 2), ['health', 'health'])
@@ -142,8 +142,8 @@ forEachEngine(
     test('connections that died while idle are replaced without a failed request', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const server = await startServer(t, env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, server)
       for (let round = 1; round <= 5; round++) {
         await client.get('/carrinho/')
         await Promise.all([1, 2, 3, 4].map(() => client.get('/carrinho/')))
@@ -160,18 +160,18 @@ forEachEngine(
       assert.ok(database.url)
       let marker: string | undefined
       let lost = 0
-      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), chunk => {
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
         if (!marker || !chunk.includes(marker)) return undefined
         marker = undefined
         lost += 1
         return 'lose'
       })
-      const server = await startServer(t, {
+      const server = await startTestServerProcess(t, {
         ...database.envWithPort(proxy.port),
         ...shortTimeouts,
         DB_REQUEST_MS: scaledTimeout(8000)
       })
-      const client = await signedIn(t, server)
+      const client = await createSignedInBrowser(t, server)
       for (let round = 1; round <= 8; round++) {
         await client.get('/carrinho/')
         marker = `lost-answer-${round}`
@@ -190,24 +190,24 @@ forEachEngine(
       assert.equal(lost, 8, 'every response was really lost')
       const items = await client.items()
       assert.equal(items.length, 8)
-      assertAddedOnce(items, 5)
-      const { text } = await request(`${server.url}/metrics`)
+      assertItemsAddedOnce(items, 5)
+      const { text } = await sendTestRequest(`${server.url}/metrics`)
       assert.match(text, /unknown_commits_resolved_total\{[^}]*\} 8\n/)
     })
 
     test('the 503 page, the server page and the metrics render without a database', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
-      const server = await startServer(t, env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, server)
       await proxy.cut()
       const page = await client.get('/carrinho/', { 'accept-language': 'en' })
       assertUnavailable(page)
-      assert.match(visibleText(page.text), /database is not answering/)
+      assert.match(extractVisibleText(page.text), /database is not answering/)
       assert.equal(page.headers['x-served-by'], server.name)
       assert.equal((await client.get('/servidor')).status, 200, 'also for a signed-in user')
       for (const path of ['/servidor', '/metrics', '/nowhere']) {
-        const { status } = await request(`${server.url}${path}`)
+        const { status } = await sendTestRequest(`${server.url}${path}`)
         assert.equal(status, path === '/nowhere' ? 404 : 200, path)
       }
     })
@@ -221,8 +221,8 @@ forEachEngine(
     test("an add that fails with pgpool's XX000 is retried and applied once", async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
-      const server = await startServer(t, { ...database.env })
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, { ...database.env })
+      const client = await createSignedInBrowser(t, server)
       const admin = new pg.Client({ connectionString: database.url })
       await admin.connect()
       // A sequence advances even if the transaction is rolled back, so the error is raised only once.

@@ -6,25 +6,25 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import pg from 'pg'
-import { killOnExit } from '../helper/processes.ts'
+import { killChildOnExit } from '../helper/processes.ts'
 import { createStoreFixture } from '../helper/store-fixture.ts'
 import {
-  Client,
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
-  defer,
   eventually,
   forEachEngine,
-  freePort,
-  runCli,
-  type Scope,
+  registerTestCleanup,
+  reserveFreePort,
+  runCliInChildProcess,
   scaledTimeout,
-  signedIn,
   skipUnlessInCi,
-  startServer,
-  startTcpProxy,
-  TIMEOUTS,
-  wait
+  sleepMs,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
+  TIMEOUTS
 } from '../helper.ts'
 
 const hasPgBouncer = spawnSync('pgbouncer', ['--version']).status === 0
@@ -35,9 +35,9 @@ const CONNECTIONS = 10
 const RESET_SESSIONS = ['server_reset_query_always = 1']
 
 /** Starts PgBouncer in transaction mode, with a pool of four sessions, and returns its port. */
-async function startPgBouncer(t: Scope, databaseUrl: string, extraSettings: string[] = []): Promise<number> {
+async function startPgBouncer(t: TestCleanupScope, databaseUrl: string, extraSettings: string[] = []): Promise<number> {
   const { hostname, port, username, password } = new URL(databaseUrl)
-  const listenPort = await freePort()
+  const listenPort = await reserveFreePort()
   const file = join(await createTempFolder(t), 'pgbouncer.ini')
   const settings = [
     '[databases]',
@@ -54,8 +54,8 @@ async function startPgBouncer(t: Scope, databaseUrl: string, extraSettings: stri
     ...(process.getuid?.() === 0 ? ['user = nobody'] : [])
   ]
   await writeFile(file, settings.join('\n'))
-  const child = killOnExit(spawn('pgbouncer', ['--quiet', file], { stdio: 'ignore' }))
-  defer(t, () => child.kill('SIGKILL'))
+  const child = killChildOnExit(spawn('pgbouncer', ['--quiet', file], { stdio: 'ignore' }))
+  registerTestCleanup(t, () => child.kill('SIGKILL'))
   await eventually(async () => {
     const socket = connect(listenPort, '127.0.0.1')
     await once(socket, 'connect').finally(() => socket.destroy())
@@ -76,8 +76,10 @@ forEachEngine(
         DB_STATEMENT_MS: scaledTimeout(2000),
         DB_REQUEST_MS: scaledTimeout(8000)
       }
-      const servers = await Promise.all([startServer(t, env), startServer(t, env)])
-      const clients = await Promise.all([0, 1, 2, 3].map(n => signedIn(t, servers[n % 2] as (typeof servers)[0])))
+      const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
+      const clients = await Promise.all(
+        [0, 1, 2, 3].map(n => createSignedInBrowser(t, servers[n % 2] as (typeof servers)[0]))
+      )
       await Promise.all(
         clients.map(async (client, n) => {
           for (let round = 0; round < 10; round++) {
@@ -104,16 +106,16 @@ forEachEngine(
       const database = await createTestDatabase(t, 'postgres')
       const port = await startPgBouncer(t, String(database.url), RESET_SESSIONS)
       let onInsert = () => {}
-      const proxy = await startTcpProxy(t, port, chunk => {
+      const proxy = await startFaultInjectingTcpProxy(t, port, chunk => {
         if (/insert into .compras/.test(chunk.toString('latin1'))) onInsert()
         return undefined
       })
       const [frozen, other] = await Promise.all([
-        startServer(t, database.envWithPort(proxy.port)),
-        startServer(t, database.envWithPort(port))
+        startTestServerProcess(t, database.envWithPort(proxy.port)),
+        startTestServerProcess(t, database.envWithPort(port))
       ])
-      const client = await signedIn(t, frozen)
-      const otherClient = new Client(t, other)
+      const client = await createSignedInBrowser(t, frozen)
+      const otherClient = new TestBrowser(t, other)
       await otherClient.login(client.account)
       assert.equal((await otherClient.addItem({ tipo: 'Leite' })).status, 303)
 
@@ -162,14 +164,17 @@ forEachEngine(
         const url = String(database.url)
         const blocker = new pg.Client(url)
         await blocker.connect()
-        defer(t, () => blocker.end())
+        registerTestCleanup(t, () => blocker.end())
         await blocker.query(`begin; lock table ${table}`)
         // Simulates the timeout that a web server has left in the pooled session.
         await database.query(`alter database "${new URL(url).pathname.slice(1)}" set statement_timeout = 1000`)
-        const running = runCli([command], database.envWithPort(await startPgBouncer(t, url, RESET_SESSIONS)))
+        const running = runCliInChildProcess(
+          [command],
+          database.envWithPort(await startPgBouncer(t, url, RESET_SESSIONS))
+        )
         const waiting = `select 1 from pg_locks where not granted and relation = '${table}'::regclass`
         await eventually(async () => assert.equal((await blocker.query(waiting)).rowCount, 1))
-        await wait(1500)
+        await sleepMs(1500)
         await blocker.query('commit')
         const { code, stderr } = await running
         assert.equal(code, 0, stderr)

@@ -4,40 +4,40 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import {
   ApiClient,
-  assertProblem,
-  type Client,
-  createApiToken,
-  createPhoto,
+  assertProblemResponse,
+  createSignedInBrowser,
   createTempFolder,
+  createTestApiToken,
   createTestDatabase,
   eventually,
-  findPicturePaths,
+  extractVisibleText,
+  findPictureLinksInHtml,
   forEachEngine,
-  hangFolder,
-  mountSmallDisk,
-  PHONE_PHOTO_SIZE,
+  generateTestJpeg,
+  makeFolderAccessHang,
+  mountSmallTestDisk,
+  PHONE_PHOTO_DIMENSIONS,
   parseItemResponse,
-  request,
-  runCli,
-  signedIn,
+  runCliInChildProcess,
+  sendTestRequest,
   skipUnlessInCi,
   skipWithoutFuse,
-  skipWithoutMount,
-  startServer,
+  skipWithoutTmpfs,
+  startTestServerProcess,
   submitPictureForm,
+  type TestBrowser,
   type TestDatabase,
-  type TestServer,
-  visibleText
+  type TestServer
 } from '../helper.ts'
 
 /** Signs up a user whose only item has a picture. */
-async function createUserWithPicture(t: Parameters<typeof signedIn>[0], server: TestServer) {
-  const client = await signedIn(t, server)
+async function createUserWithPicture(t: Parameters<typeof createSignedInBrowser>[0], server: TestServer) {
+  const client = await createSignedInBrowser(t, server)
   await client.addItem({ tipo: 'iogurte' })
   const id = Number((await client.items())[0]?.id)
   const page = `/carrinho/artigo/${id}/fotografias`
-  assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303)
-  const [path = ''] = findPicturePaths((await client.get(page)).text)
+  assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 303)
+  const [path = ''] = findPictureLinksInHtml((await client.get(page)).text)
   assert.equal((await client.get(path)).status, 200)
   return { client, id, page, path }
 }
@@ -48,7 +48,7 @@ async function createApiClientWithItem(
   database: TestDatabase,
   client: { account: { email: string } }
 ) {
-  const apiClient = new ApiClient(server, await createApiToken({ database }, client.account.email, 'write'))
+  const apiClient = new ApiClient(server, await createTestApiToken({ database }, client.account.email, 'write'))
   const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'mel' }))
   const path = `/lists/first/items/${id}/pictures`
   const send = (raw: Buffer, key: string) =>
@@ -56,41 +56,44 @@ async function createApiClientWithItem(
   return { apiClient, path, send }
 }
 
-async function assertListWorks(server: TestServer, client: Client, type: string): Promise<void> {
+async function assertListWorks(server: TestServer, client: TestBrowser, type: string): Promise<void> {
   assert.equal((await client.addItem({ tipo: type })).status, 303)
   assert.ok((await client.items()).some(item => item.tipo === type))
-  assert.equal((await request(`${server.url}/health/live`)).status, 200)
-  assert.equal((await request(`${server.url}/health/ready`)).status, 200)
+  assert.equal((await sendTestRequest(`${server.url}/health/live`)).status, 200)
+  assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200)
 }
 
 describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()) ?? false }, () => {
   test('only picture requests fail, with 503, and they recover with the folder', async t => {
     const folder = await createTempFolder(t)
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, { ...database.env, FILES_DIR: folder })
+    const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: folder })
     const { client, id, page, path } = await createUserWithPicture(t, server)
     const { apiClient, send, path: pictures } = await createApiClientWithItem(server, database, client)
-    const jpeg = await createPhoto(PHONE_PHOTO_SIZE)
+    const jpeg = await generateTestJpeg(PHONE_PHOTO_DIMENSIONS)
     const first = await send(jpeg, 'first')
     const { url } = first.json() as { url: string }
-    const hanging = await hangFolder(t, folder)
+    const hanging = await makeFolderAccessHang(t, folder)
 
     // Enough requests to occupy the thread pool that file access would share with password hashing.
     const responses = await Promise.all(Array.from({ length: 12 }, () => client.get(path)))
     for (const response of responses) assert.equal(response.status, 503)
-    assert.match(visibleText(responses[0]?.text ?? ''), /A lista funciona sem elas/)
-    await Promise.all([client.get(path), signedIn(t, server).then(other => assertListWorks(server, other, 'pão'))])
+    assert.match(extractVisibleText(responses[0]?.text ?? ''), /A lista funciona sem elas/)
+    await Promise.all([
+      client.get(path),
+      createSignedInBrowser(t, server).then(other => assertListWorks(server, other, 'pão'))
+    ])
     await assertListWorks(server, client, 'leite')
     assert.match((await client.get(page)).text, /não estão disponíveis agora/)
-    const rejected = await submitPictureForm(client, id, await createPhoto())
+    const rejected = await submitPictureForm(client, id, await generateTestJpeg())
     assert.equal(rejected.status, 503)
     assert.match(rejected.text, /id="e-fotografia">As fotografias não estão disponíveis/)
     const apiResponses = [
       await apiClient.get(url.replace('/api/v1', '')),
-      await send(await createPhoto(PHONE_PHOTO_SIZE), 'second')
+      await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second')
     ]
     for (const reply of apiResponses) {
-      assertProblem(reply, 503, 'pictures_away')
+      assertProblemResponse(reply, 503, 'pictures_away')
       assert.equal(reply.headers['retry-after'], '5')
     }
     // Replaying an idempotency key and listing an item's pictures do not need the folder.
@@ -106,9 +109,9 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     hanging.unmount()
     await eventually(async () => assert.equal((await client.get(path)).status, 200))
     assert.doesNotMatch((await client.get(page)).text, /não estão disponíveis agora/)
-    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303)
-    assert.equal(findPicturePaths((await client.get(page)).text).length, 2)
-    assert.equal((await send(await createPhoto(PHONE_PHOTO_SIZE), 'second')).status, 201)
+    assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 303)
+    assert.equal(findPictureLinksInHtml((await client.get(page)).text).length, 2)
+    assert.equal((await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second')).status, 201)
     assert.equal((await apiClient.get(url.replace('/api/v1', ''))).status, 200)
     assert.equal(await server.stop(), 0)
   })
@@ -116,9 +119,9 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
   test('does not block start-up or shutdown', async t => {
     const folder = await createTempFolder(t)
     const database = await createTestDatabase(t, 'sqlite')
-    await hangFolder(t, folder)
-    const server = await startServer(t, { ...database.env, FILES_DIR: folder })
-    const client = await signedIn(t, server)
+    await makeFolderAccessHang(t, folder)
+    const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: folder })
+    const client = await createSignedInBrowser(t, server)
     await assertListWorks(server, client, 'pão')
     assert.equal(await server.stop(), 0)
   })
@@ -134,46 +137,46 @@ describe('an unmounted picture volume', () => {
     }
     await mountAs(volume)
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, { ...database.env, FILES_DIR, FILES_MS: '60000' })
+    const server = await startTestServerProcess(t, { ...database.env, FILES_DIR, FILES_MS: '60000' })
     const { client, id, page, path } = await createUserWithPicture(t, server)
     const { apiClient, send } = await createApiClientWithItem(server, database, client)
-    const { url } = (await send(await createPhoto(PHONE_PHOTO_SIZE), 'first')).json() as { url: string }
+    const { url } = (await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'first')).json() as { url: string }
 
     await mountAs(empty)
-    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 503)
-    assertProblem(await send(await createPhoto(PHONE_PHOTO_SIZE), 'second'), 503, 'pictures_away')
+    assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 503)
+    assertProblemResponse(await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second'), 503, 'pictures_away')
     assert.equal((await client.get(path)).status, 503)
-    assertProblem(await apiClient.get(url.replace('/api/v1', '')), 503, 'pictures_away')
+    assertProblemResponse(await apiClient.get(url.replace('/api/v1', '')), 503, 'pictures_away')
     await assertListWorks(server, client, 'pão')
     assert.deepEqual(await readdir(empty), [])
 
     await mountAs(volume)
     await eventually(async () => assert.equal((await client.get(path)).status, 200))
-    assert.equal((await send(await createPhoto(PHONE_PHOTO_SIZE), 'second')).status, 201)
-    assert.equal(findPicturePaths((await client.get(page)).text).length, 1)
+    assert.equal((await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second')).status, 201)
+    assert.equal(findPictureLinksInHtml((await client.get(page)).text).length, 1)
   })
 })
 
-describe('a picture folder on a full disk', { skip: skipUnlessInCi(skipWithoutMount()) ?? false }, () => {
+describe('a picture folder on a full disk', { skip: skipUnlessInCi(skipWithoutTmpfs()) ?? false }, () => {
   test('existing pictures are served, and uploads fail with a storage-full error', async t => {
-    const disk = await mountSmallDisk(t, 2048)
+    const disk = await mountSmallTestDisk(t, 2048)
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '60000' })
+    const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '60000' })
     const { client, id, page, path } = await createUserWithPicture(t, server)
     const { send } = await createApiClientWithItem(server, database, client)
     disk.fill()
-    const rejected = await submitPictureForm(client, id, await createPhoto())
+    const rejected = await submitPictureForm(client, id, await generateTestJpeg())
     assert.equal(rejected.status, 503)
     assert.match(rejected.text, /id="e-fotografia">Não há espaço/)
-    const jpeg = await createPhoto()
-    assertProblem(await send(jpeg, 'key'), 503, 'storage_full')
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), [path])
+    const jpeg = await generateTestJpeg()
+    assertProblemResponse(await send(jpeg, 'key'), 503, 'storage_full')
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [path])
     assert.equal((await client.get(path)).status, 200)
     await assertListWorks(server, client, 'pão')
     disk.free()
     assert.equal((await send(jpeg, 'key')).status, 201)
-    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303)
-    assert.equal(findPicturePaths((await client.get(page)).text).length, 2)
+    assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 303)
+    assert.equal(findPictureLinksInHtml((await client.get(page)).text).length, 2)
   })
 })
 
@@ -184,19 +187,19 @@ forEachEngine(
       const FILES_DIR = await createTempFolder(t)
       const database = await createTestDatabase(t, engine)
       const [firstServer, secondServer] = await Promise.all(
-        [1, 2].map(() => startServer(t, { ...database.env, FILES_DIR, FILES_MS: '60000' }))
+        [1, 2].map(() => startTestServerProcess(t, { ...database.env, FILES_DIR, FILES_MS: '60000' }))
       )
       assert.ok(firstServer && secondServer)
       const { client, page, path } = await createUserWithPicture(t, firstServer)
       const original = (await client.get(path)).body
       await firstServer.kill()
       client.moveTo(secondServer)
-      const apiClient = new ApiClient(secondServer, await createApiToken({ database }, client.account.email))
+      const apiClient = new ApiClient(secondServer, await createTestApiToken({ database }, client.account.email))
       const fromOtherServer = await apiClient.get(
         `/lists/first/items/${page.split('/')[3]}/pictures/${path.slice(-64)}`
       )
       assert.deepEqual(fromOtherServer.body, original)
-      assert.deepEqual(findPicturePaths((await client.get(page)).text), [path])
+      assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [path])
       assert.deepEqual((await client.get(path)).body, original)
     })
 
@@ -205,9 +208,9 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
       for (let round = 0; round < 3; round++) {
-        const first = await startServer(t, env)
-        const [next] = await Promise.all([startServer(t, env), first.stop()])
-        const both = await Promise.all([1, 2].map(() => startServer(t, env)))
+        const first = await startTestServerProcess(t, env)
+        const [next] = await Promise.all([startTestServerProcess(t, env), first.stop()])
+        const both = await Promise.all([1, 2].map(() => startTestServerProcess(t, env)))
         for (const server of [next, ...both]) assert.equal(await server?.stop(), 0)
       }
     })
@@ -216,11 +219,11 @@ forEachEngine(
       const FILES_DIR = await createTempFolder(t)
       const database = await createTestDatabase(t, engine)
       const env = { ...database.env, FILES_DIR, FILES_MS: '60000' }
-      const first = await startServer(t, env)
+      const first = await startTestServerProcess(t, env)
       await database.query('alter table file_folders rename to away')
       assert.equal(await first.stop(), 0)
       await database.query('alter table away rename to file_folders')
-      await createUserWithPicture(t, await startServer(t, env))
+      await createUserWithPicture(t, await startTestServerProcess(t, env))
       assert.equal((await readdir(join(FILES_DIR, '.servers'))).length, 2)
     })
 
@@ -231,16 +234,16 @@ forEachEngine(
       )
       await createUserWithPicture(
         t,
-        await startServer(t, { ...database.env, FILES_DIR: await createTempFolder(t), FILES_MS: '60000' })
+        await startTestServerProcess(t, { ...database.env, FILES_DIR: await createTempFolder(t), FILES_MS: '60000' })
       )
-      assert.doesNotMatch((await runCli(['status'], database.env)).stdout, /web03/)
+      assert.doesNotMatch((await runCliInChildProcess(['status'], database.env)).stdout, /web03/)
     })
 
     test('a server with a different FILES_DIR exits at start-up, and `status` reports a mismatch', async t => {
       const database = await createTestDatabase(t, engine)
       const folders = [await createTempFolder(t), await createTempFolder(t)] as const
-      await startServer(t, { ...database.env, FILES_DIR: folders[0], SERVER_NAME: 'web01' })
-      const other = await startServer(
+      await startTestServerProcess(t, { ...database.env, FILES_DIR: folders[0], SERVER_NAME: 'web01' })
+      const other = await startTestServerProcess(
         t,
         { ...database.env, FILES_DIR: folders[1], SERVER_NAME: 'web02' },
         { waitFor: 'none' }
@@ -253,7 +256,7 @@ forEachEngine(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', 'web01', ${Date.now() + 3_600_000})`
       )
       await eventually(async () => {
-        const { stdout } = await runCli(['status'], database.env)
+        const { stdout } = await runCliInChildProcess(['status'], database.env)
         assert.match(stdout, /pictures: web01 does not share FILES_DIR with web03/)
         assert.match(stdout, /pictures: web03 does not share FILES_DIR with web01/)
       })
@@ -261,21 +264,28 @@ forEachEngine(
 
     test('are disabled without FILES_DIR, which the pages, the API and `status` report', async t => {
       const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, database.env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, server)
       await client.addItem({ tipo: 'pão' })
       const id = (await client.items())[0]?.id
       assert.doesNotMatch((await client.get(`/carrinho/artigo/${id}`)).text, /fotografias/)
       const page = await client.get(`/carrinho/artigo/${id}/fotografias`)
       assert.match(page.text, /As fotografias estão desligadas neste site/)
       assert.doesNotMatch(page.text, /type="file"/)
-      assert.equal((await submitPictureForm(client, Number(id), await createPhoto())).status, 503)
-      const apiClient = new ApiClient(server, await createApiToken({ database }, client.account.email, 'write'))
+      assert.equal((await submitPictureForm(client, Number(id), await generateTestJpeg())).status, 503)
+      const apiClient = new ApiClient(server, await createTestApiToken({ database }, client.account.email, 'write'))
       const path = `/lists/first/items/${id}/pictures`
       const headers = { 'content-type': 'image/jpeg' }
-      assertProblem(await apiClient.post(path, undefined, { raw: await createPhoto(), headers }), 503, 'pictures_off')
+      assertProblemResponse(
+        await apiClient.post(path, undefined, { raw: await generateTestJpeg(), headers }),
+        503,
+        'pictures_off'
+      )
       assert.deepEqual((await apiClient.get(path)).json(), { version: 1, pictures: [] })
-      assert.match((await runCli(['status'], database.env)).stdout, /pictures: no server has FILES_DIR set/)
+      assert.match(
+        (await runCliInChildProcess(['status'], database.env)).stdout,
+        /pictures: no server has FILES_DIR set/
+      )
     })
   },
   { only: ['mariadb', 'postgres'] }
@@ -286,7 +296,7 @@ describe('FILES_DIR', () => {
     const folder = await createTempFolder(t)
     const database = await createTestDatabase(t, 'sqlite')
     for (const path of [join(folder, 'none'), '/dev/null']) {
-      const server = await startServer(t, { ...database.env, FILES_DIR: path }, { waitFor: 'none' })
+      const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: path }, { waitFor: 'none' })
       assert.equal(await server.exited, 2)
       assert.match(server.logs.join('\n'), new RegExp(`^FILES_DIR: cannot write into ${path}`, 'm'))
     }
@@ -294,7 +304,7 @@ describe('FILES_DIR', () => {
 
   test('must be an absolute path with a database server', async () => {
     const env = { DB_HOST: 'mysql://u:p@127.0.0.1/x', SESSION_SECRET: 'a-secret-of-many-letters', FILES_DIR: 'files' }
-    const { code, stderr } = await runCli(['serve'], env)
+    const { code, stderr } = await runCliInChildProcess(['serve'], env)
     assert.equal(code, 2)
     assert.match(stderr, /^FILES_DIR: got "files", expects an absolute path/)
   })

@@ -6,7 +6,13 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
 import { createPowerCutSimulator } from '../helper/power-cut.ts'
-import { assertAddedOnce, forEachEngine, legacyAddForm, signedIn, startServer } from '../helper.ts'
+import {
+  assertItemsAddedOnce,
+  createSignedInBrowser,
+  forEachEngine,
+  legacyAddForm,
+  startTestServerProcess
+} from '../helper.ts'
 
 /** Inserts ten rows, each in its own commit, and then kills itself. */
 const WRITER_SCRIPT = `
@@ -54,8 +60,8 @@ forEachEngine(
       const secret = { SESSION_SECRET: randomBytes(24).toString('base64url') }
       let disk = createDisk()
       let { flushedDir, env } = watch(disk)
-      let server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
-      const client = await signedIn(t, server)
+      let server = await startTestServerProcess(t, { DATA_DIR: disk, ...secret, ...env })
+      const client = await createSignedInBrowser(t, server)
       const acknowledged: string[] = []
       for (let round = 1; round <= 5; round++) {
         let isOff = false
@@ -79,7 +85,7 @@ forEachEngine(
         await Promise.all(writers)
         disk = flushedDir
         ;({ flushedDir, env } = watch(disk))
-        server = await startServer(t, { DATA_DIR: disk, ...secret, ...env })
+        server = await startTestServerProcess(t, { DATA_DIR: disk, ...secret, ...env })
         client.moveTo(server)
         const items = await client.items()
         const names = items.map(({ tipo }) => tipo)
@@ -88,7 +94,7 @@ forEachEngine(
           [],
           'acknowledged items were lost'
         )
-        assertAddedOnce(items, 1)
+        assertItemsAddedOnce(items, 1)
       }
       assert.ok(acknowledged.length >= 100)
     })

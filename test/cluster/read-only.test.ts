@@ -5,40 +5,40 @@ import { describe, test } from 'node:test'
 import pg from 'pg'
 import {
   ApiClient,
-  addItemForm,
   assertReadOnlyMode,
-  assertWritesRecover,
-  copyAccounts,
+  assertRecoversFromReadOnly,
+  buildAddItemFormFields,
+  buildDatabaseHaproxyConfig,
+  copyAccountsToTestDatabase,
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
-  type Engine,
   eventually,
+  fetchTestServerReadiness,
   forEachEngine,
-  getReadiness,
-  mountExt4Disk,
-  request,
-  roundRobinConfig,
-  runCli,
-  type Scope,
+  mountExt4TestDisk,
+  runCliInChildProcess,
   scaledTimeout,
-  signedIn,
+  sendTestRequest,
   skipUnlessInCi,
   skipWithoutHaproxy,
-  startDedicatedDatabase,
-  startHaproxy,
-  startServer,
-  type TestDatabase
+  startPerTestDatabaseServer,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestCleanupScope,
+  type TestDatabase,
+  type TestDatabaseEngine
 } from '../helper.ts'
 
-type ServerEngine = Exclude<Engine, 'sqlite'>
+type ServerEngine = Exclude<TestDatabaseEngine, 'sqlite'>
 
 /**
  * Creates a database on a private server, so that global settings affect no other test. Returns undefined if the engine
  * is not installed.
  */
-async function createPrivateDatabase(t: Scope, engine: ServerEngine, options: { password?: string } = {}) {
+async function createPrivateDatabase(t: TestCleanupScope, engine: ServerEngine, options: { password?: string } = {}) {
   const folder = await createTempFolder(t)
-  const server = await startDedicatedDatabase(t, engine, folder, options)
+  const server = await startPerTestDatabaseServer(t, engine, folder, options)
   if (server === undefined) return undefined
   const database = await createTestDatabase(t, engine, { server, name: 'lists' })
   // MariaDB's root ignores read_only, so use another account.
@@ -118,12 +118,15 @@ const endSessions: Record<ServerEngine, (database: TestDatabase) => Promise<unkn
     database.query(`select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'carrinho'`)
 }
 
-async function startSite(t: Scope, database: TestDatabase, env = {}) {
-  const server = await startServer(t, { ...database.env, DB_REQUEST_MS: scaledTimeout(2000), ...env })
-  const client = await signedIn(t, server)
+async function startSite(t: TestCleanupScope, database: TestDatabase, env = {}) {
+  const server = await startTestServerProcess(t, { ...database.env, DB_REQUEST_MS: scaledTimeout(2000), ...env })
+  const client = await createSignedInBrowser(t, server)
   await client.addItem({ tipo: 'leite' })
   // Use a separate process, because this one would keep the embedded database's file open.
-  const { stdout } = await runCli(['token', 'add', client.account.email, '--scope', 'write'], database.env)
+  const { stdout } = await runCliInChildProcess(
+    ['token', 'add', client.account.email, '--scope', 'write'],
+    database.env
+  )
   const apiClient = new ApiClient(server, stdout.trim())
   return { server, client, apiClient }
 }
@@ -141,7 +144,7 @@ forEachEngine(
         await endSessions[engine](database)
         const form = await assertReadOnlyMode(t, server, client, apiClient)
         for (const statement of disable) await database.query(statement)
-        await assertWritesRecover(server, client, form)
+        await assertRecoversFromReadOnly(server, client, form)
       })
     }
 
@@ -154,17 +157,19 @@ forEachEngine(
         await createPrivateDatabase(t, engine, options)
       ]
       if (!readOnlyNode || !writableNode) return t.skip(skipUnlessInCi(`no ${engine} to start`))
-      const direct = await startServer(t, writableNode.env)
-      const client = await signedIn(t, direct)
-      await copyAccounts(writableNode, readOnlyNode)
-      const { port } = await startHaproxy(t, ({ port }) => roundRobinConfig(port, [readOnlyNode, writableNode]))
+      const direct = await startTestServerProcess(t, writableNode.env)
+      const client = await createSignedInBrowser(t, direct)
+      await copyAccountsToTestDatabase(writableNode, readOnlyNode)
+      const { port } = await startTestHaproxy(t, ({ port }) =>
+        buildDatabaseHaproxyConfig(port, [readOnlyNode, writableNode])
+      )
       const url = new URL(writableNode.env.DB_HOST ?? '')
       url.port = String(port)
-      const server = await startServer(t, { ...writableNode.env, DB_HOST: url.href })
+      const server = await startTestServerProcess(t, { ...writableNode.env, DB_HOST: url.href })
       client.moveTo(server)
       for (const statement of readOnlyModes[engine][0]?.enable ?? []) await readOnlyNode.query(statement)
       await client.get('/carrinho/')
-      const form = addItemForm(client)
+      const form = buildAddItemFormFields(client)
       const add = async (n: number) => {
         const item = { ...form, product_type: `item ${n}`, operation: `elsewhere-${n}` }
         assert.equal((await client.postRaw('/carrinho/', item)).status, 303, `item ${n}`)
@@ -175,13 +180,13 @@ forEachEngine(
       const count = async (database: TestDatabase) =>
         Number((await database.query('select count(*) as n from compras'))[0]?.n)
       assert.deepEqual([await count(writableNode), await count(readOnlyNode)], [40, 0])
-      const { text } = await request(`${server.url}/metrics`)
+      const { text } = await sendTestRequest(`${server.url}/metrics`)
       assert.match(
         text,
         /carrinho_database_retries_total\{[^}]*cause="(1290|25006)"[^}]*\} [1-9]/,
         'some writes were retried'
       )
-      assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] })
+      assert.deepEqual(await fetchTestServerReadiness(server), { status: 200, reasons: [] })
     })
 
     test('a web server reports not ready only while a peer can write', async t => {
@@ -194,33 +199,34 @@ forEachEngine(
       await run(secondAccountStatements[engine].make)
       const asOther = new URL(database.env.DB_HOST ?? '')
       asOther.username = 'other'
-      const first = await startServer(t, database.env)
-      const other = await startServer(t, { ...database.env, DB_HOST: asOther.href })
+      const first = await startTestServerProcess(t, database.env)
+      const other = await startTestServerProcess(t, { ...database.env, DB_HOST: asOther.href })
       // Wait until the servers are peers: each has had a health check, and has read the other from the database.
       await eventually(async () => {
         for (const { url } of [first, other]) {
-          assert.match((await request(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
+          assert.match((await sendTestRequest(`${url}/metrics`)).text, /^carrinho_siblings\{.*\} 1$/m)
         }
       })
       await run(secondAccountStatements[engine].closeOne)
       await eventually(async () => {
-        const { status, reasons } = await getReadiness(first)
+        const { status, reasons } = await fetchTestServerReadiness(first)
         assert.equal(status, 503)
         assert.match(reasons.join(), new RegExp(`only reading works.*${other.name} can write`))
       })
-      assert.deepEqual(await getReadiness(other), { status: 200, reasons: [] })
+      assert.deepEqual(await fetchTestServerReadiness(other), { status: 200, reasons: [] })
 
       await run(secondAccountStatements[engine].closeOther)
       await eventually(async () => {
         for (const server of [first, other]) {
-          const { status, reasons } = await getReadiness(server)
+          const { status, reasons } = await fetchTestServerReadiness(server)
           assert.equal(status, 200)
           assert.match(reasons.join(), /only reading works: (1290|25006)$/)
         }
       })
       await run(secondAccountStatements[engine].open)
       await eventually(async () => {
-        for (const server of [first, other]) assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] })
+        for (const server of [first, other])
+          assert.deepEqual(await fetchTestServerReadiness(server), { status: 200, reasons: [] })
       })
     })
   },
@@ -229,7 +235,7 @@ forEachEngine(
 
 /** Starts a streaming standby of `primary` and returns its URL. */
 async function startStandby(
-  t: Scope,
+  t: TestCleanupScope,
   primary: TestDatabase & { folder: string },
   password: string
 ): Promise<string | undefined> {
@@ -244,7 +250,7 @@ async function startStandby(
   if (status !== 0) throw new Error(`pg_basebackup: ${stderr}`)
   // Both servers run as the same system user.
   if (process.getuid?.() === 0) spawnSync('chown', ['-R', `--reference=${primary.folder}`, data])
-  return startDedicatedDatabase(t, 'postgres', folder, { options: ['-D', data], password })
+  return startPerTestDatabaseServer(t, 'postgres', folder, { options: ['-D', data], password })
 }
 
 const skipWithoutBackup = skipUnlessInCi(
@@ -268,7 +274,7 @@ forEachEngine(
       const url = new URL(primary.env.DB_HOST ?? '')
       url.port = new URL(standby).port
       const env = { ...primary.env, DB_HOST: url.href, DB_REQUEST_MS: scaledTimeout(2000) }
-      const server = await startServer(t, { ...env, CAUSAL_READS: 'off' })
+      const server = await startTestServerProcess(t, { ...env, CAUSAL_READS: 'off' })
       first.client.moveTo(server)
       const apiClient = new ApiClient(server, first.apiClient.token)
       const form = await assertReadOnlyMode(t, server, first.client, apiClient)
@@ -276,7 +282,7 @@ forEachEngine(
       await admin.connect()
       await admin.query('select pg_promote()')
       await admin.end()
-      await assertWritesRecover(server, first.client, form)
+      await assertRecoversFromReadOnly(server, first.client, form)
     })
   },
   { only: ['postgres'] }
@@ -284,7 +290,7 @@ forEachEngine(
 
 describe('the embedded database', () => {
   test('with unwritable files, reads work, and a rejected form succeeds once they are writable', async t => {
-    const disk = await mountExt4Disk(t)
+    const disk = await mountExt4TestDisk(t)
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
     const site = { ...database, env: { DATA_DIR: disk.folder } }
@@ -293,12 +299,12 @@ describe('the embedded database', () => {
     disk.lock(...files)
     const form = await assertReadOnlyMode(t, server, client, apiClient)
     disk.unlock(...files)
-    await assertWritesRecover(server, client, form)
+    await assertRecoversFromReadOnly(server, client, form)
     assert.equal(await server.stop(), 0)
   })
 
   test('on a file system that the kernel made read-only, reads work, and writes resume after repair and restart', async t => {
-    const disk = await mountExt4Disk(t)
+    const disk = await mountExt4TestDisk(t)
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
     const site = { ...database, env: { DATA_DIR: disk.folder } }
@@ -307,8 +313,8 @@ describe('the embedded database', () => {
     const form = await assertReadOnlyMode(t, server, client, apiClient)
     assert.equal(await server.stop(), 0, server.logs.slice(-5).join('\n'))
     disk.repair()
-    const next = await startServer(t, site.env)
+    const next = await startTestServerProcess(t, site.env)
     client.moveTo(next)
-    await assertWritesRecover(next, client, form)
+    await assertRecoversFromReadOnly(next, client, form)
   })
 })

@@ -2,16 +2,16 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  addItemForm,
+  buildAddItemFormFields,
+  buildQuickEntryFormFields,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
   forEachEngine,
   legacyAddForm,
-  quickEntryForm,
-  sharedSite,
-  signedIn,
-  startRoundTripCounter,
-  startServer,
+  setUpSuiteSite,
+  startDbRoundTripCounter,
+  startTestServerProcess,
   type TestDatabase
 } from '../helper.ts'
 
@@ -43,10 +43,10 @@ forEachEngine(
   engine => {
     test('the list page makes at most 2, and adding or deleting an item at most 9', async t => {
       const database = await createTestDatabase(t, engine)
-      const counter = await startRoundTripCounter(t, database)
+      const counter = await startDbRoundTripCounter(t, database)
       // Use a single connection, so that the warm-up prepares every statement on it.
-      const server = await startServer(t, { ...counter.env, DB_POOL: '1' })
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, { ...counter.env, DB_POOL: '1' })
+      const client = await createSignedInBrowser(t, server)
       const send = async (form: Record<string, string>) => {
         const operation = randomBytes(16).toString('base64url')
         assert.equal((await client.postRaw('/carrinho/', { ...form, operation })).status, 303)
@@ -55,9 +55,9 @@ forEachEngine(
       // A known name in a new shop creates a new item. The last round trip updates the suggestions, after the response.
       const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
       const addForms = {
-        'the full form': [() => addItemForm(client, itemInNewShop()), 9],
-        'merging into an existing item': [() => addItemForm(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
-        'quick entry': [() => quickEntryForm(client, `2 Leite @Loja ${shopCount++}`), 9],
+        'the full form': [() => buildAddItemFormFields(client, itemInNewShop()), 9],
+        'merging into an existing item': [() => buildAddItemFormFields(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
+        'quick entry': [() => buildQuickEntryFormFields(client, `2 Leite @Loja ${shopCount++}`), 9],
         'the legacy form': [() => legacyAddForm(client, itemInNewShop()), 9]
       } as const
       const remove = async (id: unknown) => {
@@ -107,10 +107,10 @@ forEachEngine(
 )
 
 forEachEngine('GET requests', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('write nothing to the database', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
     // The suggestion is recorded after the response, so wait for it.
     await eventually(async () =>

@@ -4,16 +4,16 @@ import { before, test } from 'node:test'
 import { RELEASE_VERSION } from '../../src/shared/release.ts'
 import {
   createFakeRelease,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTempFolder,
   createTestDatabase,
   eventually,
   forEachEngine,
-  request,
-  runCli,
-  type Scope,
-  signedIn,
-  startServer,
-  suiteScope,
+  runCliInChildProcess,
+  sendTestRequest,
+  startTestServerProcess,
+  type TestCleanupScope,
   type TestDatabase,
   type TestServer
 } from '../helper.ts'
@@ -28,7 +28,7 @@ const INCOMPATIBLE_MESSAGE = new RegExp(
 )
 
 const getReadiness = async ({ url }: TestServer) => {
-  const { status, text } = await request(`${url}/health/ready`)
+  const { status, text } = await sendTestRequest(`${url}/health/ready`)
   return { status, text }
 }
 
@@ -63,7 +63,7 @@ const appliedMigrationNames = async (database: TestDatabase) =>
   (await database.query('select version, name from schema_migrations order by version')).map(({ name }) => String(name))
 
 forEachEngine('different releases on one schema', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   /** A release that adds a column, and drops it once no server of an older release is left. */
   let nextCli: string
   /** A release with a migration that is incompatible with all older releases. */
@@ -75,12 +75,12 @@ forEachEngine('different releases on one schema', engine => {
   })
 
   const migrate = async (cliPath: string | undefined, database: TestDatabase) => {
-    const { code, stdout, stderr } = await runCli(['migrate'], database.env, '', cliPath)
+    const { code, stdout, stderr } = await runCliInChildProcess(['migrate'], database.env, '', cliPath)
     return { code, output: stdout + stderr }
   }
 
-  const startOld = async (t: Scope, database: TestDatabase, name = 'old') => {
-    const server = await startServer(t, { ...database.env, SERVER_NAME: name })
+  const startOld = async (t: TestCleanupScope, database: TestDatabase, name = 'old') => {
+    const server = await startTestServerProcess(t, { ...database.env, SERVER_NAME: name })
     await waitForHeartbeat(database, name)
     return server
   }
@@ -98,8 +98,8 @@ forEachEngine('different releases on one schema', engine => {
     const migratedAt = Date.now()
     await assertStaysReady(oldServer)
 
-    const newServer = await startServer(t, { ...database.env, SERVER_NAME: 'young' }, { cli: nextCli })
-    const client = await signedIn(t, oldServer)
+    const newServer = await startTestServerProcess(t, { ...database.env, SERVER_NAME: 'young' }, { cli: nextCli })
+    const client = await createSignedInBrowser(t, oldServer)
     for (const [from, to] of [
       [oldServer, newServer],
       [newServer, oldServer],
@@ -122,7 +122,7 @@ forEachEngine('different releases on one schema', engine => {
     // Servers on the embedded database record a heartbeat only once a minute.
     if (engine !== 'sqlite') await waitForHeartbeat(database, 'old', migratedAt + 1500)
     await waitForHeartbeat(database, 'young')
-    const status = await runCli(['status'], database.env)
+    const status = await runCliInChildProcess(['status'], database.env)
     assert.equal(status.code, 0, status.stderr)
     assert.match(status.stdout, new RegExp(`^server: old, release ${RELEASE_VERSION},`, 'm'))
     assert.match(status.stdout, new RegExp(`^server: young, release ${NEXT_RELEASE},`, 'm'))
@@ -142,7 +142,7 @@ forEachEngine('different releases on one schema', engine => {
   test('after an incompatible migration the old server is not ready and returns 503, and its migrate and status explain why', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
-    const client = await signedIn(t, oldServer)
+    const client = await createSignedInBrowser(t, oldServer)
     await client.addItem()
     const { code, output } = await migrate(breakingCli, database)
     assert.equal(code, 0, output)
@@ -160,7 +160,7 @@ forEachEngine('different releases on one schema', engine => {
     const page = await client.get('/carrinho/')
     assert.equal(page.status, 503)
     for (const command of ['migrate', 'status']) {
-      const result = await runCli([command], database.env)
+      const result = await runCliInChildProcess([command], database.env)
       assert.equal(result.code, 1)
       assert.match(result.stderr, INCOMPATIBLE_MESSAGE)
     }
@@ -169,7 +169,7 @@ forEachEngine('different releases on one schema', engine => {
   test("a newer release's commands leave the schema unchanged and say to run migrate", async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
-    const client = await signedIn(t, oldServer)
+    const client = await createSignedInBrowser(t, oldServer)
     const applied = await appliedMigrationNames(database)
     for (const args of [
       ['status'],
@@ -177,12 +177,12 @@ forEachEngine('different releases on one schema', engine => {
       ['user', 'passwd', client.account.email, '--password-stdin'],
       ['token', 'add', client.account.email]
     ]) {
-      const { code, stderr } = await runCli(args, database.env, 'uma palavra comprida', breakingCli)
+      const { code, stderr } = await runCliInChildProcess(args, database.env, 'uma palavra comprida', breakingCli)
       assert.equal(code, 1, args.join(' '))
       assert.match(stderr, /^the schema is at .* needs 9001-broken: run carrinho migrate\n$/, args.join(' '))
     }
     const file = join(await createTempFolder(t), 'copy.db')
-    const backup = await runCli(['backup', file], database.env, '', breakingCli)
+    const backup = await runCliInChildProcess(['backup', file], database.env, '', breakingCli)
     assert.equal(backup.code, engine === 'sqlite' ? 0 : 2, backup.stderr)
     assert.deepEqual(await appliedMigrationNames(database), applied)
     assert.equal((await client.addItem()).status, 303)
@@ -200,15 +200,15 @@ forEachEngine('different releases on one schema', engine => {
       new RegExp(`a newer release applied 9001-mark; this release \\(${RELEASE_VERSION}\\) is compatible`)
     )
     assert.deepEqual(await database.query('select * from schema_migrations order by version'), before)
-    const server = await startServer(t, database.env)
-    assert.equal((await (await signedIn(t, server)).addItem()).status, 303)
+    const server = await startTestServerProcess(t, database.env)
+    assert.equal((await (await createSignedInBrowser(t, server)).addItem()).status, 303)
   })
 
   test('a contract migration is held back until the heartbeats of older servers have expired', async t => {
     const database = await createTestDatabase(t, engine, { migrate: false })
     // Leave the heartbeat row of a 0.1.0 server that has just been killed.
     const previousCli = await createFakeRelease(t, '0.1.0')
-    const stoppedServer = await startServer(
+    const stoppedServer = await startTestServerProcess(
       t,
       { ...database.env, SERVER_NAME: 'gone' },
       { cli: previousCli, waitFor: 'live' }
@@ -221,9 +221,9 @@ forEachEngine('different releases on one schema', engine => {
     assert.equal(first.code, 0, first.output)
     assert.match(first.output, /held back 0006-drop-operations, .*: gone \(0\.1\.0\) still serving/)
     // The current release serves while the contract migration is pending.
-    const server = await startServer(t, database.env)
-    assert.equal((await (await signedIn(t, server)).addItem()).status, 303)
-    const { stdout, code } = await runCli(['status'], database.env)
+    const server = await startTestServerProcess(t, database.env)
+    assert.equal((await (await createSignedInBrowser(t, server)).addItem()).status, 303)
+    const { stdout, code } = await runCliInChildProcess(['status'], database.env)
     assert.equal(code, 0)
     assert.match(stdout, /pending migration; run carrinho migrate when all servers are upgraded: 0006-drop-operations/)
     await database.query(`update servers set seen_at = seen_at - 400000 where name = 'gone'`)
@@ -236,7 +236,7 @@ forEachEngine('different releases on one schema', engine => {
   test('a schema without schema_migrations.serves is usable, and migrate fills that column in', async t => {
     const database = await createTestDatabase(t, engine)
     if (engine === 'sqlite') assert.equal((await migrate(undefined, database)).code, 0)
-    const server = engine === 'sqlite' ? undefined : await startServer(t, database.env)
+    const server = engine === 'sqlite' ? undefined : await startTestServerProcess(t, database.env)
     await database.query('delete from schema_migrations where version = 6')
     await database.query('alter table schema_migrations drop column serves')
     if (server) await assertStaysReady(server)
@@ -260,7 +260,7 @@ forEachEngine('different releases on one schema', engine => {
   test('a new server started before its migration waits for it, while the old one serves', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
-    const newServer = await startServer(t, database.env, { cli: nextCli, waitFor: 'live' })
+    const newServer = await startTestServerProcess(t, database.env, { cli: nextCli, waitFor: 'live' })
     await waitUntilUnready(
       newServer,
       new RegExp(`this release \\(${NEXT_RELEASE}\\) needs 9001-mark: run carrinho migrate`)
@@ -271,13 +271,17 @@ forEachEngine('different releases on one schema', engine => {
     await assertStaysReady(oldServer)
     // Roll back: the schema stays, and the previous release serves again.
     assert.equal(await newServer.stop(), 0)
-    const rolledBack = await startServer(t, database.env)
-    assert.equal((await (await signedIn(t, rolledBack)).addItem()).status, 303)
+    const rolledBack = await startTestServerProcess(t, database.env)
+    assert.equal((await (await createSignedInBrowser(t, rolledBack)).addItem()).status, 303)
   })
 
   test('a draining server holds back a contract migration, and a stopped one does not', async t => {
     const database = await createTestDatabase(t, engine)
-    const drainingServer = await startServer(t, { ...database.env, SERVER_NAME: 'leaving', DRAIN_MS: '600000' })
+    const drainingServer = await startTestServerProcess(t, {
+      ...database.env,
+      SERVER_NAME: 'leaving',
+      DRAIN_MS: '600000'
+    })
     const stoppedServer = await startOld(t, database, 'gone')
     await waitForHeartbeat(database, 'leaving')
     drainingServer.process.kill('SIGTERM')

@@ -4,49 +4,49 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
-import { startGalera } from '../helper/galera.ts'
-import { killOnExit } from '../helper/processes.ts'
+import { startTestGaleraCluster } from '../helper/galera.ts'
+import { killChildOnExit } from '../helper/processes.ts'
 import {
-  Client,
+  buildDatabaseHaproxyConfig,
   createTempFolder,
   createTestDatabase,
-  defer,
   eventually,
   forEachEngine,
-  roundRobinConfig,
-  runCli,
+  registerTestCleanup,
+  runCliInChildProcess,
   skipUnlessInCi,
   skipWithoutHaproxy,
-  startDedicatedDatabase,
-  startHaproxy,
-  startServer,
+  sleepMs,
+  startPerTestDatabaseServer,
+  startTestHaproxy,
+  startTestServerProcess,
+  TestBrowser,
   type TestDatabase,
-  TIMEOUTS,
-  wait
+  TIMEOUTS
 } from '../helper.ts'
 
 const SLOW_NODE_LINE = /^all writes wait for a slow node: (.*) \(/m
 
 test('status and /cluster name the CPU-starved Galera node, and no node in a healthy cluster', async t => {
-  const nodes = await startGalera(t)
+  const nodes = await startTestGaleraCluster(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera') ?? skipWithoutHaproxy()
   if (!nodes || skipReason) return t.skip(skipReason)
   const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
-  const balancer = await startHaproxy(t, ({ port }) =>
-    roundRobinConfig(
+  const balancer = await startTestHaproxy(t, ({ port }) =>
+    buildDatabaseHaproxyConfig(
       port,
       nodes.map(url => ({ url }) as TestDatabase)
     )
   )
   const env = database.envWithPort(balancer.port)
-  const server = await startServer(t, env)
+  const server = await startTestServerProcess(t, env)
   const getSlowNodes = async () =>
-    new Client(t, server).getJson('/cluster').then(reply => (reply.json() as { slowNodes: string[] }).slowNodes)
+    new TestBrowser(t, server).getJson('/cluster').then(reply => (reply.json() as { slowNodes: string[] }).slowNodes)
   await eventually(async () => assert.deepEqual(await getSlowNodes(), []))
-  assert.doesNotMatch((await runCli(['status'], env)).stdout, SLOW_NODE_LINE)
+  assert.doesNotMatch((await runCliInChildProcess(['status'], env)).stdout, SLOW_NODE_LINE)
 
   const second = await mysql.createConnection(nodes[1])
-  defer(t, () => second.end())
+  registerTestCleanup(t, () => second.end())
   const [rows] = await second.query('select @@pid_file as file')
   const pid = Number(await readFile((rows as { file: string }[])[0]?.file ?? '', 'utf8'))
   // Lower the flow control limit, because writers on a busy machine produce few changes.
@@ -55,13 +55,13 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
   const stop = () => {
     isStopped = true
   }
-  defer(t, stop)
+  registerTestCleanup(t, stop)
   const throttling = (async () => {
     while (!isStopped) {
       process.kill(pid, 'SIGSTOP')
-      await wait(450)
+      await sleepMs(450)
       process.kill(pid, 'SIGCONT')
-      await wait(10)
+      await sleepMs(10)
     }
   })()
   const url = new URL(database.url ?? '')
@@ -72,38 +72,45 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
       await writer.query(`insert into written (what) values ${Array(200).fill("('something')").join()}`)
     await writer.end()
   })
-  await eventually(async () => assert.equal(SLOW_NODE_LINE.exec((await runCli(['status'], env)).stdout)?.[1], 'two'))
+  await eventually(async () =>
+    assert.equal(SLOW_NODE_LINE.exec((await runCliInChildProcess(['status'], env)).stdout)?.[1], 'two')
+  )
   await eventually(async () => assert.deepEqual(await getSlowNodes(), ['two']))
   // The remedy from docs/running.md: writes no longer wait for a desynced node, although it is still slow.
   await second.query({ sql: 'set global wsrep_desync = on', timeout: TIMEOUTS.recovery })
-  await eventually(async () => assert.doesNotMatch((await runCli(['status'], env)).stdout, SLOW_NODE_LINE))
+  await eventually(async () =>
+    assert.doesNotMatch((await runCliInChildProcess(['status'], env)).stdout, SLOW_NODE_LINE)
+  )
   stop()
   await Promise.all([throttling, ...writers])
 })
 
 test('status names the PostgreSQL standby that commits wait for', async t => {
-  const url = await startDedicatedDatabase(t, 'postgres', await createTempFolder(t))
+  const url = await startPerTestDatabaseServer(t, 'postgres', await createTempFolder(t))
   const skipReason = skipUnlessInCi(url ? undefined : 'no PostgreSQL on this machine')
   if (!url) return t.skip(skipReason)
   const database = await createTestDatabase(t, 'postgres', { server: url })
-  const standby = killOnExit(
+  const standby = killChildOnExit(
     spawn('pg_receivewal', ['--synchronous', '--no-loop', '--directory', await createTempFolder(t), '--dbname', url])
   )
-  defer(t, () => standby.kill('SIGKILL'))
+  registerTestCleanup(t, () => standby.kill('SIGKILL'))
   await database.query(`alter system set synchronous_standby_names = 'pg_receivewal'`)
   await database.query('select pg_reload_conf()')
   await eventually(async () => {
     const [row] = await database.query('select sync_state from pg_stat_replication')
     assert.equal(row?.sync_state, 'sync')
   })
-  assert.doesNotMatch((await runCli(['status'], database.env)).stdout, SLOW_NODE_LINE)
+  assert.doesNotMatch((await runCliInChildProcess(['status'], database.env)).stdout, SLOW_NODE_LINE)
 
   standby.kill('SIGSTOP')
   const writer = new pg.Client({ connectionString: database.url })
   await writer.connect()
   const pendingWrite = writer.query('create table written (id int)')
   await eventually(async () =>
-    assert.equal(SLOW_NODE_LINE.exec((await runCli(['status'], database.env)).stdout)?.[1], 'pg_receivewal')
+    assert.equal(
+      SLOW_NODE_LINE.exec((await runCliInChildProcess(['status'], database.env)).stdout)?.[1],
+      'pg_receivewal'
+    )
   )
   standby.kill('SIGCONT')
   await pendingWrite
@@ -118,13 +125,13 @@ forEachEngine(
       const url = new URL(database.url ?? '')
       const account = `of_${url.pathname.slice(1)}`
       await database.query(`create role ${account} login password 'secret'`)
-      defer(t, () => database.query(`drop owned by ${account}; drop role ${account}`))
+      registerTestCleanup(t, () => database.query(`drop owned by ${account}; drop role ${account}`))
       await database.query(`grant all on all tables in schema public to ${account};
         grant all on all sequences in schema public to ${account};
         revoke select on pg_stat_replication from public`)
       url.username = account
       url.password = 'secret'
-      const { code, stdout, stderr } = await runCli(['status'], { ...database.env, DB_HOST: url.href })
+      const { code, stdout, stderr } = await runCliInChildProcess(['status'], { ...database.env, DB_HOST: url.href })
       assert.equal(code, 0, stderr)
       assert.match(stdout, /^accounts: 0$/m)
     })

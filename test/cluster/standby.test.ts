@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
   forEachEngine,
-  request,
   scaledTimeout,
-  signedIn,
-  startServer,
-  startTcpProxy
+  sendTestRequest,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess
 } from '../helper.ts'
 
 /** Rewrites `in_hot_standby` from off to on in PostgreSQL's response, so that the web server sees a standby. */
@@ -33,17 +33,17 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let isStandby = false
-      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), undefined, chunk =>
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), undefined, chunk =>
         isStandby ? asStandby(chunk) : chunk
       )
       const env = { ...database.envWithPort(proxy.port), DB_REQUEST_MS: scaledTimeout(4000) }
-      const server = await startServer(t, env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, env)
+      const client = await createSignedInBrowser(t, server)
       await client.addItem()
       isStandby = true
       await proxy.cut()
       await proxy.restore()
-      const whoami = await request(`${server.url}/whoami`)
+      const whoami = await sendTestRequest(`${server.url}/whoami`)
       assert.equal(whoami.status, 200)
       assert.equal((await client.get('/carrinho/')).status, 503)
       isStandby = false
@@ -54,12 +54,12 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let sent = ''
-      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), chunk => {
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
         sent += chunk.toString('latin1')
         return undefined
       })
-      const server = await startServer(t, database.envWithPort(proxy.port))
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
+      const client = await createSignedInBrowser(t, server)
       const countCommits = async (send: () => Promise<unknown>) => {
         sent = ''
         await send()
@@ -78,11 +78,11 @@ forEachEngine(
     test('is read from with CAUSAL_READS=off', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
-      const proxy = await startTcpProxy(t, Number(new URL(database.url).port), undefined, asStandby)
-      const server = await startServer(t, { ...database.envWithPort(proxy.port), CAUSAL_READS: 'off' })
-      const client = await signedIn(t, server)
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), undefined, asStandby)
+      const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), CAUSAL_READS: 'off' })
+      const client = await createSignedInBrowser(t, server)
       assert.equal((await client.get('/carrinho/')).status, 200)
-      assert.match((await request(`${server.url}/servidor`)).text, /standby/)
+      assert.match((await sendTestRequest(`${server.url}/servidor`)).text, /standby/)
     })
   },
   { only: ['postgres'] }

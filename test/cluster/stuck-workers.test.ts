@@ -2,24 +2,24 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { createFileWorkerPool, type FileWorkerPool } from '../../src/files/worker-pool.ts'
 import {
-  createPhoto,
+  createSignedInBrowser,
   createTestDatabase,
-  type Ext4Disk,
+  type Ext4TestDisk,
   eventually,
-  findPicturePaths,
-  mountExt4Disk,
-  type Scope,
+  extractVisibleText,
+  findPictureLinksInHtml,
+  generateTestJpeg,
+  mountExt4TestDisk,
   scaledTimeout,
-  signedIn,
-  startServer,
+  startTestServerProcess,
   submitPictureForm,
-  visibleText
+  type TestCleanupScope
 } from '../helper.ts'
 
 const TIMEOUT_MS = Number(scaledTimeout(300))
 
 /** Stores `count` files concurrently and returns the outcome of each: 'kept' or an error code. */
-async function storeConcurrently(workers: FileWorkerPool, { folder }: Ext4Disk, count: number): Promise<string[]> {
+async function storeConcurrently(workers: FileWorkerPool, { folder }: Ext4TestDisk, count: number): Promise<string[]> {
   const jobs = Array.from({ length: count }, (_, n) =>
     workers.run('write', { folder, contents: [Buffer.from(`file ${n}`)], createFolder: true }, TIMEOUT_MS)
   )
@@ -27,13 +27,13 @@ async function storeConcurrently(workers: FileWorkerPool, { folder }: Ext4Disk, 
   return outcomes.map(outcome => (outcome.status === 'fulfilled' ? 'kept' : String(outcome.reason.code)))
 }
 
-function startWorkers(t: Scope): FileWorkerPool {
+function startWorkers(t: TestCleanupScope): FileWorkerPool {
   const workers = createFileWorkerPool({ count: 2, idleMs: 60_000 })
   t.after(() => workers.close())
   return workers
 }
 
-const waitForRecovery = (workers: FileWorkerPool, disk: Ext4Disk) =>
+const waitForRecovery = (workers: FileWorkerPool, disk: Ext4TestDisk) =>
   eventually(async () => {
     assert.equal(workers.stuck, 0)
     assert.deepEqual(await storeConcurrently(workers, disk, 3), ['kept', 'kept', 'kept'])
@@ -41,7 +41,7 @@ const waitForRecovery = (workers: FileWorkerPool, disk: Ext4Disk) =>
 
 describe('file workers that are stuck on a frozen disk', () => {
   test('are limited to three: further jobs fail with ESTUCK until the disk recovers', async t => {
-    const disk = await mountExt4Disk(t)
+    const disk = await mountExt4TestDisk(t)
     if (!disk) return
     const workers = startWorkers(t)
     assert.deepEqual(await storeConcurrently(workers, disk, 1), ['kept'])
@@ -58,7 +58,7 @@ describe('file workers that are stuck on a frozen disk', () => {
   })
 
   test('are limited to three for concurrent jobs too, and the queued jobs fail with ESTUCK', async t => {
-    const disk = await mountExt4Disk(t)
+    const disk = await mountExt4TestDisk(t)
     if (!disk) return
     const workers = startWorkers(t)
     disk.freeze()
@@ -70,22 +70,22 @@ describe('file workers that are stuck on a frozen disk', () => {
   })
 
   test('affect only pictures, which recover automatically, and do not block shutdown', async t => {
-    const disk = await mountExt4Disk(t)
+    const disk = await mountExt4TestDisk(t)
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '100' })
-    const client = await signedIn(t, server)
+    const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '100' })
+    const client = await createSignedInBrowser(t, server)
     await client.addItem({ tipo: 'iogurte' })
     const id = Number((await client.items())[0]?.id)
     const page = `/carrinho/artigo/${id}/fotografias`
-    const jpeg = await createPhoto()
+    const jpeg = await generateTestJpeg()
     await eventually(async () => assert.equal((await submitPictureForm(client, id, jpeg)).status, 303))
     disk.freeze()
     // One job is attempted every two seconds, until three workers are stuck.
     await eventually(async () => {
-      const rejected = await submitPictureForm(client, id, await createPhoto())
+      const rejected = await submitPictureForm(client, id, await generateTestJpeg())
       assert.equal(rejected.status, 503)
-      assert.match(visibleText(rejected.text), /As fotografias não estão disponíveis/)
+      assert.match(extractVisibleText(rejected.text), /As fotografias não estão disponíveis/)
       assert.ok(
         server.logs.some(line => line.includes('ESTUCK')),
         server.logs.slice(-5).join('\n')
@@ -93,10 +93,12 @@ describe('file workers that are stuck on a frozen disk', () => {
     })
     assert.equal((await client.addItem({ tipo: 'leite' })).status, 303)
     disk.thaw()
-    await eventually(async () => assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 303))
-    assert.ok(findPicturePaths((await client.get(page)).text).length >= 2)
+    await eventually(async () =>
+      assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 303)
+    )
+    assert.ok(findPictureLinksInHtml((await client.get(page)).text).length >= 2)
     disk.freeze()
-    assert.equal((await submitPictureForm(client, id, await createPhoto())).status, 503)
+    assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 503)
     assert.equal(await server.stop(), 0)
   })
 })

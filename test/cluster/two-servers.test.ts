@@ -2,23 +2,23 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { before, test } from 'node:test'
 import {
-  addItemForm,
-  assertAddedOnce,
-  Client,
+  assertItemsAddedOnce,
+  buildAddItemFormFields,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTestDatabase,
   forEachEngine,
+  generateAccountDetails,
   legacyAddForm,
-  newAccount,
-  request,
-  signedIn,
-  startServer,
-  suiteScope,
+  sendTestRequest,
+  startTestServerProcess,
+  TestBrowser,
   type TestDatabase,
   type TestServer
 } from '../helper.ts'
 
 forEachEngine('two web servers on one database', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
   let serverA: TestServer
   let serverB: TestServer
@@ -27,17 +27,20 @@ forEachEngine('two web servers on one database', engine => {
     database = await createTestDatabase(scope, engine)
     // Start both at once, as after a power cut. On the embedded database, both create the folder, the secret and the
     // schema.
-    ;[serverA, serverB] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
+    ;[serverA, serverB] = await Promise.all([
+      startTestServerProcess(scope, database.env),
+      startTestServerProcess(scope, database.env)
+    ])
   })
 
   test('each server sends its own name in x-served-by', async () => {
     for (const server of [serverA, serverB]) {
-      assert.equal((await request(server.url)).headers['x-served-by'], server.name)
+      assert.equal((await sendTestRequest(server.url)).headers['x-served-by'], server.name)
     }
   })
 
   test('a session and its list are shared by both servers', async t => {
-    const client = await signedIn(t, serverA)
+    const client = await createSignedInBrowser(t, serverA)
     await client.addItem({ tipo: 'Added on A' })
     client.moveTo(serverB)
     assert.ok(await client.isSignedIn())
@@ -47,20 +50,20 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('a form from one server can be submitted to the other', async t => {
-    const client = await signedIn(t, serverA)
+    const client = await createSignedInBrowser(t, serverA)
     await client.get('/carrinho/')
     client.moveTo(serverB)
     assert.equal((await client.addItem()).status, 303)
     client.moveTo(serverA)
-    const visitor = new Client(t, serverA)
+    const visitor = new TestBrowser(t, serverA)
     await visitor.get('/login')
     visitor.moveTo(serverB)
     assert.equal((await visitor.post('/login', { ...client.account })).status, 303)
   })
 
   test('logging out on one server ends the session on the other', async t => {
-    const client = await signedIn(t, serverA)
-    const sameSession = new Client(t, serverB)
+    const client = await createSignedInBrowser(t, serverA)
+    const sameSession = new TestBrowser(t, serverB)
     for (const [name, value] of client.cookies) sameSession.cookies.set(name, value)
     assert.ok(await sameSession.isSignedIn())
     await client.logout()
@@ -68,20 +71,20 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('failed logins on either server count towards one limit', async t => {
-    const { account } = await signedIn(t, serverA)
-    const attacker = new Client(t, serverA)
+    const { account } = await createSignedInBrowser(t, serverA)
+    const attacker = new TestBrowser(t, serverA)
     for (let failure = 1; failure <= 5; failure++) {
       attacker.moveTo(failure % 2 ? serverA : serverB)
       assert.notEqual((await attacker.tryLogin({ ...account, password: 'guess' })).status, 429)
     }
     for (const server of [serverA, serverB]) {
-      assert.equal((await new Client(t, server).tryLogin(account)).status, 429)
+      assert.equal((await new TestBrowser(t, server).tryLogin(account)).status, 429)
     }
   })
 
   test('one idempotency key sent to both servers concurrently adds once, in 25 rounds', async t => {
-    const onA = await signedIn(t, serverA)
-    const onB = new Client(t, serverB)
+    const onA = await createSignedInBrowser(t, serverA)
+    const onB = new TestBrowser(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 25; round++) {
@@ -94,12 +97,12 @@ forEachEngine('two web servers on one database', engine => {
     }
     const items = await onB.items()
     assert.equal(items.length, 25)
-    assertAddedOnce(items, 1)
+    assertItemsAddedOnce(items, 1)
   })
 
   test('an item deleted on both servers concurrently is deleted once', async t => {
-    const onA = await signedIn(t, serverA)
-    const onB = new Client(t, serverB)
+    const onA = await createSignedInBrowser(t, serverA)
+    const onB = new TestBrowser(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 5; round++) {
@@ -114,8 +117,8 @@ forEachEngine('two web servers on one database', engine => {
 
   test('concurrent sign-ups with one e-mail address create one account', async t => {
     for (let round = 1; round <= 5; round++) {
-      const account = newAccount()
-      const clients = [new Client(t, serverA), new Client(t, serverB)]
+      const account = generateAccountDetails()
+      const clients = [new TestBrowser(t, serverA), new TestBrowser(t, serverB)]
       for (const client of clients) await client.get('/signup')
       const replies = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
       assert.deepEqual(replies.map(reply => reply.status).sort(), [303, 400], `round ${round}`)
@@ -123,8 +126,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('concurrent writers on both servers lose no item', async t => {
-    const onA = await signedIn(t, serverA)
-    const onB = new Client(t, serverB)
+    const onA = await createSignedInBrowser(t, serverA)
+    const onB = new TestBrowser(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     const expected: string[] = []
@@ -133,7 +136,7 @@ forEachEngine('two web servers on one database', engine => {
         const client = writer % 2 ? onA : onB
         for (let n = 1; n <= 8; n++) {
           const tipo = `writer ${writer} item ${n}`
-          const item = addItemForm(client, { tipo, quantidade: 1 })
+          const item = buildAddItemFormFields(client, { tipo, quantidade: 1 })
           const form = { ...item, operation: randomBytes(16).toString('base64url') }
           const reply = await client.postRaw('/carrinho/', form, { accept: 'application/json' })
           assert.equal(reply.status, 201, reply.text)
@@ -145,8 +148,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('concurrent additions to one item on both servers are all counted', async t => {
-    const onA = await signedIn(t, serverA)
-    const onB = new Client(t, serverB)
+    const onA = await createSignedInBrowser(t, serverA)
+    const onB = new TestBrowser(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     await Promise.all(
@@ -166,11 +169,11 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('a session survives the restart of every web server', async t => {
-    const client = await signedIn(t, serverA)
+    const client = await createSignedInBrowser(t, serverA)
     await client.addItem({ tipo: 'Before the restart' })
     assert.equal(await serverA.stop(), 0)
     assert.equal(await serverB.stop(), 0)
-    serverA = await startServer(scope, database.env)
+    serverA = await startTestServerProcess(scope, database.env)
     client.moveTo(serverA)
     assert.deepEqual(
       (await client.items()).map(item => item.tipo),

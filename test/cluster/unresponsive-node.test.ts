@@ -3,20 +3,20 @@ import { hostname } from 'node:os'
 import { describe, test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import {
-  type Client,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
   forEachEngine,
-  request,
-  type Scope,
-  signedIn,
+  sendTestRequest,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  startTcpProxy,
+  sleepMs,
+  startFaultInjectingTcpProxy,
+  startTestHaproxy,
+  startTestServerProcess,
+  type TestBrowser,
+  type TestCleanupScope,
   type TestDatabase,
-  type TestServer,
-  wait
+  type TestServer
 } from '../helper.ts'
 
 /** A statement may use up the whole request deadline here, so waiting on an unresponsive node fails the request. */
@@ -35,13 +35,13 @@ function rewriteHostname(letter: string): (chunk: Buffer) => Buffer {
   }
 }
 
-async function nodeBehindProxy(t: Scope, database: TestDatabase, letter: string) {
+async function nodeBehindProxy(t: TestCleanupScope, database: TestDatabase, letter: string) {
   assert.ok(database.url)
-  return startTcpProxy(t, Number(new URL(database.url).port), undefined, rewriteHostname(letter))
+  return startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), undefined, rewriteHostname(letter))
 }
 
 /** Lists and adds items continuously until stopped. `stop` returns the number added and the longest request. */
-function startShopping(client: Client) {
+function startShopping(client: TestBrowser) {
   const durationsMs: number[] = []
   const failures: string[] = []
   let added = 0
@@ -53,7 +53,7 @@ function startShopping(client: Client) {
       durationsMs.push(performance.now() - start)
       if (reply.status === 303) added++
       if (reply.status >= 400) failures.push(`${reply.status} after ${durationsMs.at(-1)} ms`)
-      await wait(20)
+      await sleepMs(20)
     }
   })()
   return {
@@ -70,17 +70,22 @@ function startShopping(client: Client) {
  * Runs three clients while `fault` happens, asserts that no request fails, and returns the longest request in
  * milliseconds.
  */
-async function shopDuringFault(t: Scope, server: TestServer, nodeCount: number, fault: () => Promise<unknown>) {
-  const clients = await Promise.all(Array.from({ length: 3 }, () => signedIn(t, server)))
+async function shopDuringFault(
+  t: TestCleanupScope,
+  server: TestServer,
+  nodeCount: number,
+  fault: () => Promise<unknown>
+) {
+  const clients = await Promise.all(Array.from({ length: 3 }, () => createSignedInBrowser(t, server)))
   await Promise.all(clients.flatMap(client => [client.get('/carrinho/'), client.getJson('/carrinho/')]))
   await eventually(async () => {
-    const { text } = await request(`${server.url}/metrics`)
+    const { text } = await sendTestRequest(`${server.url}/metrics`)
     assert.match(text, new RegExp(`database_connections\\{[^}]*state="watching"[^}]*\\} ${nodeCount}\\b`))
   })
   const shoppers = clients.map(startShopping)
-  await wait(300)
+  await sleepMs(300)
   await fault()
-  await wait(2500)
+  await sleepMs(2500)
   const outcomes = await Promise.all(shoppers.map(shopper => shopper.stop()))
   assert.deepEqual(
     shoppers.flatMap(({ failures }) => failures),
@@ -100,7 +105,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         const database = await createTestDatabase(t, engine)
         const nodes = [await nodeBehindProxy(t, database, 'a'), await nodeBehindProxy(t, database, 'b')] as const
         // This balancer has no health checks, so half of all new connections go to the unresponsive node.
-        const balancer = await startHaproxy(
+        const balancer = await startTestHaproxy(
           t,
           ({ port }) => `
 defaults
@@ -116,24 +121,24 @@ listen database
   server b 127.0.0.1:${nodes[1].port}
 `
         )
-        const server = await startServer(t, { ...database.envWithPort(balancer.port), ...longTimeouts })
+        const server = await startTestServerProcess(t, { ...database.envWithPort(balancer.port), ...longTimeouts })
         const longestMs = await shopDuringFault(t, server, 2, async () => nodes[0].freeze())
         t.diagnostic(`the longest pause was ${Math.round(longestMs)} ms`)
-        const { text } = await request(`${server.url}/metrics`)
+        const { text } = await sendTestRequest(`${server.url}/metrics`)
         assert.match(text, /silent_nodes_total\{[^}]*node="a+"/)
       })
 
       test('is not confused with a node that is only slow', async t => {
         const database = await createTestDatabase(t, engine)
-        const server = await startServer(t, { ...database.env, ...longTimeouts })
-        const client = await signedIn(t, server)
+        const server = await startTestServerProcess(t, { ...database.env, ...longTimeouts })
+        const client = await createSignedInBrowser(t, server)
         await client.addItem()
         await client.get('/carrinho/')
         const { url } = database
         assert.ok(url)
         const { default: mysql } = await import('mysql2/promise')
         const readRetryMetrics = async () => {
-          const { text } = await request(`${server.url}/metrics`)
+          const { text } = await sendTestRequest(`${server.url}/metrics`)
           return text.split('\n').filter(line => /(retries|silent_nodes)_total\{/.test(line))
         }
         // On a busy machine, the node or the web server may really be unresponsive for half a second, so try several
@@ -144,7 +149,7 @@ listen database
           const locker = await mysql.createConnection(url)
           await locker.query('lock tables compras write')
           const slow = client.get('/carrinho/')
-          await wait(2000)
+          await sleepMs(2000)
           await locker.end()
           assert.equal((await slow).status, 200)
           isUndisturbed = isDeepStrictEqual(await readRetryMetrics(), before)
@@ -162,11 +167,11 @@ forEachEngine(
     test('the connections are replaced, and no request fails', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
-      const proxy = await startTcpProxy(t, Number(new URL(database.url).port))
-      const server = await startServer(t, { ...database.envWithPort(proxy.port), ...longTimeouts })
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port))
+      const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), ...longTimeouts })
       const longestMs = await shopDuringFault(t, server, 1, async () => {
         proxy.freeze()
-        await wait(800)
+        await sleepMs(800)
         proxy.freezeExisting()
       })
       t.diagnostic(`the longest pause was ${Math.round(longestMs)} ms`)

@@ -4,16 +4,16 @@ import { createMariadbUser, queryAsMariadbAdmin } from '../helper/mariadb-accoun
 import {
   createTestDatabase,
   eventually,
+  type FaultInjectingTcpProxy,
   forEachEngine,
-  getDatabasePort,
-  request,
-  runCli,
-  type Scope,
+  getTestDatabasePort,
+  runCliInChildProcess,
   scaledTimeout,
+  sendTestRequest,
   skipUnlessInCi,
-  startServer,
-  startTcpProxy,
-  type TcpProxy
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  type TestCleanupScope
 } from '../helper.ts'
 
 forEachEngine(
@@ -24,7 +24,7 @@ forEachEngine(
         const create = `encoding '${encoding}' template template0 lc_collate 'C' lc_ctype 'C'`
         const database = await createTestDatabase(t, engine, { migrate: false, create })
         for (const command of ['migrate', 'status']) {
-          const { code, stderr } = await runCli([command], database.env)
+          const { code, stderr } = await runCliInChildProcess([command], database.env)
           assert.equal(code, 1)
           assert.match(stderr, new RegExp(`is in ${encoding} and cannot store .*encoding 'UTF8'`))
         }
@@ -38,15 +38,15 @@ forEachEngine(
 
 /** Asserts that serve, migrate and status report `message`, without the driver's own error text. */
 async function assertReported(
-  t: Scope,
+  t: TestCleanupScope,
   databaseEnv: Record<string, string | undefined>,
   message: RegExp,
-  proxy?: TcpProxy
+  proxy?: FaultInjectingTcpProxy
 ) {
   // Allow a generous connect timeout, or the timeout would be the only error reported.
   const env = { ...databaseEnv, DB_CONNECT_MS: scaledTimeout(3000) }
   for (const command of ['migrate', 'status']) {
-    const { code, stderr } = await runCli([command], env)
+    const { code, stderr } = await runCliInChildProcess([command], env)
     assert.equal(code, 1, stderr)
     assert.match(stderr, message, command)
     assert.doesNotMatch(stderr, /TODO|^\s+at /m)
@@ -54,12 +54,12 @@ async function assertReported(
   }
   // A database that is slow at first is logged as unresponsive. The real cause must still be logged afterwards.
   proxy?.freeze()
-  const server = await startServer(t, env, { waitFor: 'live' })
+  const server = await startTestServerProcess(t, env, { waitFor: 'live' })
   if (proxy) await eventually(() => assert.match(server.logs.join('\n'), /no free connection in time/))
   await proxy?.restore()
   await eventually(() => assert.match(server.logs.join('\n'), message))
   assert.doesNotMatch(server.logs.join('\n'), /TODO/)
-  assert.equal((await request(`${server.url}/health/live`)).status, 200, 'the server is still running')
+  assert.equal((await sendTestRequest(`${server.url}/health/live`)).status, 200, 'the server is still running')
 }
 
 forEachEngine(
@@ -100,7 +100,7 @@ forEachEngine(
       test(`is reported clearly by serve, migrate and status: ${name}`, async t => {
         const database = await createTestDatabase(t, engine)
         // Replace the server's authentication request (`R`, length, method) with one for another method.
-        const proxy = await startTcpProxy(t, getDatabasePort(database), undefined, chunk =>
+        const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database), undefined, chunk =>
           chunk[0] === 82 && chunk.readInt32BE(5) === 10 ? Buffer.from([82, 0, 0, 0, 8, 0, 0, 0, kind]) : chunk
         )
         await assertReported(t, database.envWithPort(proxy.port), new RegExp(`${name}.*scram-sha-256`), proxy)
@@ -132,7 +132,7 @@ forEachEngine(
           engine === 'mariadb' ? 'select version() as version' : "select current_setting('server_version') as version"
         )
         const [actual, replacement] = rename(/^[\d.]+/.exec(String(row?.version))?.[0] ?? '')
-        const proxy = await startTcpProxy(t, getDatabasePort(database), undefined, chunk =>
+        const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database), undefined, chunk =>
           Buffer.from(chunk.toString('latin1').replaceAll(actual, replacement), 'latin1')
         )
         await assertReported(t, database.envWithPort(proxy.port), message, proxy)

@@ -40,4 +40,4 @@ AddOutputFilterByType DEFLATE application/json
 ${site}`
 }
 
-export const apacheArguments = (file: string) => ['-D', 'FOREGROUND', '-f', file]
+export const buildApacheArguments = (file: string) => ['-D', 'FOREGROUND', '-f', file]

@@ -17,16 +17,16 @@ interface Operation {
 }
 
 /** The parts of `/api/v1/openapi.json` that describe requests. */
-export interface OpenApiRequestDocument {
+export interface OpenApiSpecForRequests {
   paths: Record<string, Record<string, Operation>>
   components: { schemas: Record<string, Schema> }
 }
 
 /** The location of a value in a JSON body, as property names and array indexes. */
-export type JsonPath = (string | number)[]
+export type JsonPathSegments = (string | number)[]
 
 /** Returns functions that build a valid sample body for a request schema, and list the path of every value in it. */
-export function createSchemaSampler({ components: { schemas } }: OpenApiRequestDocument) {
+export function createSampleBodyGenerator({ components: { schemas } }: OpenApiSpecForRequests) {
   const resolve = (schema: Schema): Schema =>
     schema.$ref ? resolve(schemas[schema.$ref.split('/').at(-1) as string] as Schema) : schema
   const sample = (schemaOrRef: Schema): unknown => {
@@ -40,7 +40,7 @@ export function createSchemaSampler({ components: { schemas } }: OpenApiRequestD
     if (schema.items) return [sample(schema.items)]
     return schema.type === 'string' ? 'a' : schema.type === 'boolean' ? true : (schema.minimum ?? 1)
   }
-  const listPaths = (schemaOrRef: Schema, path: JsonPath = []): JsonPath[] => {
+  const listPaths = (schemaOrRef: Schema, path: JsonPathSegments = []): JsonPathSegments[] => {
     const schema = resolve(schemaOrRef)
     const propertyPaths = Object.entries(schema.properties ?? {}).flatMap(([name, child]) =>
       listPaths(child, [...path, name])

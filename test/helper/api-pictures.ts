@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import type { ApiCallOptions, ApiClient } from './api.ts'
-import type { ApiPicture } from './api-site.ts'
+import type { ApiClient, ApiClientRequestOptions } from './api.ts'
+import type { PictureResponseBody } from './api-site.ts'
 import type { TestResponse } from './requests.ts'
 
 /** Uploads a picture through the API, as `image/jpeg` unless the headers override it. */
@@ -8,7 +8,7 @@ export const uploadPictureViaApi = (
   apiClient: ApiClient,
   path: string,
   raw: Buffer | undefined,
-  { headers, ...options }: ApiCallOptions = {}
+  { headers, ...options }: ApiClientRequestOptions = {}
 ): Promise<TestResponse> =>
   apiClient.post(path, undefined, {
     ...options,
@@ -16,9 +16,11 @@ export const uploadPictureViaApi = (
     headers: { 'content-type': 'image/jpeg', ...headers }
   })
 
-export const parseAddedPicture = (response: TestResponse): ApiPicture & { list: string; version: number } => {
+export const parsePictureUploadResponse = (
+  response: TestResponse
+): PictureResponseBody & { list: string; version: number } => {
   assert.ok([200, 201].includes(response.status), response.text)
-  return response.json() as ApiPicture & { list: string; version: number }
+  return response.json() as PictureResponseBody & { list: string; version: number }
 }
 
 /** Converts a URL from an API response to the path that `ApiClient` takes. */

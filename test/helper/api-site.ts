@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { ApiClient, createApiToken, fetchOpenApiDocument } from './api.ts'
-import { signedIn } from './client.ts'
-import type { Engine } from './engines.ts'
+import { ApiClient, createTestApiToken, fetchOpenApiDocument } from './api.ts'
+import { createSignedInBrowser } from './client.ts'
+import type { TestDatabaseEngine } from './engines.ts'
 import type { TestResponse } from './requests.ts'
-import type { Scope } from './scope.ts'
-import { sharedSite } from './servers.ts'
+import type { TestCleanupScope } from './scope.ts'
+import { setUpSuiteSite } from './servers.ts'
 
-export interface ApiPicture {
+export interface PictureResponseBody {
   id: string
   type: string
   url: string
   thumbnailUrl: string
 }
-export interface ApiItem {
+export interface ItemResponseBody {
   id: string
   name: string
   quantity: number
@@ -22,11 +22,11 @@ export interface ApiItem {
   note: string
   done: boolean
   doneAt: string | null
-  pictures: ApiPicture[]
+  pictures: PictureResponseBody[]
   version: number
   merged?: boolean
 }
-export interface ApiList {
+export interface ListResponseBody {
   id: string
   name: string
   version: number
@@ -37,28 +37,28 @@ export interface ApiList {
   done: number
   role: 'owner' | 'writer' | 'reader'
 }
-export interface ApiChanges {
+export interface ListChangesResponseBody {
   version: number
   full: boolean
-  items: (ApiItem & { removed?: true })[]
+  items: (ItemResponseBody & { removed?: true })[]
 }
 
-export const parseItemResponse = (response: TestResponse): ApiItem => {
+export const parseItemResponse = (response: TestResponse): ItemResponseBody => {
   assert.ok([200, 201].includes(response.status), response.text)
-  return response.json() as ApiItem
+  return response.json() as ItemResponseBody
 }
-export const parseListResponse = (response: TestResponse): ApiList => {
+export const parseListResponse = (response: TestResponse): ListResponseBody => {
   assert.ok([200, 201].includes(response.status), response.text)
-  return response.json() as ApiList
+  return response.json() as ListResponseBody
 }
-export const IF_MATCH_ANY = { headers: { 'if-match': '*' } }
-export const toNames = (items: { name: string }[]) => items.map(({ name }) => name)
+export const IF_MATCH_ANY_OPTIONS = { headers: { 'if-match': '*' } }
+export const pluckNames = (items: { name: string }[]) => items.map(({ name }) => name)
 
 /**
  * The OpenAPI operations whose documented responses each test file must cover. Together the groups contain every
  * operation.
  */
-export const OPERATIONS_BY_TEST_FILE = {
+export const API_OPERATION_IDS_BY_TEST_FILE = {
   account: ['getAccount', 'listSuggestions'],
   items: ['listItems', 'addItem', 'getItem', 'editItem', 'adjustItem', 'removeItem'],
   many: ['addItems', 'clearItems', 'moveItems', 'copyItems', 'fillList', 'listShops'],
@@ -73,18 +73,18 @@ export const OPERATIONS_BY_TEST_FILE = {
 /**
  * Starts a site for a suite of API tests, and returns helpers that create users with API clients and read their data.
  */
-export function sharedApiSite(
-  engine: Engine,
-  operationGroup?: keyof typeof OPERATIONS_BY_TEST_FILE,
+export function setUpSuiteApiSite(
+  engine: TestDatabaseEngine,
+  operationGroup?: keyof typeof API_OPERATION_IDS_BY_TEST_FILE,
   env: Record<string, string> = {}
 ) {
-  const site = sharedSite(engine, { API_LIMIT: '100000', ...env })
+  const site = setUpSuiteSite(engine, { API_LIMIT: '100000', ...env })
   const observed = new Set<string>()
   after(() => observed.clear())
 
-  const createUser = async (t: Scope, server = site.server) => {
-    const client = await signedIn(t, server)
-    const apiClient = new ApiClient(server, await createApiToken(site, client.account.email, 'write'))
+  const createUser = async (t: TestCleanupScope, server = site.server) => {
+    const client = await createSignedInBrowser(t, server)
+    const apiClient = new ApiClient(server, await createTestApiToken(site, client.account.email, 'write'))
     t.after(() => {
       for (const response of apiClient.observedResponses) observed.add(response)
     })
@@ -94,16 +94,16 @@ export function sharedApiSite(
     site,
     createUser,
     getItems: async (apiClient: ApiClient, list = 'first') =>
-      ((await apiClient.get(`/lists/${list}/items`)).json() as { items: ApiItem[] }).items,
+      ((await apiClient.get(`/lists/${list}/items`)).json() as { items: ItemResponseBody[] }).items,
     changesSince: async (apiClient: ApiClient, since: number, list = 'first') =>
-      (await apiClient.get(`/lists/${list}/changes?since=${since}`)).json() as ApiChanges,
+      (await apiClient.get(`/lists/${list}/changes?since=${since}`)).json() as ListChangesResponseBody,
     countRows: async (table: string) => Number((await site.database.query(`select count(*) as n from ${table}`))[0]?.n),
     /** Adds a test that fails if the suite missed a documented response of its operations. Call it last. */
     testResponseCoverage() {
       test('the suite received every documented 200, 201, 304, 404, 412 and 428 response of its operations', async () => {
         assert.ok(operationGroup)
         const document = await fetchOpenApiDocument(site.server.url)
-        const names: readonly string[] = OPERATIONS_BY_TEST_FILE[operationGroup]
+        const names: readonly string[] = API_OPERATION_IDS_BY_TEST_FILE[operationGroup]
         const missing = Object.values(document.paths)
           .flatMap(methods => Object.values(methods))
           .filter(({ operationId }) => names.includes(operationId))

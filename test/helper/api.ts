@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import type { ValidateFunction } from 'ajv/dist/2020.js'
-import { type RequestHeaders, request, type TestResponse } from './requests.ts'
-import type { Site } from './servers.ts'
+import { sendTestRequest, type TestRequestHeaders, type TestResponse } from './requests.ts'
+import type { TestSite } from './servers.ts'
 
 interface ResponseSpec {
   headers?: Record<string, unknown>
@@ -18,7 +18,7 @@ export interface OpenApiDocument {
   components: { schemas: Record<string, object> }
 }
 
-export interface ApiCallOptions {
+export interface ApiClientRequestOptions {
   body?: unknown
   headers?: Record<string, string | string[] | undefined>
   /** Sent unchanged, instead of `body`. */
@@ -29,7 +29,8 @@ const documents = new Map<string, Promise<OpenApiDocument>>()
 
 export const fetchOpenApiDocument = (url: string): Promise<OpenApiDocument> => {
   const cached =
-    documents.get(url) ?? request(`${url}/api/v1/openapi.json`).then(response => response.json() as OpenApiDocument)
+    documents.get(url) ??
+    sendTestRequest(`${url}/api/v1/openapi.json`).then(response => response.json() as OpenApiDocument)
   documents.set(url, cached)
   return cached
 }
@@ -46,9 +47,13 @@ export class ApiClient {
     this.token = token
   }
 
-  async call(method: string, path: string, { body, headers = {}, raw }: ApiCallOptions = {}): Promise<TestResponse> {
+  async call(
+    method: string,
+    path: string,
+    { body, headers = {}, raw }: ApiClientRequestOptions = {}
+  ): Promise<TestResponse> {
     const isWrite = method !== 'GET' && method !== 'HEAD'
-    const mergedHeaders: NonNullable<ApiCallOptions['headers']> = {
+    const mergedHeaders: NonNullable<ApiClientRequestOptions['headers']> = {
       ...(this.token === undefined ? {} : { authorization: `Bearer ${this.token}` }),
       ...(body === undefined && raw === undefined ? {} : { 'content-type': 'application/json' }),
       ...(isWrite ? { 'idempotency-key': randomUUID() } : {}),
@@ -56,9 +61,9 @@ export class ApiClient {
     }
     const definedHeaders = Object.fromEntries(
       Object.entries(mergedHeaders).filter(([, value]) => value !== undefined)
-    ) as RequestHeaders
+    ) as TestRequestHeaders
     const payload = raw ?? (body === undefined ? undefined : JSON.stringify(body))
-    const response = await request(`${this.#url}/api/v1${path}`, {
+    const response = await sendTestRequest(`${this.#url}/api/v1${path}`, {
       method,
       headers: {
         ...definedHeaders,
@@ -70,11 +75,14 @@ export class ApiClient {
     return response
   }
 
-  get = (path: string, options?: ApiCallOptions) => this.call('GET', path, options)
-  post = (path: string, body?: unknown, options?: ApiCallOptions) => this.call('POST', path, { body, ...options })
-  put = (path: string, body?: unknown, options?: ApiCallOptions) => this.call('PUT', path, { body, ...options })
-  patch = (path: string, body?: unknown, options?: ApiCallOptions) => this.call('PATCH', path, { body, ...options })
-  delete = (path: string, options?: ApiCallOptions) => this.call('DELETE', path, options)
+  get = (path: string, options?: ApiClientRequestOptions) => this.call('GET', path, options)
+  post = (path: string, body?: unknown, options?: ApiClientRequestOptions) =>
+    this.call('POST', path, { body, ...options })
+  put = (path: string, body?: unknown, options?: ApiClientRequestOptions) =>
+    this.call('PUT', path, { body, ...options })
+  patch = (path: string, body?: unknown, options?: ApiClientRequestOptions) =>
+    this.call('PATCH', path, { body, ...options })
+  delete = (path: string, options?: ApiClientRequestOptions) => this.call('DELETE', path, options)
 
   async #assertMatchesDocument(method: string, path: string, response: TestResponse): Promise<void> {
     assert.equal(response.headers['set-cookie'], undefined, 'no cookie')
@@ -141,8 +149,8 @@ async function assertMatches(document: OpenApiDocument, schema: object, value: u
 }
 
 /** Creates an API token like `carrinho token add`, but in this process, because tests create many tokens. */
-export async function createApiToken(
-  { database }: Pick<Site, 'database'>,
+export async function createTestApiToken(
+  { database }: Pick<TestSite, 'database'>,
   email: string,
   scope: 'read' | 'write' = 'read'
 ): Promise<string> {
@@ -178,7 +186,7 @@ interface ProblemDetails {
 }
 
 /** Asserts that the response is an `application/problem+json` error with this status and code, and returns its body. */
-export function assertProblem(response: TestResponse, status: number, code: string): ProblemDetails {
+export function assertProblemResponse(response: TestResponse, status: number, code: string): ProblemDetails {
   assert.equal(response.status, status, response.text)
   assert.match(response.headers['content-type'] ?? '', /^application\/problem\+json/)
   const problem = response.json() as ProblemDetails

@@ -3,15 +3,15 @@ import { spawnSync } from 'node:child_process'
 import { closeSync, copyFileSync, mkdirSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
-import { type Engine, skipUnlessInCi } from './engines.ts'
-import { CLI_PATH, runCli } from './processes.ts'
-import { createTempFolder, type Scope } from './scope.ts'
+import { skipUnlessInCi, type TestDatabaseEngine } from './engines.ts'
+import { CLI_PATH, runCliInChildProcess } from './processes.ts'
+import { createTempFolder, type TestCleanupScope } from './scope.ts'
 
 /** The dump and restore commands from docs/running.md, for the database at a URL. */
 const commands = {
   mariadb: {
-    dump: (url: URL) => ['mariadb-dump', ...mariadbOptions(url), '--single-transaction', url.pathname.slice(1)],
-    restore: (url: URL) => ['mariadb', ...mariadbOptions(url), url.pathname.slice(1)]
+    dump: (url: URL) => ['mariadb-dump', ...buildMariadbClientArgs(url), '--single-transaction', url.pathname.slice(1)],
+    restore: (url: URL) => ['mariadb', ...buildMariadbClientArgs(url), url.pathname.slice(1)]
   },
   postgres: {
     dump: (url: URL) => ['pg_dump', '--format=custom', url.href],
@@ -19,14 +19,14 @@ const commands = {
   }
 }
 
-export const mariadbOptions = (url: URL) => [
+export const buildMariadbClientArgs = (url: URL) => [
   `--host=${url.hostname}`,
   `--port=${url.port}`,
   `--user=${url.username}`,
   '--default-character-set=utf8mb4'
 ]
 
-export function runWithRedirects(
+export function runCommandWithFileStdio(
   command: string[],
   env: NodeJS.ProcessEnv,
   files: { stdin?: string; stdout?: string }
@@ -40,7 +40,7 @@ export function runWithRedirects(
 }
 
 /** Returns a skip reason if the engine's backup program is not installed, otherwise undefined. */
-export function skipWithoutBackup(engine: Engine): string | undefined {
+export function skipWithoutDumpProgram(engine: TestDatabaseEngine): string | undefined {
   const program = { sqlite: process.execPath, mariadb: 'mariadb-dump', postgres: 'pg_dump' }[engine]
   const isInstalled = spawnSync(program, ['--version']).status === 0
   return skipUnlessInCi(isInstalled ? undefined : `${program} is not installed`)
@@ -49,12 +49,16 @@ export function skipWithoutBackup(engine: Engine): string | undefined {
 /**
  * Backs up a database and restores it into a new one, which it returns. `cliPath` is the build that backs up SQLite.
  */
-export async function backUpAndRestore(t: Scope, database: TestDatabase, cliPath = CLI_PATH): Promise<TestDatabase> {
+export async function cloneDatabaseViaBackup(
+  t: TestCleanupScope,
+  database: TestDatabase,
+  cliPath = CLI_PATH
+): Promise<TestDatabase> {
   const { engine } = database
   const file = join(await createTempFolder(t), 'backup')
   const restored = await createTestDatabase(t, engine, { migrate: false })
   if (engine === 'sqlite') {
-    const { code, stderr } = await runCli(['backup', file], database.env, '', cliPath)
+    const { code, stderr } = await runCliInChildProcess(['backup', file], database.env, '', cliPath)
     assert.equal(code, 0, stderr)
     const folder = String(restored.env.DATA_DIR)
     mkdirSync(folder)
@@ -64,7 +68,7 @@ export async function backUpAndRestore(t: Scope, database: TestDatabase, cliPath
   }
   const from = new URL(String(database.url))
   const env = { ...process.env, MYSQL_PWD: from.password }
-  runWithRedirects(commands[engine].dump(from), env, { stdout: file })
-  runWithRedirects(commands[engine].restore(new URL(String(restored.url))), env, { stdin: file })
+  runCommandWithFileStdio(commands[engine].dump(from), env, { stdout: file })
+  runCommandWithFileStdio(commands[engine].restore(new URL(String(restored.url))), env, { stdin: file })
   return restored
 }

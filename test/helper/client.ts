@@ -2,32 +2,32 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
-import { type PageForm, parseForms, parseListPageForms } from '../../lab/workload/forms.ts'
-import { findInput, findTags, visibleText } from './html.ts'
-import { type RequestHeaders, type RequestOptions, request, type TestResponse } from './requests.ts'
-import { defer, type Scope } from './scope.ts'
+import { type ScrapedHtmlForm, scrapeHtmlForms, scrapeListPageForms } from '../../lab/workload/forms.ts'
+import { extractVisibleText, findHtmlInputByName, findHtmlTagAttributes } from './html.ts'
+import { sendTestRequest, type TestRequestHeaders, type TestRequestOptions, type TestResponse } from './requests.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
 export const SESSION_COOKIE_NAME = 'carrinho_session'
 
-export interface Item {
+export interface LegacyJsonItem {
   id: string | number
   tipo: string
   quantidade: number
   local: string
 }
 
-export interface Account {
+export interface TestAccountDetails {
   email: string
   password: string
   name: string
 }
 
-export type Form = Record<string, string> | [string, string][]
+export type TestFormFields = Record<string, string> | [string, string][]
 
 let accountNumber = 0
 
 /** Generates unique account details. It does not create the account. */
-export function newAccount(): Account {
+export function generateAccountDetails(): TestAccountDetails {
   accountNumber += 1
   const unique = `${process.pid}-${accountNumber}-${randomBytes(3).toString('hex')}`
   return { email: `ana-${unique}@example.org`, password: `palavra-passe ${unique}`, name: 'Ana Sousa' }
@@ -49,7 +49,7 @@ function nextClientAddress(): string {
  * An HTTP client that acts like a browser without JavaScript: it stores cookies, submits forms with the page's hidden
  * fields, and has its own IP address.
  */
-export class Client {
+export class TestBrowser {
   url: string
   readonly cookies = new Map<string, string>()
   readonly address = nextClientAddress()
@@ -59,10 +59,10 @@ export class Client {
   /** The page from which an item was last added. The next addition needs a new page, for a new idempotency key. */
   #lastSubmittedPage = ''
 
-  constructor(t: Scope, server: { url: string }) {
+  constructor(t: TestCleanupScope, server: { url: string }) {
     this.url = server.url
     this.#agent = new (server.url.startsWith('https:') ? https : http).Agent({ keepAlive: true })
-    defer(t, () => this.#agent.destroy())
+    registerTestCleanup(t, () => this.#agent.destroy())
   }
 
   /** Sends later requests to another web server, with the same cookies. */
@@ -70,15 +70,15 @@ export class Client {
     this.url = server.url
   }
 
-  async send(method: string, path: string, options: RequestOptions = {}): Promise<TestResponse> {
-    const headers: RequestHeaders = {
+  async send(method: string, path: string, options: TestRequestOptions = {}): Promise<TestResponse> {
+    const headers: TestRequestHeaders = {
       accept: 'text/html,application/xhtml+xml',
       'x-forwarded-for': this.address,
       ...options.headers
     }
     if (this.cookies.size > 0) headers.cookie = [...this.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
     if (method !== 'GET') headers.origin ??= this.url
-    const response = await request(`${this.url}${path}`, { ...options, method, headers, agent: this.#agent })
+    const response = await sendTestRequest(`${this.url}${path}`, { ...options, method, headers, agent: this.#agent })
     for (const line of response.headers['set-cookie'] ?? []) this.#storeCookie(line)
     if (response.headers['content-type']?.includes('text/html')) this.page = response.text
     return response
@@ -105,7 +105,7 @@ export class Client {
   }
 
   /** Posts exactly these fields, without adding a CSRF token. */
-  postRaw(path: string, form: Form, headers: Record<string, string> = {}): Promise<TestResponse> {
+  postRaw(path: string, form: TestFormFields, headers: Record<string, string> = {}): Promise<TestResponse> {
     return this.send('POST', path, {
       headers: { 'content-type': 'application/x-www-form-urlencoded', ...headers },
       body: new URLSearchParams(form).toString()
@@ -132,17 +132,20 @@ export class Client {
 
   /** Returns the value of a hidden field on the last page. */
   hidden(name: string): string | undefined {
-    return findInput(this.page, name)?.value
+    return findHtmlInputByName(this.page, name)?.value
   }
 
   csrf(): string | undefined {
-    return this.hidden('csrf_token') ?? findTags(this.page, 'meta').find(meta => meta.name === 'csrf-token')?.content
+    return (
+      this.hidden('csrf_token') ??
+      findHtmlTagAttributes(this.page, 'meta').find(meta => meta.name === 'csrf-token')?.content
+    )
   }
 
-  async signup(account: Account = newAccount()): Promise<Account> {
+  async signup(account: TestAccountDetails = generateAccountDetails()): Promise<TestAccountDetails> {
     await this.get('/signup')
     const response = await this.post('/signup', { ...account })
-    assert.equal(response.status, 303, `signing up: ${visibleText(response.text)}`)
+    assert.equal(response.status, 303, `signing up: ${extractVisibleText(response.text)}`)
     return account
   }
 
@@ -156,7 +159,7 @@ export class Client {
 
   async login(account: { email: string; password: string }): Promise<void> {
     const response = await this.tryLogin(account)
-    assert.equal(response.status, 303, `logging in: ${visibleText(response.text)}`)
+    assert.equal(response.status, 303, `logging in: ${extractVisibleText(response.text)}`)
   }
 
   async logout(): Promise<void> {
@@ -175,7 +178,7 @@ export class Client {
    * Submits the add-item form, loading the list page first if necessary. `extra` adds or overrides fields, such as
    * `operation`.
    */
-  async addItem(item: Partial<Item> = {}, extra: Record<string, string> = {}): Promise<TestResponse> {
+  async addItem(item: Partial<LegacyJsonItem> = {}, extra: Record<string, string> = {}): Promise<TestResponse> {
     let form = this.page === this.#lastSubmittedPage ? undefined : findForm(this, 'add')
     if (!form) {
       const listResponse = await this.get('/carrinho/')
@@ -189,15 +192,15 @@ export class Client {
     return response
   }
 
-  async items(): Promise<Item[]> {
+  async items(): Promise<LegacyJsonItem[]> {
     const response = await this.getJson('/carrinho/')
     assert.equal(response.status, 200, `the list page returned ${response.status}: ${response.text}`)
-    return (response.json() as { items: Item[] }).items
+    return (response.json() as { items: LegacyJsonItem[] }).items
   }
 }
 
 /** Asserts that no name occurs twice and that every item has this quantity, so that no addition was applied twice. */
-export function assertAddedOnce(items: Item[], quantity: number): void {
+export function assertItemsAddedOnce(items: LegacyJsonItem[], quantity: number): void {
   const mismatched = items.filter(({ quantidade }) => quantidade !== quantity)
   assert.deepEqual(mismatched, [], 'added twice')
   const names = items.map(({ tipo }) => tipo)
@@ -205,24 +208,27 @@ export function assertAddedOnce(items: Item[], quantity: number): void {
 }
 
 /** Signs up a new account, and returns its signed-in client. */
-export async function signedIn(t: Scope, server: { url: string }): Promise<Client & { account: Account }> {
-  const client = new Client(t, server)
+export async function createSignedInBrowser(
+  t: TestCleanupScope,
+  server: { url: string }
+): Promise<TestBrowser & { account: TestAccountDetails }> {
+  const client = new TestBrowser(t, server)
   const account = await client.signup()
   await client.get('/carrinho/')
   return Object.assign(client, { account })
 }
 
-const toItemFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: Partial<Item>) => ({
+const toItemFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: Partial<LegacyJsonItem>) => ({
   product_type: tipo,
   quantity: String(quantidade),
   local
 })
 
 /** Finds a form on the client's last page, as it would be after the page's scripts have run. */
-const findForm = (client: Client, id: 'add' | 'quick'): PageForm | undefined =>
-  parseListPageForms(client.page, true).find(form => form.id === id)
+const findForm = (client: TestBrowser, id: 'add' | 'quick'): ScrapedHtmlForm | undefined =>
+  scrapeListPageForms(client.page, true).find(form => form.id === id)
 
-function getForm(client: Client, id: 'add' | 'quick'): PageForm {
+function getForm(client: TestBrowser, id: 'add' | 'quick'): ScrapedHtmlForm {
   return findForm(client, id) ?? assert.fail(`the last page has no form "${id}"`)
 }
 
@@ -230,32 +236,34 @@ function getForm(client: Client, id: 'add' | 'quick'): PageForm {
  * Returns the fields that a form submits with these values, including its hidden fields. No field name repeats in these
  * forms.
  */
-const fillForm = (form: PageForm, values: Record<string, string> = {}) =>
+const fillForm = (form: ScrapedHtmlForm, values: Record<string, string> = {}) =>
   form.buildSubmission(values).form as Record<string, string>
 
 /**
  * Returns the fields of the detailed add-item form. Submitting it does not change an unticked item with the same name,
  * unit and shop.
  */
-export const addItemForm = (client: Client, item: Partial<Item> = {}): Record<string, string> =>
-  fillForm(getForm(client, 'add'), toItemFields(item))
+export const buildAddItemFormFields = (
+  client: TestBrowser,
+  item: Partial<LegacyJsonItem> = {}
+): Record<string, string> => fillForm(getForm(client, 'add'), toItemFields(item))
 
 /** Returns the fields of the list page's quick-entry form, where `entry` has one item per line. */
-export const quickEntryForm = (client: Client, entry: string): Record<string, string> =>
+export const buildQuickEntryFormFields = (client: TestBrowser, entry: string): Record<string, string> =>
   fillForm(getForm(client, 'quick'), { entry })
 
 /**
  * Returns the add-item fields that early releases sent, and scripts still send. They are never merged, so an addition
  * that is applied twice shows as two rows.
  */
-export function legacyAddForm(client: Client, item: Partial<Item> = {}): Record<string, string> {
-  const { csrf_token = '', operation = '' } = addItemForm(client)
+export function legacyAddForm(client: TestBrowser, item: Partial<LegacyJsonItem> = {}): Record<string, string> {
+  const { csrf_token = '', operation = '' } = buildAddItemFormFields(client)
   return { csrf_token, operation, ...toItemFields(item) }
 }
 
 /** Asserts that the last page has an add-item form that preserves all submitted values. Returns that form's fields. */
-export function assertFormPreserved(client: Client, sent: Record<string, string>): Record<string, string> {
-  const form = parseForms(client.page, true).find(candidate => candidate.has('product_type'))
+export function assertFormValuesPreserved(client: TestBrowser, sent: Record<string, string>): Record<string, string> {
+  const form = scrapeHtmlForms(client.page, true).find(candidate => candidate.has('product_type'))
   const preserved = fillForm(form ?? assert.fail('the page has no form to resubmit'))
   assert.deepEqual(preserved, { ...sent, csrf_token: preserved.csrf_token })
   return preserved

@@ -6,7 +6,7 @@ const COPIED_COLUMNS = {
 }
 
 /** Copies all accounts and sessions from one database to another, which stands in for a second node. */
-export async function copyAccounts(from: TestDatabase, to: TestDatabase): Promise<void> {
+export async function copyAccountsToTestDatabase(from: TestDatabase, to: TestDatabase): Promise<void> {
   for (const [table, columns] of Object.entries(COPIED_COLUMNS)) {
     for (const row of await from.query(`select ${columns.join(', ')} from ${table}`)) {
       const placeholders = columns.map((_, index) => (to.engine === 'postgres' ? `$${index + 1}` : '?'))
@@ -23,7 +23,7 @@ const getHost = ({ url }: TestDatabase) => new URL(url ?? '').host
 /**
  * Returns an HAProxy configuration that sends each new connection to the next database node, as in front of a cluster.
  */
-export const roundRobinConfig = (port: number, nodes: TestDatabase[]) => `
+export const buildDatabaseHaproxyConfig = (port: number, nodes: TestDatabase[]) => `
 defaults
   mode tcp
   timeout connect 1s

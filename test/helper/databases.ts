@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
-import { adminUrls, type Engine } from './engines.ts'
-import type { Env } from './processes.ts'
-import { createTempFolder, defer, type Scope } from './scope.ts'
+import { ADMIN_DB_URL_BY_ENGINE, type TestDatabaseEngine } from './engines.ts'
+import type { TestEnvVariables } from './processes.ts'
+import { createTempFolder, registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
 export interface TestDatabase {
-  engine: Engine
+  engine: TestDatabaseEngine
   /** The environment variables that make `carrinho` use this database. */
-  env: Env
+  env: TestEnvVariables
   /** The connection URL; undefined for SQLite. */
   url: string | undefined
   /** Returns `env` with another port of 127.0.0.1, to connect through a proxy. */
-  envWithPort(port: number): Env
+  envWithPort(port: number): TestEnvVariables
   query(sql: string, values?: unknown[]): Promise<Record<string, unknown>[]>
 }
 
 /** Returns the port on 127.0.0.1 that the database server listens on. */
-export const getDatabasePort = ({ url }: TestDatabase): number => Number(new URL(String(url)).port)
+export const getTestDatabasePort = ({ url }: TestDatabase): number => Number(new URL(String(url)).port)
 
-export async function adminQuery(engine: Engine, url: string, sql: string, values: unknown[] = []) {
+export async function queryDatabaseAtUrl(engine: TestDatabaseEngine, url: string, sql: string, values: unknown[] = []) {
   if (engine === 'mariadb') {
     const { createConnection } = await import('mysql2/promise')
     const connection = await createConnection({ uri: url, supportBigNumbers: true, dateStrings: true })
@@ -52,7 +52,7 @@ async function sqliteQuery(file: string, sql: string, values: unknown[] = []) {
   }
 }
 
-/** All test servers share this secret, so that each can verify what another has signed. */
+/** The `SESSION_SECRET` that all test servers share, so that each can verify what another has signed. */
 export const TEST_SESSION_SECRET = 'a secret that only the tests know 0123456789'
 
 /**
@@ -63,8 +63,8 @@ export const TEST_SESSION_SECRET = 'a secret that only the tests know 0123456789
  * - `name` replaces the random database name.
  */
 export async function createTestDatabase(
-  t: Scope,
-  engine: Engine,
+  t: TestCleanupScope,
+  engine: TestDatabaseEngine,
   options: { migrate?: boolean; create?: string; server?: string; name?: string } = {}
 ): Promise<TestDatabase> {
   if (engine === 'sqlite') {
@@ -79,14 +79,16 @@ export async function createTestDatabase(
       query: (sql, values) => sqliteQuery(file, sql, values)
     }
   }
-  const adminUrl = options.server ?? adminUrls[engine]
+  const adminUrl = options.server ?? ADMIN_DB_URL_BY_ENGINE[engine]
   assert.ok(adminUrl, `no ${engine} to test with`)
   const name = options.name ?? `t_${Date.now().toString(36)}_${randomBytes(5).toString('hex')}`
   const url = new URL(adminUrl)
   url.pathname = `/${name}`
-  await adminQuery(engine, adminUrl, `create database ${name} ${options.create ?? ''}`)
+  await queryDatabaseAtUrl(engine, adminUrl, `create database ${name} ${options.create ?? ''}`)
   if (!options.server)
-    defer(t, () => adminQuery(engine, adminUrl, `drop database ${name}${engine === 'postgres' ? ' with (force)' : ''}`))
+    registerTestCleanup(t, () =>
+      queryDatabaseAtUrl(engine, adminUrl, `drop database ${name}${engine === 'postgres' ? ' with (force)' : ''}`)
+    )
   const envWithPort = (port: number) => {
     const proxiedUrl = new URL(url)
     proxiedUrl.port = String(port)
@@ -97,14 +99,14 @@ export async function createTestDatabase(
     env: envWithPort(Number(url.port)),
     url: url.href,
     envWithPort,
-    query: (sql, values) => adminQuery(engine, url.href, sql, values)
+    query: (sql, values) => queryDatabaseAtUrl(engine, url.href, sql, values)
   }
-  if (options.migrate !== false) await migrate(database.env)
+  if (options.migrate !== false) await migrateTestDatabase(database.env)
   return database
 }
 
 /** Runs the migrations like `carrinho migrate`, but in this process, because tests create many databases. */
-export async function migrate(env: Env): Promise<void> {
+export async function migrateTestDatabase(env: TestEnvVariables): Promise<void> {
   const [{ readAdminCommandConfig }, { NOOP_STORE_EVENTS }, { openDialect }, migrations] = await Promise.all([
     import('../../src/config/config.ts'),
     import('../../src/store/events.ts'),

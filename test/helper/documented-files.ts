@@ -7,7 +7,7 @@ import { REPO_ROOT } from './processes.ts'
  * Reads the file in docs/files that docs/installing.md tells operators to copy to the path `name`. Its first line names
  * that path.
  */
-export async function readDocumentedFile(name: string): Promise<string> {
+export async function readInstallGuideFile(name: string): Promise<string> {
   const folder = join(REPO_ROOT, 'docs/files')
   const texts = await Promise.all((await readdir(folder)).map(file => readFile(join(folder, file), 'utf8')))
   return texts.find(text => text.startsWith(`# ${name}`)) ?? assert.fail(`docs/files has no ${name}`)

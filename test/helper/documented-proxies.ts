@@ -3,11 +3,11 @@ import { execFile } from 'node:child_process'
 import { appendFile, chmod, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { apacheArguments, buildApacheConfig } from './apache.ts'
-import { readDocumentedFile } from './documented-files.ts'
-import { freePort } from './ports.ts'
+import { buildApacheArguments, buildApacheConfig } from './apache.ts'
+import { readInstallGuideFile } from './documented-files.ts'
+import { reserveFreePort } from './ports.ts'
 import { startProxyProcess } from './proxy-process.ts'
-import { createTempFolder, type Scope } from './scope.ts'
+import { createTempFolder, type TestCleanupScope } from './scope.ts'
 
 const run = promisify(execFile)
 
@@ -20,7 +20,7 @@ interface LocalSetup {
 }
 
 async function readAdaptedConfig(name: string, { folder, http, https, server }: LocalSetup): Promise<string> {
-  const text = await readDocumentedFile(name)
+  const text = await readInstallGuideFile(name)
   return text
     .replace(/(bind :|listen |\*:)(80|443)\b/g, (_, before: string, port: string) => {
       const address = before === '*:' ? before : `${before.replace(':', '')}127.0.0.1:`
@@ -57,7 +57,7 @@ ${text}}`,
     const site = await readAdaptedConfig('/etc/apache2/sites-available/carrinho.conf', setup)
     const modules = /a2enmod ([\w ]+\w)/.exec(site)?.[1]?.split(' ') ?? []
     const text = await buildApacheConfig({ folder: setup.folder, ports: [setup.http, setup.https], modules, site })
-    return { text, args: apacheArguments }
+    return { text, args: buildApacheArguments }
   },
   async caddy(setup: LocalSetup) {
     const text = await readAdaptedConfig('/etc/caddy/Caddyfile', setup)
@@ -76,13 +76,13 @@ ${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setu
   }
 }
 
-export type DocumentedProxy = keyof typeof configBuilders
-export const documentedProxies = Object.keys(configBuilders) as DocumentedProxy[]
+export type InstallGuideProxyName = keyof typeof configBuilders
+export const INSTALL_GUIDE_PROXY_NAMES = Object.keys(configBuilders) as InstallGuideProxyName[]
 
 /** Starts a proxy configured as in docs/installing.md, with `server` as both of its backends. `url` is its HTTPS URL. */
-export async function startDocumentedProxy(
-  t: Scope,
-  name: DocumentedProxy,
+export async function startInstallGuideProxy(
+  t: TestCleanupScope,
+  name: InstallGuideProxyName,
   server: LocalSetup['server']
 ): Promise<{ url: string; plainUrl: string; logs: string[] }> {
   const program = process.env[`CARRINHO_TEST_${name.toUpperCase()}`]
@@ -90,7 +90,7 @@ export async function startDocumentedProxy(
   const folder = await createTempFolder(t)
   // Some proxies run their workers as another user.
   await chmod(folder, 0o755)
-  const setup = { folder, http: await freePort(), https: await freePort(), server }
+  const setup = { folder, http: await reserveFreePort(), https: await reserveFreePort(), server }
   const [key, certificate] = [join(folder, 'carrinho.key'), join(folder, 'carrinho.pem')]
   await run('openssl', [
     'req',

@@ -1,28 +1,28 @@
 import { describe } from 'node:test'
-import { isQuickRun } from './quick-run.ts'
+import { isQuickTestRun } from './quick-run.ts'
 
 /** True for `npm run test:all` in CI, where no test may be skipped. */
-const isFullCiRun = Boolean(process.env.CI) && !isQuickRun
+const isFullCiRun = Boolean(process.env.CI) && !isQuickTestRun
 
-export type Engine = 'sqlite' | 'mariadb' | 'postgres'
+export type TestDatabaseEngine = 'sqlite' | 'mariadb' | 'postgres'
 
-export const adminUrls: Record<Engine, string | undefined> = {
+export const ADMIN_DB_URL_BY_ENGINE: Record<TestDatabaseEngine, string | undefined> = {
   sqlite: 'embedded',
   mariadb: process.env.CARRINHO_TEST_MARIADB,
   postgres: process.env.CARRINHO_TEST_POSTGRES
 }
 
 interface EngineInfo {
-  engine: Engine
+  engine: TestDatabaseEngine
   /** The reason why this engine cannot be tested on this machine; undefined if it can. */
   skip: string | undefined
 }
 
-const ENGINE_NAMES: Engine[] = ['sqlite', 'mariadb', 'postgres']
+const ENGINE_NAMES: TestDatabaseEngine[] = ['sqlite', 'mariadb', 'postgres']
 
 const engines: EngineInfo[] = ENGINE_NAMES.map(engine => ({
   engine,
-  skip: skipReasonIfUnset(adminUrls[engine], `CARRINHO_TEST_${engine.toUpperCase()}`)
+  skip: skipReasonIfUnset(ADMIN_DB_URL_BY_ENGINE[engine], `CARRINHO_TEST_${engine.toUpperCase()}`)
 }))
 
 function skipReasonIfUnset(value: string | undefined, variable: string): string | undefined {
@@ -40,14 +40,14 @@ export function skipUnlessInCi(reason: string | undefined): string | undefined {
 
 const skipWithoutVariable = (variable: string) => skipReasonIfUnset(process.env[variable], variable)
 export const skipWithoutHaproxy = () => skipWithoutVariable('CARRINHO_TEST_HAPROXY')
-export const skipWithoutProxy = (name: string) => skipWithoutVariable(`CARRINHO_TEST_${name.toUpperCase()}`)
+export const skipWithoutProxyProgram = (name: string) => skipWithoutVariable(`CARRINHO_TEST_${name.toUpperCase()}`)
 
 /** `npm test` uses only SQLite: code that relies on the store's contract behaves the same on every engine. */
-const skippedInQuickRun = isQuickRun ? ENGINE_NAMES.slice(1) : []
+const skippedInQuickRun = isQuickTestRun ? ENGINE_NAMES.slice(1) : []
 
 interface EngineSuiteOptions {
   /** The engines that the suite applies to; all by default. */
-  only?: Engine[]
+  only?: TestDatabaseEngine[]
   /** Runs the suite on every engine in `npm test` too, which otherwise uses only SQLite. */
   alsoInQuickRun?: boolean
 }
@@ -55,7 +55,7 @@ interface EngineSuiteOptions {
 /** Defines one suite per database engine. An unavailable engine's suite is skipped with the reason. */
 export function forEachEngine(
   title: string,
-  suite: (engine: Engine) => void,
+  suite: (engine: TestDatabaseEngine) => void,
   { only = ENGINE_NAMES, alsoInQuickRun = false }: EngineSuiteOptions = {}
 ): void {
   for (const { engine, skip } of engines) {

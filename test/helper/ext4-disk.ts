@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { skipUnlessInCi } from './engines.ts'
-import { createTempFolder, defer } from './scope.ts'
+import { createTempFolder, registerTestCleanup } from './scope.ts'
 
 const run = (command: string, ...args: string[]): string => {
   const { status, stdout, stderr, error } = spawnSync(command, args, { encoding: 'utf8' })
@@ -11,7 +11,7 @@ const run = (command: string, ...args: string[]): string => {
   return stdout.trim()
 }
 
-export interface Ext4Disk {
+export interface Ext4TestDisk {
   folder: string
   /**
    * Triggers a file system error, so that the kernel remounts the disk read-only, even for files that are already open.
@@ -31,7 +31,7 @@ export interface Ext4Disk {
  * Mounts an ext4 image until the test ends. If that is impossible, skips the test and returns undefined; in CI it
  * throws.
  */
-export async function mountExt4Disk(t: TestContext): Promise<Ext4Disk | undefined> {
+export async function mountExt4TestDisk(t: TestContext): Promise<Ext4TestDisk | undefined> {
   const base = await createTempFolder(t)
   const image = join(base, 'image')
   const folder = join(base, 'disk')
@@ -58,7 +58,7 @@ export async function mountExt4Disk(t: TestContext): Promise<Ext4Disk | undefine
       else lockedFiles.delete(name)
     }
   }
-  defer(t, () => {
+  registerTestCleanup(t, () => {
     thaw()
     setImmutable('-i', [...lockedFiles])
     run('umount', '--lazy', folder)

@@ -7,7 +7,7 @@ import { ConnectionPool, type ConnectionPoolOptions } from '../../src/store/pool
 import { ManualClock } from './manual-clock.ts'
 
 /** A connection without a database, controlled by the test, for testing the pool in isolation. */
-export class FakeConnection implements DbConnection {
+export class FakeDbConnection implements DbConnection {
   readonly node: string
   readonly role = 'primary'
   readonly hasCausalReads = false
@@ -35,7 +35,7 @@ export class FakeConnection implements DbConnection {
     this.checks++
     if (!this.passesChecks) throw new Error('no answer')
     if (!this.isUnresponsive) return
-    await clock.sleep(timeoutMs)
+    await poolTestClock.sleep(timeoutMs)
     this.destroy()
     throw new StatementTimeout(timeoutMs)
   }
@@ -69,22 +69,25 @@ interface FakePoolOptions extends Partial<ConnectionPoolOptions<DbConnection>> {
   nodeForConnection?: (n: number) => string
 }
 
-export const NEVER_MS = 1_000_000
+export const NEVER_REACHED_TIMEOUT_MS = 1_000_000
 
-export let clock: ManualClock
+export let poolTestClock: ManualClock
 beforeEach(() => {
-  clock = new ManualClock()
+  poolTestClock = new ManualClock()
 })
 
 const pools: ConnectionPool<DbConnection>[] = []
 // Close the pools after a failed test too: a pool that keeps reconnecting would keep the process alive.
-afterEach(async () => void (await advanceUntilSettled(Promise.all(pools.splice(0).map(pool => pool.close(0))))))
+afterEach(async () => void (await advanceClockUntilSettled(Promise.all(pools.splice(0).map(pool => pool.close(0))))))
 
-export function createFakePool({ nodeForConnection = n => `node${n + 1}`, ...options }: FakePoolOptions = {}) {
-  const connections: FakeConnection[] = []
+export function createPoolWithFakeConnections({
+  nodeForConnection = n => `node${n + 1}`,
+  ...options
+}: FakePoolOptions = {}) {
+  const connections: FakeDbConnection[] = []
   const pool = new ConnectionPool<DbConnection>({
     connect: async () => {
-      const connection = new FakeConnection(nodeForConnection(connections.length))
+      const connection = new FakeDbConnection(nodeForConnection(connections.length))
       connections.push(connection)
       return connection
     },
@@ -95,10 +98,10 @@ export function createFakePool({ nodeForConnection = n => `node${n + 1}`, ...opt
     checkAfterIdleMs: 1000,
     checkTimeoutMs: 50,
     maxAgeMs: 60_000,
-    lateAfterMs: NEVER_MS,
-    heartbeatIntervalMs: NEVER_MS,
+    lateAfterMs: NEVER_REACHED_TIMEOUT_MS,
+    heartbeatIntervalMs: NEVER_REACHED_TIMEOUT_MS,
     unresponsiveAfterMs: 50,
-    clock,
+    clock: poolTestClock,
     ...options
   })
   pools.push(pool)
@@ -106,26 +109,26 @@ export function createFakePool({ nodeForConnection = n => `node${n + 1}`, ...opt
 }
 
 /** Acquires `n` connections and releases them all, so that they are idle. */
-export async function fillPool(pool: ConnectionPool<DbConnection>, n: number) {
-  const connections = await Promise.all(Array.from({ length: n }, () => pool.acquire(deadlineInOneSecond())))
+export async function fillPoolWithIdleConnections(pool: ConnectionPool<DbConnection>, n: number) {
+  const connections = await Promise.all(Array.from({ length: n }, () => pool.acquire(getDeadlineInOneSecond())))
   for (const connection of connections) pool.release(connection)
 }
 
 /** Discards one connection as lost, which makes the pool distrust its idle connections. */
-export function loseConnection(pool: ConnectionPool<DbConnection>) {
-  return pool.acquire(deadlineInOneSecond()).then(connection => pool.discard(connection, 'lost'))
+export function simulateLostPoolConnection(pool: ConnectionPool<DbConnection>) {
+  return pool.acquire(getDeadlineInOneSecond()).then(connection => pool.discard(connection, 'lost'))
 }
 
-export const deadlineInOneSecond = () => clock.now() + 1000
+export const getDeadlineInOneSecond = () => poolTestClock.now() + 1000
 
 /** Advances the manual clock until the promise settles, and returns its result. Fails after one simulated minute. */
-export async function advanceUntilSettled<T>(promise: Promise<T>): Promise<T> {
+export async function advanceClockUntilSettled<T>(promise: Promise<T>): Promise<T> {
   let isSettled = false
   const onSettled = () => {
     isSettled = true
   }
   promise.then(onSettled, onSettled)
-  for (let elapsedMs = 0; !isSettled && elapsedMs < 60_000; elapsedMs += 10) await clock.advance(10)
+  for (let elapsedMs = 0; !isSettled && elapsedMs < 60_000; elapsedMs += 10) await poolTestClock.advance(10)
   assert.ok(isSettled, 'the promise did not settle within a minute')
   return promise
 }

@@ -2,8 +2,8 @@
 
 // biome-ignore lint/style/noRestrictedImports: the one place that configures it
 import fc from 'fast-check'
-import { seed } from './seed.ts'
+import { TEST_RANDOM_SEED } from './seed.ts'
 
-fc.configureGlobal({ seed })
+fc.configureGlobal({ seed: TEST_RANDOM_SEED })
 
 export { fc }

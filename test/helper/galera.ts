@@ -1,18 +1,21 @@
 import { existsSync } from 'node:fs'
-import { startDedicatedDatabase } from './dedicated-database.ts'
-import { freePort } from './ports.ts'
-import { createTempFolder, type Scope } from './scope.ts'
+import { startPerTestDatabaseServer } from './dedicated-database.ts'
+import { reserveFreePort } from './ports.ts'
+import { createTempFolder, type TestCleanupScope } from './scope.ts'
 
-/** The Galera library, at Debian's or Red Hat's path. Debian's MariaDB package installs it as a dependency. */
+/**
+ * The path of the Galera library, on Debian or Red Hat; undefined if it is missing. Debian's MariaDB package installs
+ * it as a dependency.
+ */
 const PROVIDER = ['/usr/lib/galera/libgalera_smm.so', '/usr/lib64/galera-4/libgalera_smm.so'].find(existsSync)
 
 /** Starts a two-node Galera cluster and returns the nodes' URLs, or undefined if Galera is not installed. */
-export async function startGalera(t: Scope): Promise<[string, string] | undefined> {
+export async function startTestGaleraCluster(t: TestCleanupScope): Promise<[string, string] | undefined> {
   if (!PROVIDER) return undefined
   const password = 'the same on both nodes'
-  const groupPort = await freePort()
+  const groupPort = await reserveFreePort()
   const start = async (name: string, listenPort: number, extraOptions: string[]) => {
-    const [istPort, sstPort] = [await freePort(), await freePort()]
+    const [istPort, sstPort] = [await reserveFreePort(), await reserveFreePort()]
     const options = [
       '--binlog-format=ROW',
       '--innodb-autoinc-lock-mode=2',
@@ -25,9 +28,9 @@ export async function startGalera(t: Scope): Promise<[string, string] | undefine
       '--wsrep-slave-threads=2',
       ...extraOptions
     ]
-    return startDedicatedDatabase(t, 'mariadb', await createTempFolder(t), { options, password })
+    return startPerTestDatabaseServer(t, 'mariadb', await createTempFolder(t), { options, password })
   }
   const first = await start('one', groupPort, ['--wsrep-cluster-address=gcomm://', '--wsrep-new-cluster'])
-  const second = await start('two', await freePort(), [`--wsrep-cluster-address=gcomm://127.0.0.1:${groupPort}`])
+  const second = await start('two', await reserveFreePort(), [`--wsrep-cluster-address=gcomm://127.0.0.1:${groupPort}`])
   return first && second ? [first, second] : undefined
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
-import { defer, type Scope } from './scope.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
 /** Returns a skip reason if FUSE file systems cannot be mounted here, otherwise undefined. */
 export function skipWithoutFuse(): string | undefined {
@@ -16,7 +16,7 @@ export function skipWithoutFuse(): string | undefined {
 const hangingMountCommand = (folder: string, whileMounted: string) =>
   `exec 3<>/dev/fuse && mount -i -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hanging ${folder} && ${whileMounted}`
 
-export interface HangingFolder {
+export interface HangingFolderMount {
   /** Kills the FUSE server, so that every access fails instead of blocking. */
   killServer(): Promise<void>
   /** Removes the mount, which uncovers the original folder. */
@@ -24,7 +24,7 @@ export interface HangingFolder {
 }
 
 /** Makes every access to the folder block until the test ends. */
-export async function hangFolder(t: Scope, folder: string): Promise<HangingFolder> {
+export async function makeFolderAccessHang(t: TestCleanupScope, folder: string): Promise<HangingFolderMount> {
   const server = spawn('sh', ['-c', hangingMountCommand(`'${folder}'`, 'echo mounted && exec cat')], {
     stdio: ['pipe', 'pipe', 'inherit']
   })
@@ -38,7 +38,7 @@ export async function hangFolder(t: Scope, folder: string): Promise<HangingFolde
     server.kill('SIGKILL')
     await exited
   }
-  defer(t, async () => {
+  registerTestCleanup(t, async () => {
     unmount()
     await killServer()
   })

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { freePort } from './ports.ts'
+import { reserveFreePort } from './ports.ts'
 import { startProxyProcess } from './proxy-process.ts'
-import { request } from './requests.ts'
-import { createTempFolder, type Scope } from './scope.ts'
+import { sendTestRequest } from './requests.ts'
+import { createTempFolder, type TestCleanupScope } from './scope.ts'
 import { eventually } from './timeouts.ts'
 
-export interface Haproxy {
+export interface RunningTestHaproxy {
   url: string
   port: number
   logs: string[]
@@ -17,10 +17,13 @@ export interface Haproxy {
  * Starts a real HAProxy, and waits until it listens on every 127.0.0.1 port that it binds. `config` receives a free
  * port.
  */
-export async function startHaproxy(t: Scope, config: (ports: { port: number }) => string): Promise<Haproxy> {
+export async function startTestHaproxy(
+  t: TestCleanupScope,
+  config: (ports: { port: number }) => string
+): Promise<RunningTestHaproxy> {
   const program = process.env.CARRINHO_TEST_HAPROXY
   assert.ok(program, 'no HAProxy to test with')
-  const port = await freePort()
+  const port = await reserveFreePort()
   const folder = await createTempFolder(t)
   const file = join(folder, 'haproxy.cfg')
   const text = config({ port })
@@ -36,11 +39,11 @@ interface Backend {
 }
 
 /**
- * Returns a configuration for `startHaproxy` that balances web servers round-robin. Servers that are not ready are
+ * Returns a configuration for `startTestHaproxy` that balances web servers round-robin. Servers that are not ready are
  * taken out, unless `isChecked` is false. The check timeout is long, so that a busy machine causes no failure.
  * `defaults` and `frontend` are extra lines, which override the built-in ones.
  */
-export const webBalancerConfig =
+export const buildWebHaproxyConfig =
   (
     servers: Backend[],
     {
@@ -73,8 +76,10 @@ export const webBalancerConfig =
     ].join('\n')
 
 /** Waits until two consecutive requests are served by different servers. */
-export const waitForRoundRobin = ({ url }: { url: string }): Promise<void> =>
+export const waitUntilServersAlternate = ({ url }: { url: string }): Promise<void> =>
   eventually(async () => {
-    const names = [await request(url), await request(url)].map(response => response.headers['x-served-by'])
+    const names = [await sendTestRequest(url), await sendTestRequest(url)].map(
+      response => response.headers['x-served-by']
+    )
     assert.equal(new Set(names).size, 2)
   })

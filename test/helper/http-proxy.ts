@@ -1,15 +1,15 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { defer, type Scope } from './scope.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
-export interface ProxyResponse {
+export interface StubbedProxyResponse {
   status: number
   body: string
   headers?: OutgoingHttpHeaders
 }
 
-export interface HttpProxy {
+export interface InterceptingHttpProxy {
   url: string
   /** The port of the upstream server. */
   target: number
@@ -19,15 +19,15 @@ export interface HttpProxy {
    * Sets the handler for later requests. It returns a response for the proxy to send, `drop` to close the connection,
    * or undefined to forward the request. Open event streams are closed.
    */
-  intercept(decide?: (request: IncomingMessage) => ProxyResponse | 'drop' | undefined): void
+  intercept(decide?: (request: IncomingMessage) => StubbedProxyResponse | 'drop' | undefined): void
 }
 
 /**
  * Starts a reverse proxy that can respond in the server's place. Unlike Playwright's routes, it also sees a service
  * worker's requests.
  */
-export async function startHttpProxy(t: Scope, target: number): Promise<HttpProxy> {
-  let decide: Parameters<HttpProxy['intercept']>[0]
+export async function startInterceptingHttpProxy(t: TestCleanupScope, target: number): Promise<InterceptingHttpProxy> {
+  let decide: Parameters<InterceptingHttpProxy['intercept']>[0]
   const streams = new Set<IncomingMessage>()
   const server = createServer((incoming, outgoing) => {
     const { method, url: path, headers } = incoming
@@ -56,11 +56,11 @@ export async function startHttpProxy(t: Scope, target: number): Promise<HttpProx
     incoming.pipe(forwarded)
   }).listen(0, '127.0.0.1')
   await once(server, 'listening')
-  defer(t, () => {
+  registerTestCleanup(t, () => {
     server.close()
     server.closeAllConnections()
   })
-  const proxy: HttpProxy = {
+  const proxy: InterceptingHttpProxy = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     target,
     requests: [],

@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net'
 import type { FastifyInstance } from 'fastify'
 import './light-hashes.mjs'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
-import type { Engine } from './engines.ts'
-import { DEFAULT_SERVER_ENV, type Env, REPO_ROOT } from './processes.ts'
-import { request } from './requests.ts'
-import { defer, type Scope } from './scope.ts'
+import type { TestDatabaseEngine } from './engines.ts'
+import { DEFAULT_TEST_SERVER_ENV, REPO_ROOT, type TestEnvVariables } from './processes.ts'
+import { sendTestRequest } from './requests.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import type { TestServer } from './test-server.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
@@ -20,23 +20,23 @@ const importBuild = async (): Promise<BuiltModules> => ({
 })
 
 /** Starts a web server inside the test process. It cannot be signalled: `kill` closes it gracefully. */
-export async function startInProcessServer(t: Scope, env: Env): Promise<TestServer> {
+export async function startInProcessServer(t: TestCleanupScope, env: TestEnvVariables): Promise<TestServer> {
   const { createWebServer, readConfig } = await importBuild()
   const name = env.SERVER_NAME ?? 'web-here'
   const logs: string[] = []
-  const config = readConfig({ ...DEFAULT_SERVER_ENV, ...env, SERVER_NAME: name })
+  const config = readConfig({ ...DEFAULT_TEST_SERVER_ENV, ...env, SERVER_NAME: name })
   const { app, serverState, close } = await createWebServer(config, { write: line => void logs.push(line.trimEnd()) })
   let closed: Promise<null> | undefined
   const stop = () => {
     closed ??= close().then(() => null)
     return closed
   }
-  defer(t, stop)
+  registerTestCleanup(t, stop)
   await app.listen({ host: '127.0.0.1', port: 0 })
   serverState.markServing()
   const { port } = app.server.address() as AddressInfo
   const url = `http://127.0.0.1:${port}`
-  await eventually(async () => assert.equal((await request(`${url}/health/ready`)).status, 200), {
+  await eventually(async () => assert.equal((await sendTestRequest(`${url}/health/ready`)).status, 200), {
     timeoutMs: TIMEOUTS.start
   })
   return {
@@ -58,11 +58,11 @@ export async function startInProcessServer(t: Scope, env: Env): Promise<TestServ
 /**
  * Starts an in-process server on a new database. `onInstance` receives the Fastify instance before it has any route.
  */
-export async function startInProcessSite(
-  t: Scope,
+export async function startInProcessServerWithNewDb(
+  t: TestCleanupScope,
   onInstance: (app: FastifyInstance) => void,
-  env: Env = {},
-  engine: Engine = 'sqlite'
+  env: TestEnvVariables = {},
+  engine: TestDatabaseEngine = 'sqlite'
 ): Promise<{ url: string; database: TestDatabase }> {
   const database = await createTestDatabase(t, engine)
   const onInitialization = (message: unknown) => onInstance((message as { fastify: FastifyInstance }).fastify)

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { LAB_DIR } from '../../lab/runner/lab.ts'
-import { startHaproxy } from './haproxy.ts'
-import { freePort } from './ports.ts'
-import { createTempFolder, type Scope } from './scope.ts'
+import { startTestHaproxy } from './haproxy.ts'
+import { reserveFreePort } from './ports.ts'
+import { createTempFolder, type TestCleanupScope } from './scope.ts'
 
 const run = promisify(execFile)
 
@@ -20,8 +20,8 @@ export const createLabCertificate = (folder: string, file: string, ...names: str
  * Starts a real HAProxy with one of the lab's configuration files. Only its listen addresses, backends and file paths
  * are replaced.
  */
-export async function startLabBalancer(
-  t: Scope,
+export async function startHaproxyWithLabConfig(
+  t: TestCleanupScope,
   name: string,
   serverPort: number
 ): Promise<{ site: string; https: string; statistics: string }> {
@@ -33,10 +33,10 @@ export async function startLabBalancer(
     BALANCE: 'roundrobin'
   }
   const text = readFileSync(join(LAB_DIR, 'config/haproxy', name), 'utf8')
-  const [statistics, https, folder] = [await freePort(), await freePort(), await createTempFolder(t)]
+  const [statistics, https, folder] = [await reserveFreePort(), await reserveFreePort(), await createTempFolder(t)]
   if (text.includes('ssl crt'))
     await createLabCertificate(folder, join(folder, 'lab.pem'), 'DNS:localhost', `IP:${loopback}`)
-  const balancer = await startHaproxy(t, ({ port }) =>
+  const balancer = await startTestHaproxy(t, ({ port }) =>
     text
       // The balancer's own IP address and the virtual one are the same here.
       .replace(/^\s*(stats socket|bind \$\{VIRTUAL_IP\}).*$/gm, '')

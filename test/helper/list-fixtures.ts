@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
 import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService, type NewItem } from '../../src/lists/items/service.ts'
 import { createListService } from '../../src/lists/service.ts'
-import type { Engine } from './engines.ts'
-import { sharedTwoStores, type TwoStores } from './two-stores.ts'
+import type { TestDatabaseEngine } from './engines.ts'
+import { setUpTwoDbStoresFixture, type TwoDbStoresFixture } from './two-stores.ts'
 
 export const buildItem = (name: string, overrides: Partial<NewItem> = {}): NewItem => ({
   name,
@@ -16,7 +16,7 @@ export const buildItem = (name: string, overrides: Partial<NewItem> = {}): NewIt
 })
 
 /** Returns the store, database session and services through which a device uses one of the two web servers. */
-const createDevice = (site: TwoStores, server: 0 | 1) => ({
+const createDevice = (site: TwoDbStoresFixture, server: 0 | 1) => ({
   get store() {
     return site.stores[server]
   },
@@ -35,8 +35,8 @@ const createDevice = (site: TwoStores, server: 0 | 1) => ({
 })
 
 /** Sets up two devices on two web servers that share a database, with helpers to create and read lists and items. */
-export function twoServerFixture(engine: Engine) {
-  const site = sharedTwoStores(engine)
+export function twoServerFixture(engine: TestDatabaseEngine) {
+  const site = setUpTwoDbStoresFixture(engine)
   const [deviceA, deviceB] = [createDevice(site, 0), createDevice(site, 1)]
 
   const view = async (access: ListAccess) => {
@@ -64,13 +64,13 @@ export function twoServerFixture(engine: Engine) {
     },
     /** Creates an account with these items on its first list. Returns the list access and the item ids. */
     async createAccountWithItems(...names: string[]) {
-      const access: ListAccess = createOwnerAccess(await site.addAccount())
+      const access: ListAccess = createOwnerListAccess(await site.addAccount())
       return { access, ids: names.length > 0 ? await add(access, ...names.map(type => buildItem(type))) : [] }
     },
     async createList(accountId: number, name: string): Promise<ListAccess> {
       const created = await deviceA.lists.create(deviceA.db, accountId, { name })
       assert.ok('listId' in created, JSON.stringify(created))
-      return createOwnerAccess(accountId, created.listId)
+      return createOwnerListAccess(accountId, created.listId)
     },
     find: (access: ListAccess, id: number) => deviceB.itemService.find(deviceB.db, access, id),
     async getItem(access: ListAccess, id: number) {
@@ -89,7 +89,7 @@ export function twoServerFixture(engine: Engine) {
 }
 
 /** Asserts that a write was applied, and returns the version of its change. */
-export function getChangeVersion(outcome: { status: string }): number {
+export function assertAppliedAndGetVersion(outcome: { status: string }): number {
   assert.ok('version' in outcome, JSON.stringify(outcome))
   return outcome.version as number
 }

@@ -1,7 +1,7 @@
-import { buildIdentity, loginForm, signupForm } from '../../src/accounts/schema.ts'
+import { loginForm, signupForm, toValidNameAndEmail } from '../../src/accounts/schema.ts'
 import { itemFieldsForm } from '../../src/lists/items/schema.ts'
 import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
-import type { AnyForm, RawForm } from '../../src/shared/form-schema.ts'
+import type { AnyFormDefinition, RawFormValues } from '../../src/shared/form-schema.ts'
 
 const VALUE_BYTES = 60_000
 /** Texts that are slow for regular expressions and Unicode normalisation, each as long as a request allows. */
@@ -17,21 +17,23 @@ const worstCases = Object.entries({
   text: `a${unit.repeat(Math.floor(VALUE_BYTES / Buffer.byteLength(unit)))}b`
 }))
 
-const forms: Record<string, AnyForm & { check(raw: RawForm): unknown }> = {
+const forms: Record<string, AnyFormDefinition & { check(raw: RawFormValues): unknown }> = {
   loginForm,
   signupForm,
   itemFieldsForm
 }
 
 /** One parser call for each combination of a worst-case text and a field. */
-export const longValueCalls: { label: string; run(): unknown }[] = worstCases.flatMap(({ name, text }) => [
-  ...Object.entries(forms).flatMap(([formName, form]) =>
-    Object.values(form.fields).map(field => ({
-      label: `${name} in ${field.name} of ${formName}`,
-      run: () => form.check({ [field.name]: text })
-    }))
-  ),
-  { label: `${name} in a line`, run: () => parseQuickEntryText(text) },
-  { label: `${name} in an OpenID name`, run: () => buildIdentity(text, 'ana@example.org') },
-  { label: `${name} in an OpenID e-mail address`, run: () => buildIdentity(undefined, `a@${text}`) }
-])
+export const WORST_CASE_FIELD_PARSER_CALLS: { label: string; run(): unknown }[] = worstCases.flatMap(
+  ({ name, text }) => [
+    ...Object.entries(forms).flatMap(([formName, form]) =>
+      Object.values(form.fields).map(field => ({
+        label: `${name} in ${field.name} of ${formName}`,
+        run: () => form.check({ [field.name]: text })
+      }))
+    ),
+    { label: `${name} in a line`, run: () => parseQuickEntryText(text) },
+    { label: `${name} in an OpenID name`, run: () => toValidNameAndEmail(text, 'ana@example.org') },
+    { label: `${name} in an OpenID e-mail address`, run: () => toValidNameAndEmail(undefined, `a@${text}`) }
+  ]
+)

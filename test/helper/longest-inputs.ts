@@ -4,22 +4,22 @@ import type { IncomingMessage } from 'node:http'
 import type { FastifyInstance, RouteOptions } from 'fastify'
 import {
   buildMultipartForm,
-  Client,
-  createApiToken,
-  request,
-  type Scope,
+  createSignedInBrowser,
+  createTestApiToken,
+  reduceCaseCountInQuickRun,
   SESSION_COOKIE_NAME,
-  scaledCaseCount,
-  signedIn,
+  sendTestRequest,
+  TestBrowser,
+  type TestCleanupScope,
   type TestResponse
 } from '../helper.ts'
-import { createSchemaSampler, type JsonPath, type OpenApiRequestDocument } from './api-bodies.ts'
+import { createSampleBodyGenerator, type JsonPathSegments, type OpenApiSpecForRequests } from './api-bodies.ts'
 import { fc } from './fast-check.ts'
-import { startInProcessSite } from './in-process.ts'
-import { createInvitationLink } from './invitations.ts'
-import { createMailbox } from './mailbox.ts'
-import { startOpenIdProvider } from './openid.ts'
-import { seed } from './seed.ts'
+import { startInProcessServerWithNewDb } from './in-process.ts'
+import { createInvitationLinkViaForm } from './invitations.ts'
+import { createTestSmtpServer } from './mailbox.ts'
+import { startTestOpenIdProvider } from './openid.ts'
+import { TEST_RANDOM_SEED } from './seed.ts'
 
 /** The size limits of a request's body and headers, less some space for their other content. */
 const BODY_BYTES = 62_000
@@ -87,7 +87,7 @@ const CONNECTION_HEADERS = new Set(['connection', 'content-length', 'transfer-en
 const escapeJson = (value: string) => JSON.stringify(value).slice(1, -1)
 const escapeForm = (value: string) => value.replace(/[%&+=]/g, encodeURIComponent)
 
-const setAtPath = (body: unknown, [name, ...rest]: JsonPath, value: unknown): unknown => {
+const setAtPath = (body: unknown, [name, ...rest]: JsonPathSegments, value: unknown): unknown => {
   if (name === undefined) return value
   if (typeof name === 'number') return [setAtPath(Array.isArray(body) ? body[0] : undefined, rest, value)]
   const fields = (typeof body === 'object' ? body : {}) as Record<string, unknown>
@@ -104,15 +104,15 @@ const defaultFieldValue = (name: string): string =>
         : '1'
 
 /** Prepares a request, for example by signing in, and returns the function that sends it. It can be called repeatedly. */
-export type PrepareRequest = () => Promise<() => Promise<void>>
+export type WorstCaseRequestFactory = () => Promise<() => Promise<void>>
 
 /**
  * Starts a server in this process, and calls `measure` for each worst-case input in each field, parameter and header.
  * Sending a request throws if the server fails on it. Returns the number of fields, parameters and headers.
  */
-export async function forEachLongestInput(
-  t: Scope,
-  measure: (label: string, prepare: PrepareRequest) => Promise<void>
+export async function forEachWorstCaseInput(
+  t: TestCleanupScope,
+  measure: (label: string, prepare: WorstCaseRequestFactory) => Promise<void>
 ): Promise<number> {
   const routes: RouteOptions[] = []
   const headers = new Set<string>()
@@ -123,7 +123,7 @@ export async function forEachLongestInput(
     return names
   }
   // With OpenID and mail configured, every route is registered. A mail that cannot be sent is retried.
-  const [provider, mailbox] = [await startOpenIdProvider(t), await createMailbox()]
+  const [provider, mailbox] = [await startTestOpenIdProvider(t), await createTestSmtpServer()]
   const instrument = (app: FastifyInstance) => {
     app.addHook('onRoute', route => void routes.push(route))
     app.server.prependListener('request', (request: IncomingMessage) => {
@@ -135,7 +135,7 @@ export async function forEachLongestInput(
       if (typeof request.body === 'object' && request.body) request.body = recordReads(request.body, names)
     })
   }
-  const site = await startInProcessSite(t, instrument, { ...provider.env, ...mailbox.env })
+  const site = await startInProcessServerWithNewDb(t, instrument, { ...provider.env, ...mailbox.env })
   let targetCount = 0
   const measureTarget = async (
     target: string,
@@ -144,7 +144,7 @@ export async function forEachLongestInput(
     targetCount += 1
     for (const input of [
       ...knownWorstCases,
-      ...fc.sample(inputs, { seed: seed + targetCount, numRuns: scaledCaseCount(8) })
+      ...fc.sample(inputs, { seed: TEST_RANDOM_SEED + targetCount, numRuns: reduceCaseCountInQuickRun(8) })
     ]) {
       const label = `${target}: ${JSON.stringify(input.runs)}`
       await measure(label, async () => {
@@ -157,12 +157,12 @@ export async function forEachLongestInput(
     }
   }
 
-  let member = await signedIn(t, site)
+  let member = await createSignedInBrowser(t, site)
   await member.addItem()
   const [item] = await member.items()
-  const anonymous = new Client(t, site)
+  const anonymous = new TestBrowser(t, site)
   const params: Record<string, string> = { list: 'first', item: String(item?.id), version: '1' }
-  const guestLink = await createInvitationLink(member, { guest: '1', role: 'writer' })
+  const guestLink = await createInvitationLinkViaForm(member, { guest: '1', role: 'writer' })
   const toPath = (url: string) =>
     url.replace('/p/:token', guestLink).replace(/:(\w+)/g, (_, name) => params[name] ?? '0'.repeat(64))
   const pageRoutes = routes.filter(({ url }) => !/^\/(api\/|static|listas\/:list)/.test(url))
@@ -202,7 +202,7 @@ export async function forEachLongestInput(
     ])
     for (const name of names) {
       await measureTarget(`POST ${url} ${name}`, async input => {
-        if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await signedIn(t, site)
+        if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await createSignedInBrowser(t, site)
         const sender = isPublic ? anonymous : member
         // The text of an import counts as a file and has its own limits: see test/unit/formats/limits.test.ts.
         if (config.hasFileUpload && name !== 'text') {
@@ -222,14 +222,14 @@ export async function forEachLongestInput(
     }
   }
 
-  const authorization = `Bearer ${await createApiToken(site, member.account.email, 'write')}`
-  const document = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as OpenApiRequestDocument
-  const { sample, listPaths } = createSchemaSampler(document)
+  const authorization = `Bearer ${await createTestApiToken(site, member.account.email, 'write')}`
+  const document = (await (await fetch(`${site.url}/api/v1/openapi.json`)).json()) as OpenApiSpecForRequests
+  const { sample, listPaths } = createSampleBodyGenerator(document)
   for (const [template, methods] of Object.entries(document.paths)) {
     const path = template.replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '0'.repeat(64))
     for (const [method, { parameters = [], requestBody }] of Object.entries(methods)) {
       const send = (query: string, body?: string) => () =>
-        request(`${site.url}${path}${query}`, {
+        sendTestRequest(`${site.url}${path}${query}`, {
           method: method.toUpperCase(),
           headers: {
             authorization,

@@ -3,15 +3,15 @@ import { text } from 'node:stream/consumers'
 import { before } from 'node:test'
 import { SMTPServer } from 'smtp-server'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
-import type { Engine } from './engines.ts'
-import { freePort } from './ports.ts'
-import type { Env } from './processes.ts'
-import { isQuickRun } from './quick-run.ts'
-import { defer, type Scope, suiteScope } from './scope.ts'
-import { type Site, startServer } from './servers.ts'
+import type { TestDatabaseEngine } from './engines.ts'
+import { reserveFreePort } from './ports.ts'
+import type { TestEnvVariables } from './processes.ts'
+import { isQuickTestRun } from './quick-run.ts'
+import { createSuiteCleanupScope, registerTestCleanup, type TestCleanupScope } from './scope.ts'
+import { startTestServerProcess, type TestSite } from './servers.ts'
 import { eventually } from './timeouts.ts'
 
-export interface ReceivedMail {
+export interface CapturedTestMail {
   /** The recipient in the SMTP envelope. */
   to: string
   headers: Map<string, string>
@@ -19,12 +19,12 @@ export interface ReceivedMail {
   html: string
 }
 
-export const MAIL_PUBLIC_URL = 'https://lista.example'
+export const SITE_URL_IN_TEST_MAILS = 'https://lista.example'
 
 /** An SMTP server for one test or suite, which stores the mails that it receives. */
-export class Mailbox {
+export class TestSmtpServer {
   readonly port: number
-  readonly mails: ReceivedMail[] = []
+  readonly mails: CapturedTestMail[] = []
   /** Called for each mail. Return an SMTP error to reject the mail, or resolve late to delay its acceptance. */
   onMail: (to: string) => Promise<{ code: number; text: string } | undefined> = async () => undefined
   /** The number of mails that were transferred completely, whether accepted or rejected. */
@@ -36,12 +36,12 @@ export class Mailbox {
   }
 
   /** The environment variables that make `carrinho` send its mail here. */
-  get env(): Env {
+  get env(): TestEnvVariables {
     const SMTP_URL = `smtp://127.0.0.1:${this.port}`
-    return { SMTP_URL, MAIL_FROM: 'carrinho <lista@example.org>', PUBLIC_URL: MAIL_PUBLIC_URL }
+    return { SMTP_URL, MAIL_FROM: 'carrinho <lista@example.org>', PUBLIC_URL: SITE_URL_IN_TEST_MAILS }
   }
 
-  async open(t: Scope): Promise<void> {
+  async open(t: TestCleanupScope): Promise<void> {
     const server = new SMTPServer({
       authOptional: true,
       logger: false,
@@ -62,7 +62,7 @@ export class Mailbox {
     // The sender may be killed in the middle of a transfer.
     server.on('error', () => {})
     this.#server = server
-    defer(t, () => this.close())
+    registerTestCleanup(t, () => this.close())
     await new Promise<void>(resolve => server.listen(this.port, '127.0.0.1', resolve))
   }
 
@@ -73,7 +73,7 @@ export class Mailbox {
   }
 
   /** Waits until exactly `count` mails to this e-mail address have arrived, and returns them. */
-  async waitForMails(address: string, count = 1): Promise<ReceivedMail[]> {
+  async waitForMails(address: string, count = 1): Promise<CapturedTestMail[]> {
     return eventually(() => {
       const found = this.mails.filter(({ to }) => to === address)
       assert.equal(found.length, count, `mails to ${address}`)
@@ -84,31 +84,34 @@ export class Mailbox {
   /** Waits for `count` mails to this e-mail address, and returns the path of the password reset link in the latest. */
   async waitForResetLink(address: string, count = 1): Promise<string> {
     const mail = (await this.waitForMails(address, count)).at(-1)
-    const [, path] = new RegExp(`${MAIL_PUBLIC_URL}(/recuperar/[\\w-]+)`).exec(mail?.text ?? '') ?? []
+    const [, path] = new RegExp(`${SITE_URL_IN_TEST_MAILS}(/recuperar/[\\w-]+)`).exec(mail?.text ?? '') ?? []
     return path ?? assert.fail(`no link in: ${mail?.text}`)
   }
 }
 
-/** Creates a mailbox on a free port. It does not listen until `open` is called. */
-export const createMailbox = async (): Promise<Mailbox> => new Mailbox(await freePort())
+/** Creates a test SMTP server on a free port. It does not listen until `open` is called. */
+export const createTestSmtpServer = async (): Promise<TestSmtpServer> => new TestSmtpServer(await reserveFreePort())
 
 /**
  * Makes mails that are waiting for an early retry due now. A mail that a server is sending is due in two minutes and is
  * left alone, or a second server would send it too.
  */
-export async function skipRetryWait(database: TestDatabase): Promise<void> {
+export async function makeMailRetriesDue(database: TestDatabase): Promise<void> {
   await database.query(`update mails set due_at = 0 where due_at < ${Date.now() + 60_000}`)
 }
 
-/** Like `sharedSite`, with a mailbox that receives the site's mail. */
-export function sharedSiteWithMail(engine: Engine, env: Env = {}): Site & { mailbox: Mailbox } {
-  const scope = suiteScope()
-  const site = { scope } as Site & { mailbox: Mailbox }
+/** Sets up a site like `setUpSuiteSite`, with a test SMTP server that receives the site's mail. */
+export function setUpSuiteSiteWithMail(
+  engine: TestDatabaseEngine,
+  env: TestEnvVariables = {}
+): TestSite & { mailbox: TestSmtpServer } {
+  const scope = createSuiteCleanupScope()
+  const site = { scope } as TestSite & { mailbox: TestSmtpServer }
   before(async () => {
-    site.mailbox = await createMailbox()
+    site.mailbox = await createTestSmtpServer()
     await site.mailbox.open(scope)
     site.database = await createTestDatabase(scope, engine)
-    const start = isQuickRun ? (await import('./in-process.ts')).startInProcessServer : startServer
+    const start = isQuickTestRun ? (await import('./in-process.ts')).startInProcessServer : startTestServerProcess
     site.server = await start(scope, { ...site.database.env, ...site.mailbox.env, ...env })
   })
   return site
@@ -130,7 +133,7 @@ function parsePart(raw: string): MimePart {
 }
 
 /** Parses a multipart/alternative mail with a text and an HTML part (RFC 2045 and 2047). */
-function parseMail(raw: string): Omit<ReceivedMail, 'to'> {
+function parseMail(raw: string): Omit<CapturedTestMail, 'to'> {
   const { headers, body } = parsePart(raw)
   const [, boundary = ''] = /boundary="?([^";]+)/.exec(headers.get('content-type') ?? '') ?? []
   const parts = body

@@ -1,5 +1,5 @@
 import { setImmediate as flushPromises } from 'node:timers/promises'
-import type { Clock, Timer } from '../../src/store/pool/clock.ts'
+import type { Clock, TimerHandle } from '../../src/store/pool/clock.ts'
 
 /** A fake clock whose time moves only when `advance` is called. */
 export class ManualClock implements Clock {
@@ -10,10 +10,10 @@ export class ManualClock implements Clock {
     return this.#now
   }
 
-  after(ms: number, callback: () => void): Timer {
+  after(ms: number, callback: () => void): TimerHandle {
     const entry = { at: this.#now + Math.max(1, ms), callback }
     this.#timers.add(entry)
-    const timer: Timer = { cancel: () => void this.#timers.delete(entry), unref: () => timer }
+    const timer: TimerHandle = { cancel: () => void this.#timers.delete(entry), unref: () => timer }
     return timer
   }
 

@@ -2,24 +2,27 @@ import { createSign, generateKeyPairSync, randomUUID } from 'node:crypto'
 import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
-import type { Env } from './processes.ts'
-import { defer, type Scope } from './scope.ts'
+import type { TestEnvVariables } from './processes.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
-/** The client credentials are shaped like Google's, and the secret contains a `~` as Entra ID's do. */
+/**
+ * The client id that the mock provider expects. The credentials are shaped like Google's, and the secret contains a `~`
+ * as Entra ID's do.
+ */
 const CLIENT_ID = '1234-abc_def.apps.example.com'
 const CLIENT_SECRET = 'GOCSPX-a_b.c~0123456789'
 
-export type Claims = Record<string, unknown>
+export type MockOpenIdClaims = Record<string, unknown>
 
-export interface MockProvider {
+export interface NonConformingOpenIdMock {
   issuer: string
-  env: Env
+  env: TestEnvVariables
   /** Overrides members of the discovery document. */
   metadata: Record<string, unknown>
   /** The Basic credentials of the last token request, as they were sent. */
   credentials: string
   /** Approves an authorization request, and returns the callback's path. The ID token will have these claims. */
-  authorize(url: string | undefined, claims: Claims): string
+  authorize(url: string | undefined, claims: MockOpenIdClaims): string
 }
 
 const encode = (json: object): string => Buffer.from(JSON.stringify(json)).toString('base64url')
@@ -28,21 +31,21 @@ const encode = (json: object): string => Buffer.from(JSON.stringify(json)).toStr
  * Starts an OpenID provider with the deviations that oidc-provider cannot be configured to have: it compares Basic
  * credentials without decoding them, ignores `prompt` and `max_age`, and sends only the claims that it is given.
  */
-export async function startMockProvider(t: Scope): Promise<MockProvider> {
+export async function startNonConformingOpenIdMock(t: TestCleanupScope): Promise<NonConformingOpenIdMock> {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
-  const grants = new Map<string, Claims>()
+  const grants = new Map<string, MockOpenIdClaims>()
   const server = createServer(async (request, response) => {
     const [status, json] = await handle(request)
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(json))
   })
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  defer(t, () => {
+  registerTestCleanup(t, () => {
     server.close()
     server.closeAllConnections()
   })
   const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 
-  function signToken(claims: Claims): string {
+  function signToken(claims: MockOpenIdClaims): string {
     const iat = Math.floor(Date.now() / 1000)
     const content = `${encode({ alg: 'ES256' })}.${encode({ iss: issuer, aud: CLIENT_ID, iat, exp: iat + 600, ...claims })}`
     const signature = createSign('sha256').update(content).sign({ key: privateKey, dsaEncoding: 'ieee-p1363' })
@@ -74,7 +77,7 @@ export async function startMockProvider(t: Scope): Promise<MockProvider> {
     ]
   }
 
-  const mock: MockProvider = {
+  const mock: NonConformingOpenIdMock = {
     issuer,
     env: {
       PUBLIC_URL: 'https://lista.example',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { createTempFolder, defer, type Scope } from './scope.ts'
+import { createTempFolder, registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
 /** A minimal FUSE server (see linux/fuse.h) that serves one empty folder. */
 const FUSE_SERVER_SOURCE = `
@@ -28,7 +28,7 @@ const FUSE_SERVER_SOURCE = `
 `
 
 /** Mounts an empty folder that the kernel reports as an sshfs network drive, until the test ends. */
-export async function mountFakeNetworkDrive(t: Scope): Promise<string> {
+export async function mountFakeNetworkDrive(t: TestCleanupScope): Promise<string> {
   const folder = await createTempFolder(t)
   const mount = `exec 3<>/dev/fuse && mount -i -t fuse.sshfs -o fd=3,rootmode=40000,user_id=0,group_id=0 host:/ '${folder}'`
   const server = spawn(
@@ -39,7 +39,7 @@ export async function mountFakeNetworkDrive(t: Scope): Promise<string> {
     }
   )
   const exited = once(server, 'exit')
-  defer(t, async () => {
+  registerTestCleanup(t, async () => {
     spawnSync('umount', ['--lazy', folder])
     server.kill('SIGKILL')
     await exited

@@ -3,9 +3,9 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Provider } from 'oidc-provider'
-import { Client } from './client.ts'
-import type { Env } from './processes.ts'
-import { defer, type Scope } from './scope.ts'
+import { TestBrowser } from './client.ts'
+import type { TestEnvVariables } from './processes.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
 /** The `PUBLIC_URL` of the site under test, unless a real browser has to reach it. */
 const DEFAULT_SITE_URL = 'https://lista.example'
@@ -18,10 +18,10 @@ interface UserClaims {
   name?: string
 }
 
-export interface OpenIdProvider {
+export interface TestOpenIdProvider {
   issuer: string
   /** The environment variables that make carrinho use this provider. */
-  env: Env
+  env: TestEnvVariables
   /** Registers a user under a login name, and returns that name. */
   add(login: string, claims: UserClaims): string
 }
@@ -33,11 +33,14 @@ const LOGIN_PAGE = `<!doctype html><html lang="en"><title>Provider</title><link 
  * Starts oidc-provider with a login page that needs only a user name. It listens on `localhost`, which browsers treat
  * as a different site from 127.0.0.1, where the site under test runs.
  */
-export async function startOpenIdProvider(t: Scope, siteUrl = DEFAULT_SITE_URL): Promise<OpenIdProvider> {
+export async function startTestOpenIdProvider(
+  t: TestCleanupScope,
+  siteUrl = DEFAULT_SITE_URL
+): Promise<TestOpenIdProvider> {
   const users = new Map<string, UserClaims>()
   const server = createServer()
   await new Promise<void>(resolve => server.listen(0, 'localhost', resolve))
-  defer(t, () => {
+  registerTestCleanup(t, () => {
     server.close()
     server.closeAllConnections()
   })
@@ -91,14 +94,14 @@ export async function startOpenIdProvider(t: Scope, siteUrl = DEFAULT_SITE_URL):
  * Follows an authorization URL to the provider, and logs in or cancels there. Returns the callback path that the
  * provider redirects to.
  */
-export async function completeProviderLogin(
-  t: Scope,
-  { issuer }: OpenIdProvider,
+export async function submitLoginAtTestProvider(
+  t: TestCleanupScope,
+  { issuer }: TestOpenIdProvider,
   authorizationUrl: string,
   form: { login: string } | { cancel: string }
 ): Promise<string> {
   assert.ok(authorizationUrl.startsWith(`${issuer}/`), `unexpected redirect to ${authorizationUrl}`)
-  const browser = new Client(t, { url: issuer })
+  const browser = new TestBrowser(t, { url: issuer })
   const toPath = (location: string | undefined) => {
     const { pathname, search } = new URL(location ?? assert.fail('the response has no Location header'), issuer)
     return pathname + search

@@ -4,19 +4,19 @@ import { mkdtempSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Client, signedIn } from './client.ts'
-import type { Engine } from './engines.ts'
-import { visibleText } from './html.ts'
+import { createSignedInBrowser, type TestBrowser } from './client.ts'
+import type { TestDatabaseEngine } from './engines.ts'
+import { extractVisibleText } from './html.ts'
 import type { TestResponse } from './requests.ts'
-import type { Scope } from './scope.ts'
-import { sharedSite } from './servers.ts'
-import { buildMultipartForm, type UploadedFile } from './uploads.ts'
+import type { TestCleanupScope } from './scope.ts'
+import { setUpSuiteSite } from './servers.ts'
+import { buildMultipartForm, type TestUploadFile } from './uploads.ts'
 
 /** Submits the upload form on an item's pictures page, like a browser without JavaScript. */
 export async function submitPictureForm(
-  client: Client,
+  client: TestBrowser,
   item: number | string,
-  file: Buffer | UploadedFile,
+  file: Buffer | TestUploadFile,
   { fields = {}, headers = {} }: { fields?: Record<string, string>; headers?: Record<string, string> } = {}
 ): Promise<TestResponse> {
   const path = `/carrinho/artigo/${item}/fotografias`
@@ -27,35 +27,39 @@ export async function submitPictureForm(
 }
 
 /** Uploads a picture with `submitPictureForm`, and asserts that it was accepted. */
-export async function addPictureViaForm(client: Client, item: number, file: Buffer | UploadedFile): Promise<void> {
+export async function addPictureViaForm(
+  client: TestBrowser,
+  item: number,
+  file: Buffer | TestUploadFile
+): Promise<void> {
   const response = await submitPictureForm(client, item, file)
-  assert.equal(response.status, 303, visibleText(response.text).slice(0, 600))
+  assert.equal(response.status, 303, extractVisibleText(response.text).slice(0, 600))
 }
 
 /** Returns the SHA-256 hash that identifies a picture. */
-export const hashPicture = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex')
+export const hashTestPicture = (bytes: Buffer): string => createHash('sha256').update(bytes).digest('hex')
 
 /** Returns the paths of the full-size pictures that a page links to. */
-export const findPicturePaths = (page: string): string[] =>
+export const findPictureLinksInHtml = (page: string): string[] =>
   [...page.matchAll(/href="([^"]*\/fotografia\/[0-9a-f]{64})"/g)].map(([, path = '']) => path)
 
 /** Returns the file names of the pictures in a `FILES_DIR` folder. */
-export const listPictureFiles = async (folder: string) =>
+export const listPictureFileNames = async (folder: string) =>
   (await readdir(folder, { recursive: true })).filter(name => /^..\/.{64}/.test(name)).map(name => name.slice(3))
 
 /** Creates an empty temporary folder to use as `FILES_DIR`. */
-export const createFilesDir = (): string => mkdtempSync(join(tmpdir(), 'carrinho-'))
+export const createTempPictureFolder = (): string => mkdtempSync(join(tmpdir(), 'carrinho-'))
 
-/** Like `sharedSite`, with a temporary folder for pictures. */
-export function sharedSiteWithFiles(engine: Engine) {
-  const folder = createFilesDir()
-  const site = sharedSite(engine, { FILES_DIR: folder, FILES_MS: '60000' })
+/** Sets up a site like `setUpSuiteSite`, with a temporary folder for pictures. */
+export function setUpSuiteSiteWithPictures(engine: TestDatabaseEngine) {
+  const folder = createTempPictureFolder()
+  const site = setUpSuiteSite(engine, { FILES_DIR: folder, FILES_MS: '60000' })
   return { site, folder }
 }
 
 /** Signs up a user and adds one item. Returns the client, the item's id and the path of its pictures page. */
-export async function signedInWithItem(t: Scope, site: { url: string }) {
-  const client = await signedIn(t, site)
+export async function signUpUserForPictureTest(t: TestCleanupScope, site: { url: string }) {
+  const client = await createSignedInBrowser(t, site)
   await client.addItem({ tipo: 'iogurte' })
   const [item] = await client.items()
   assert.ok(item)

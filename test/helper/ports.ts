@@ -1,1 +1,1 @@
-export { freePort } from '../../scripts/ports.mjs'
+export { reserveFreePort } from '../../scripts/ports.mjs'

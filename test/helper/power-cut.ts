@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { Scope } from './scope.ts'
+import type { TestCleanupScope } from './scope.ts'
 
 const SOURCE = fileURLToPath(new URL('power-cut.c', import.meta.url))
 
@@ -11,7 +11,7 @@ const SOURCE = fileURLToPath(new URL('power-cut.c', import.meta.url))
  * Simulates a power cut by maintaining a copy of a folder that has only the flushed data. Killing a process is not
  * enough, because its unflushed writes survive in the page cache.
  */
-export function createPowerCutSimulator(t: Scope) {
+export function createPowerCutSimulator(t: TestCleanupScope) {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'carrinho-power-cut-')))
   t.after(() => rmSync(folder, { recursive: true, force: true }))
   const library = join(folder, 'power-cut.so')

@@ -3,25 +3,25 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isQuickRun } from './quick-run.ts'
+import { isQuickTestRun } from './quick-run.ts'
 import { scaledTimeout, TIMEOUTS } from './timeouts.ts'
 
 export const REPO_ROOT = fileURLToPath(new URL('../..', import.meta.url))
 export const CLI_PATH = join(REPO_ROOT, 'dist/cli.js')
 
-export type Env = Record<string, string | undefined>
+export type TestEnvVariables = Record<string, string | undefined>
 
 /**
  * Builds a child process's environment. It inherits only a few variables, so that a developer's DB_HOST never reaches a
  * test.
  */
-export function buildChildEnv(env: Env): NodeJS.ProcessEnv {
+export function buildChildProcessEnv(env: TestEnvVariables): NodeJS.ProcessEnv {
   const { PATH, HOME, TMPDIR, LANG } = process.env
   return { PATH, HOME, TMPDIR, LANG, NODE_ENV: 'production', ...env }
 }
 
 /** The application's default timeouts, scaled for a slow machine. */
-const scaledTimeouts: Env = {
+const scaledTimeouts: TestEnvVariables = {
   DB_CONNECT_MS: scaledTimeout(1000),
   DB_STATEMENT_MS: scaledTimeout(2000),
   DB_REQUEST_MS: scaledTimeout(8000),
@@ -29,7 +29,7 @@ const scaledTimeouts: Env = {
 }
 
 /** The environment of every web server in tests, unless a test overrides it. */
-export const DEFAULT_SERVER_ENV: Env = {
+export const DEFAULT_TEST_SERVER_ENV: TestEnvVariables = {
   HOST: '127.0.0.1',
   // Lets each test client have its own IP address, through X-Forwarded-For.
   TRUST_PROXY: '127.0.0.1',
@@ -48,25 +48,30 @@ process.on('exit', () => {
 // Without a listener, these signals end the process before its 'exit' handlers run.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(1))
 
-export function killOnExit(child: ChildProcess): ChildProcess {
+export function killChildOnExit(child: ChildProcess): ChildProcess {
   children.add(child)
   child.once('exit', () => children.delete(child))
   return child
 }
 
-export interface CliResult {
+export interface CliProcessResult {
   code: number | null
   stdout: string
   stderr: string
 }
 
 /** Runs `carrinho` until it exits. Standard input is empty by default; `cliPath` selects another build. */
-export async function runCli(args: string[], env: Env = {}, stdin = '', cliPath = CLI_PATH): Promise<CliResult> {
-  assert.ok(!isQuickRun, 'a test that runs a command must use the needsOwnProcess options')
-  const child = killOnExit(
-    spawn(process.execPath, [cliPath, ...args], { env: buildChildEnv({ ...scaledTimeouts, ...env }) })
+export async function runCliInChildProcess(
+  args: string[],
+  env: TestEnvVariables = {},
+  stdin = '',
+  cliPath = CLI_PATH
+): Promise<CliProcessResult> {
+  assert.ok(!isQuickTestRun, 'a test that runs a command must use the needsOwnProcess options')
+  const child = killChildOnExit(
+    spawn(process.execPath, [cliPath, ...args], { env: buildChildProcessEnv({ ...scaledTimeouts, ...env }) })
   )
-  const result: CliResult = { code: null, stdout: '', stderr: '' }
+  const result: CliProcessResult = { code: null, stdout: '', stderr: '' }
   child.stdout?.on('data', chunk => {
     result.stdout += chunk
   })

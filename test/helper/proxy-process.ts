@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import net from 'node:net'
-import { killOnExit } from './processes.ts'
-import { defer, type Scope } from './scope.ts'
+import { killChildOnExit } from './processes.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
 const tryConnect = async (port: number): Promise<void> => {
@@ -20,18 +20,18 @@ const tryConnect = async (port: number): Promise<void> => {
  * `logs`.
  */
 export async function startProxyProcess(
-  t: Scope,
+  t: TestCleanupScope,
   [program, ...args]: [string, ...string[]],
   ports: Iterable<number>,
   env: NodeJS.ProcessEnv = process.env
 ): Promise<{ logs: string[] }> {
-  const child = killOnExit(spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] }))
+  const child = killChildOnExit(spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] }))
   const exited = new Promise<void>(resolve => child.once('exit', () => resolve()))
   const logs: string[] = []
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (chunk: string) => logs.push(chunk))
   }
-  defer(t, async () => {
+  registerTestCleanup(t, async () => {
     child.kill('SIGTERM')
     const timer = setTimeout(() => child.kill('SIGKILL'), TIMEOUTS.stop)
     await exited

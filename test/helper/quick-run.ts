@@ -1,8 +1,8 @@
 /** True under `npm test`, which skips the tests that only `npm run test:all` runs. docs/tests.md has the criteria. */
-export const isQuickRun = Boolean(process.env.CARRINHO_TEST_FAST)
+export const isQuickTestRun = Boolean(process.env.CARRINHO_TEST_FAST)
 
 /** Returns test options that skip the test under `npm test`. */
-const skipInQuickRun = (reason: string) => ({ skip: isQuickRun && `only with npm run test:all: ${reason}` })
+const skipInQuickRun = (reason: string) => ({ skip: isQuickTestRun && `only with npm run test:all: ${reason}` })
 
 /**
  * Test options that limit a test to `npm run test:all` because it starts its own process: an extra server or a CLI
@@ -14,4 +14,4 @@ export const needsOwnProcess = skipInQuickRun('it starts a process of its own')
 export const needsManyRows = skipInQuickRun('it writes many rows')
 
 /** Returns how many random cases to generate: `count` in a full run, a tenth of it under `npm test`. */
-export const scaledCaseCount = (count: number): number => (isQuickRun ? Math.ceil(count / 10) : count)
+export const reduceCaseCountInQuickRun = (count: number): number => (isQuickTestRun ? Math.ceil(count / 10) : count)

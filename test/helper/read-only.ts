@@ -1,15 +1,21 @@
 import assert from 'node:assert/strict'
-import { type ApiClient, assertProblem } from './api.ts'
-import { type Account, addItemForm, assertFormPreserved, Client, newAccount } from './client.ts'
-import { visibleText } from './html.ts'
-import { request } from './requests.ts'
-import type { Scope } from './scope.ts'
+import { type ApiClient, assertProblemResponse } from './api.ts'
+import {
+  assertFormValuesPreserved,
+  buildAddItemFormFields,
+  generateAccountDetails,
+  type TestAccountDetails,
+  TestBrowser
+} from './client.ts'
+import { extractVisibleText } from './html.ts'
+import { sendTestRequest } from './requests.ts'
+import type { TestCleanupScope } from './scope.ts'
 import type { TestServer } from './servers.ts'
 import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
 
-/** Every page that a shopper can view. */
+/** The paths of the pages that must still load while the database is read-only. */
 const PAGES = [
   '/',
   '/carrinho/',
@@ -32,43 +38,43 @@ const PAGES = [
   '/api'
 ]
 
-export const getReadiness = async ({ url }: TestServer) => {
-  const { status, text } = await request(`${url}/health/ready`)
+export const fetchTestServerReadiness = async ({ url }: TestServer) => {
+  const { status, text } = await sendTestRequest(`${url}/health/ready`)
   return { status, reasons: (JSON.parse(text) as { reasons: string[] }).reasons }
 }
 
 /** The fields of a rejected add-item form, as the error page preserves them. */
-export type PreservedForm = Record<string, string>
+export type PreservedFormValues = Record<string, string>
 
 /**
  * Asserts that pages still load, and that writes return 503, preserve the input and change nothing. Returns the
  * preserved form.
  */
 export async function assertReadOnlyMode(
-  t: Scope,
+  t: TestCleanupScope,
   server: TestServer,
-  client: Client & { account: Account },
+  client: TestBrowser & { account: TestAccountDetails },
   apiClient: ApiClient
-): Promise<PreservedForm> {
+): Promise<PreservedFormValues> {
   const before = (await client.items()).map(item => item.tipo)
   for (const path of PAGES) {
     const { status, text } = await client.get(path)
-    assert.ok(status < 400, `${path}: ${status} ${visibleText(text).slice(0, 300)}`)
+    assert.ok(status < 400, `${path}: ${status} ${extractVisibleText(text).slice(0, 300)}`)
   }
   await client.get('/carrinho/', english)
-  const sent = addItemForm(client, { tipo: 'Pão de Mafra 🥖' })
+  const sent = buildAddItemFormFields(client, { tipo: 'Pão de Mafra 🥖' })
   const response = await client.postRaw('/carrinho/', sent, english)
-  assert.equal(response.status, 503, visibleText(response.text).slice(0, 500))
-  assert.match(visibleText(response.text), /Only reading works at the moment/)
+  assert.equal(response.status, 503, extractVisibleText(response.text).slice(0, 500))
+  assert.match(extractVisibleText(response.text), /Only reading works at the moment/)
   assert.ok(Number(response.headers['retry-after']) > 0, 'the response has a Retry-After header')
-  const form = assertFormPreserved(client, sent)
+  const form = assertFormValuesPreserved(client, sent)
   const [item] = await client.items()
   const removal = await client.postJson('/apagar_artigo', { id: item?.id })
   assert.equal(removal.status, 503)
   assert.equal((removal.json() as { error: string }).error, 'database_read_only')
-  assertProblem(await apiClient.call('POST', '/lists', { body: { name: 'Feira' } }), 503, 'database_read_only')
+  assertProblemResponse(await apiClient.call('POST', '/lists', { body: { name: 'Feira' } }), 503, 'database_read_only')
   assert.equal((await apiClient.call('GET', '/lists')).status, 200)
-  const other = new Client(t, server)
+  const other = new TestBrowser(t, server)
   assert.equal((await other.tryLogin(client.account)).status, 503)
   assert.equal(
     (await other.tryLogin({ ...client.account, password: 'not this one' })).status,
@@ -76,7 +82,7 @@ export async function assertReadOnlyMode(
     'a failed login that cannot be counted must not reveal that the password is wrong'
   )
   await other.get('/signup')
-  assert.equal((await other.post('/signup', { ...newAccount() })).status, 503)
+  assert.equal((await other.post('/signup', { ...generateAccountDetails() })).status, 503)
   assert.equal(await other.isSignedIn(), false)
   await client.get('/logout')
   assert.equal((await client.post('/logout')).status, 503)
@@ -87,10 +93,10 @@ export async function assertReadOnlyMode(
     before,
     'no write was applied'
   )
-  const ready = await getReadiness(server)
+  const ready = await fetchTestServerReadiness(server)
   assert.equal(ready.status, 200, 'the server stays ready for reads')
   assert.match(ready.reasons.join(), /only reading works/)
-  const { text } = await request(`${server.url}/metrics`)
+  const { text } = await sendTestRequest(`${server.url}/metrics`)
   assert.match(text, /carrinho_read_only_total\{[^}]*\} [1-9]/)
   return form
 }
@@ -98,9 +104,13 @@ export async function assertReadOnlyMode(
 /**
  * Asserts that the server recovers without a restart, and that submitting the rejected form twice adds its item once.
  */
-export async function assertWritesRecover(server: TestServer, client: Client, form: PreservedForm): Promise<void> {
+export async function assertRecoversFromReadOnly(
+  server: TestServer,
+  client: TestBrowser,
+  form: PreservedFormValues
+): Promise<void> {
   const before = (await client.items()).map(item => item.tipo)
-  await eventually(async () => assert.deepEqual(await getReadiness(server), { status: 200, reasons: [] }))
+  await eventually(async () => assert.deepEqual(await fetchTestServerReadiness(server), { status: 200, reasons: [] }))
   for (let attempt = 1; attempt <= 2; attempt++) assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
   assert.deepEqual(
     (await client.items()).map(item => item.tipo).toSorted(),

@@ -5,14 +5,14 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { skipUnlessInCi } from './engines.ts'
 import { REPO_ROOT } from './processes.ts'
-import { createTempFolder, type Scope } from './scope.ts'
+import { createTempFolder, type TestCleanupScope } from './scope.ts'
 
 /**
  * Copies the current build as a release with another version and extra migrations (file name to SQL, the same for every
  * engine). Returns its CLI path, for `startServer` and `runCli`.
  */
 export async function createFakeRelease(
-  t: Scope,
+  t: TestCleanupScope,
   version: string,
   migrations: Record<string, string> = {}
 ): Promise<string> {

@@ -16,19 +16,19 @@ export interface TestResponse {
 }
 
 /** Request headers. An array is sent as one header line per value. */
-export type RequestHeaders = Record<string, string | string[]>
+export type TestRequestHeaders = Record<string, string | string[]>
 
-export interface RequestOptions {
+export interface TestRequestOptions {
   method?: string
-  headers?: RequestHeaders
+  headers?: TestRequestHeaders
   body?: string | Buffer
   agent?: http.Agent
 }
 
 /** Sends one HTTP request, without following redirects. */
-export function request(
+export function sendTestRequest(
   url: string,
-  { method = 'GET', headers, body, agent }: RequestOptions = {}
+  { method = 'GET', headers, body, agent }: TestRequestOptions = {}
 ): Promise<TestResponse> {
   return new Promise((resolve, reject) => {
     const interim: number[] = []

@@ -1,19 +1,22 @@
 import assert from 'node:assert/strict'
 import type { TestDatabase } from './databases.ts'
-import type { Env } from './processes.ts'
-import type { Scope } from './scope.ts'
-import { startTcpProxy } from './tcp-proxy.ts'
+import type { TestEnvVariables } from './processes.ts'
+import type { TestCleanupScope } from './scope.ts'
+import { startFaultInjectingTcpProxy } from './tcp-proxy.ts'
 
 /**
  * Starts a proxy that counts a web server's round trips to its database: commands in MySQL's protocol, simple queries
  * and syncs in PostgreSQL's. `take` returns the count and resets it.
  */
-export async function startRoundTripCounter(t: Scope, database: TestDatabase): Promise<{ env: Env; take(): number }> {
+export async function startDbRoundTripCounter(
+  t: TestCleanupScope,
+  database: TestDatabase
+): Promise<{ env: TestEnvVariables; take(): number }> {
   assert.ok(database.url)
   let count = 0
   const isQuery = database.engine === 'mariadb' ? isMysqlCommand : isPostgresRequest
   const readers = new WeakMap<object, (chunk: Buffer) => void>()
-  const proxy = await startTcpProxy(t, Number(new URL(database.url).port), (chunk, connection) => {
+  const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), (chunk, connection) => {
     let reader = readers.get(connection)
     if (!reader) {
       reader = database.engine === 'mariadb' ? mysqlPackets(onPacket) : postgresMessages(onPacket)

@@ -4,19 +4,19 @@ import { join } from 'node:path'
 import { after } from 'node:test'
 
 /**
- * The lifetime of test resources: a test's context, or a suite's (see `suiteScope`). Resources are cleaned up when it
+ * The lifetime of test resources: a test's context, or a suite's (see `createSuiteCleanupScope`). Resources are cleaned up when it
  * ends.
  */
-export interface Scope {
+export interface TestCleanupScope {
   after(fn: () => unknown): void
 }
 
-const cleanups = new WeakMap<Scope, (() => unknown)[]>()
+const cleanups = new WeakMap<TestCleanupScope, (() => unknown)[]>()
 
 /**
  * Runs `fn` when the scope ends. Cleanups run in reverse order, so that a server stops before its database is dropped.
  */
-export function defer(scope: Scope, fn: () => unknown): void {
+export function registerTestCleanup(scope: TestCleanupScope, fn: () => unknown): void {
   const existing = cleanups.get(scope)
   if (existing) {
     existing.push(fn)
@@ -38,7 +38,7 @@ export function defer(scope: Scope, fn: () => unknown): void {
 }
 
 /** Returns a scope for resources that all tests of a suite share. Call it in the body of a `describe`. */
-export function suiteScope(): Scope {
+export function createSuiteCleanupScope(): TestCleanupScope {
   const fns: (() => unknown)[] = []
   after(async () => {
     for (const fn of fns) await fn()
@@ -48,11 +48,11 @@ export function suiteScope(): Scope {
   return scope
 }
 
-const suiteScopes = new WeakSet<Scope>()
-export const isSuiteScope = (scope: Scope): boolean => suiteScopes.has(scope)
+const suiteScopes = new WeakSet<TestCleanupScope>()
+export const isSuiteCleanupScope = (scope: TestCleanupScope): boolean => suiteScopes.has(scope)
 
-export async function createTempFolder(t: Scope): Promise<string> {
+export async function createTempFolder(t: TestCleanupScope): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'carrinho-t-'))
-  defer(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
+  registerTestCleanup(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
   return folder
 }

@@ -4,18 +4,25 @@ import { join } from 'node:path'
 import { before } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
-import type { Engine } from './engines.ts'
-import { freePort } from './ports.ts'
-import { buildChildEnv, CLI_PATH, DEFAULT_SERVER_ENV, type Env, killOnExit, REPO_ROOT } from './processes.ts'
-import { isQuickRun } from './quick-run.ts'
-import { request } from './requests.ts'
-import { defer, isSuiteScope, type Scope, suiteScope } from './scope.ts'
+import type { TestDatabaseEngine } from './engines.ts'
+import { reserveFreePort } from './ports.ts'
+import {
+  buildChildProcessEnv,
+  CLI_PATH,
+  DEFAULT_TEST_SERVER_ENV,
+  killChildOnExit,
+  REPO_ROOT,
+  type TestEnvVariables
+} from './processes.ts'
+import { isQuickTestRun } from './quick-run.ts'
+import { sendTestRequest } from './requests.ts'
+import { createSuiteCleanupScope, isSuiteCleanupScope, registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import type { TestServer } from './test-server.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
 export type { TestServer }
 
-export interface ServerOptions {
+export interface TestServerOptions {
   /** The health check to wait for; `none` returns as soon as the process is spawned. */
   waitFor?: 'ready' | 'live' | 'none'
   /** The CLI path of another build. */
@@ -23,22 +30,31 @@ export interface ServerOptions {
 }
 
 /**
- * Under `npm test` a server handles too few requests to benefit from V8's optimising compiler, which takes a quarter of
- * the CPU time at start-up.
+ * The extra Node.js flags of a server under `npm test`: light password hashes, and no optimising compiler. Such a
+ * server handles too few requests to benefit from that compiler, which takes a quarter of the CPU time at start-up.
  */
-const QUICK_RUN_NODE_FLAGS = isQuickRun ? ['--no-opt', '--import', join(REPO_ROOT, 'test/helper/light-hashes.mjs')] : []
+const QUICK_RUN_NODE_FLAGS = isQuickTestRun
+  ? ['--no-opt', '--import', join(REPO_ROOT, 'test/helper/light-hashes.mjs')]
+  : []
 
 /**
  * Starts `carrinho serve` in a child process. It trusts X-Forwarded-For from 127.0.0.1, so that each client has its own
  * IP address.
  */
-export async function startServer(t: Scope, env: Env, options: ServerOptions = {}): Promise<TestServer> {
-  assert.ok(!isQuickRun || isSuiteScope(t), 'a test that starts its own server must use the needsOwnProcess options')
-  const port = env.PORT ? Number(env.PORT) : await freePort()
+export async function startTestServerProcess(
+  t: TestCleanupScope,
+  env: TestEnvVariables,
+  options: TestServerOptions = {}
+): Promise<TestServer> {
+  assert.ok(
+    !isQuickTestRun || isSuiteCleanupScope(t),
+    'a test that starts its own server must use the needsOwnProcess options'
+  )
+  const port = env.PORT ? Number(env.PORT) : await reserveFreePort()
   const name = env.SERVER_NAME ?? `web-${port}`
-  const child = killOnExit(
+  const child = killChildOnExit(
     spawn(process.execPath, [...QUICK_RUN_NODE_FLAGS, options.cli ?? CLI_PATH, 'serve'], {
-      env: buildChildEnv({ ...DEFAULT_SERVER_ENV, ...env, PORT: String(port), SERVER_NAME: name }),
+      env: buildChildProcessEnv({ ...DEFAULT_TEST_SERVER_ENV, ...env, PORT: String(port), SERVER_NAME: name }),
       stdio: ['ignore', 'pipe', 'pipe']
     })
   )
@@ -72,7 +88,7 @@ export async function startServer(t: Scope, env: Env, options: ServerOptions = {
       await exited
     }
   }
-  defer(t, () => server.kill())
+  registerTestCleanup(t, () => server.kill())
   const waitFor = options.waitFor ?? 'ready'
   if (waitFor === 'none') return server
   // The server prints a line when it listens. Polling before that would take CPU time from its start-up.
@@ -80,7 +96,7 @@ export async function startServer(t: Scope, env: Env, options: ServerOptions = {
   const hasExited = () => child.exitCode !== null || child.signalCode !== null
   const isUp = async () => {
     if (hasExited()) return
-    const { status } = await request(`${server.url}/health/${waitFor}`)
+    const { status } = await sendTestRequest(`${server.url}/health/${waitFor}`)
     assert.equal(status, 200, `the server is not ${waitFor}:\n${logs.slice(-20).join('\n')}`)
   }
   await eventually(isUp, { timeoutMs: TIMEOUTS.start })
@@ -88,8 +104,8 @@ export async function startServer(t: Scope, env: Env, options: ServerOptions = {
   return server
 }
 
-export interface Site {
-  scope: Scope
+export interface TestSite {
+  scope: TestCleanupScope
   database: TestDatabase
   server: TestServer
 }
@@ -98,12 +114,16 @@ export interface Site {
  * Sets up one database and one web server for all tests of a file or `describe`. The fields are filled in before the
  * first test. Under `npm test` the server runs in the test process to save CPU time, unless `start` is `startServer`.
  */
-export function sharedSite(engine: Engine, env: Env = {}, start?: typeof startServer): Site {
-  const scope = suiteScope()
-  const site = { scope } as Site
+export function setUpSuiteSite(
+  engine: TestDatabaseEngine,
+  env: TestEnvVariables = {},
+  start?: typeof startTestServerProcess
+): TestSite {
+  const scope = createSuiteCleanupScope()
+  const site = { scope } as TestSite
   before(async () => {
     site.database = await createTestDatabase(scope, engine)
-    start ??= isQuickRun ? (await import('./in-process.ts')).startInProcessServer : startServer
+    start ??= isQuickTestRun ? (await import('./in-process.ts')).startInProcessServer : startTestServerProcess
     site.server = await start(scope, { ...site.database.env, ...env })
   })
   return site

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import http from 'node:http'
-import { addItemForm, type Client } from './client.ts'
-import { request } from './requests.ts'
+import { buildAddItemFormFields, type TestBrowser } from './client.ts'
+import { sendTestRequest } from './requests.ts'
 import { eventually } from './timeouts.ts'
 
 /**
  * Adds the item "Sent slowly" with a request that is in flight while `interrupt` shuts the server down. The rest of the
  * body is sent once the server refuses new connections. Resolves with the response status.
  */
-export function addItemDuringShutdown(client: Client, url: string, interrupt: () => void): Promise<number> {
-  const body = new URLSearchParams(addItemForm(client, { tipo: 'Sent slowly' })).toString()
+export function addItemDuringShutdown(client: TestBrowser, url: string, interrupt: () => void): Promise<number> {
+  const body = new URLSearchParams(buildAddItemFormFields(client, { tipo: 'Sent slowly' })).toString()
   return new Promise((resolve, reject) => {
     const slowRequest = http.request(`${url}/carrinho/`, {
       method: 'POST',
@@ -31,7 +31,7 @@ export function addItemDuringShutdown(client: Client, url: string, interrupt: ()
     slowRequest.write(body.slice(0, 20))
     slowRequest.once('continue', () => {
       interrupt()
-      eventually(() => assert.rejects(request(`${url}/health/live`)))
+      eventually(() => assert.rejects(sendTestRequest(`${url}/health/live`)))
         .then(() => slowRequest.end(body.slice(20)))
         .catch(reject)
     })

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
-import { createTempFolder, defer, type Scope } from './scope.ts'
+import { createTempFolder, registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
-export interface SmallDisk {
+export interface SmallTestDisk {
   folder: string
   /** Fills all free space with a ballast file. */
   fill(): void
@@ -12,14 +12,14 @@ export interface SmallDisk {
 }
 
 /** Returns a skip reason if a tmpfs cannot be mounted here, otherwise undefined. */
-export function skipWithoutMount(): string | undefined {
+export function skipWithoutTmpfs(): string | undefined {
   if (process.platform !== 'linux') return 'a small disk is a tmpfs, which only Linux has'
   const probe = spawnSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { encoding: 'utf8' })
   return probe.status === 0 ? undefined : `cannot mount a tmpfs: ${(probe.stderr ?? 'no unshare').trim()}`
 }
 
 /** Mounts a tmpfs of `kilobytes` until the test ends. */
-export async function mountSmallDisk(t: Scope, kilobytes: number): Promise<SmallDisk> {
+export async function mountSmallTestDisk(t: TestCleanupScope, kilobytes: number): Promise<SmallTestDisk> {
   const folder = await createTempFolder(t)
   const run = (command: string, ...args: string[]) => {
     const { status, stderr } = spawnSync(command, args, { encoding: 'utf8' })
@@ -27,7 +27,7 @@ export async function mountSmallDisk(t: Scope, kilobytes: number): Promise<Small
   }
   run('mount', '-t', 'tmpfs', '-o', `size=${kilobytes}k,mode=0777`, 'tmpfs', folder)
   // A lazy unmount detaches the folder at once, and frees it when its last user exits.
-  defer(t, () => run('umount', '--lazy', folder))
+  registerTestCleanup(t, () => run('umount', '--lazy', folder))
   const ballast = join(folder, 'ballast')
   return {
     folder,

@@ -3,8 +3,8 @@ import { readConfig } from '../../src/config/config.ts'
 import { openStore, type Store } from '../../src/open-store.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { TEST_SESSION_SECRET } from './databases.ts'
-import type { Env } from './processes.ts'
-import { defer, type Scope } from './scope.ts'
+import type { TestEnvVariables } from './processes.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
 export interface StoreFixture {
   store: Store
@@ -15,11 +15,11 @@ export interface StoreFixture {
 }
 
 /** Opens a store with a pool of one connection, and creates an account in it. */
-export async function createStoreFixture(t: Scope, env: Env): Promise<StoreFixture> {
+export async function createStoreFixture(t: TestCleanupScope, env: TestEnvVariables): Promise<StoreFixture> {
   const retried: string[] = []
   const config = readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET, DB_POOL: '1' })
   const store = await openStore(config, { ...NOOP_STORE_EVENTS, retried: cause => retried.push(cause) })
-  defer(t, () => store.dialect.close(0))
+  registerTestCleanup(t, () => store.dialect.close(0))
   const db = store.createSession(20_000)
   const emailKey = 'ana@example.org'
   await store.accounts.add(db, { name: 'Ana', email: emailKey, emailKey, password: '!' })

@@ -1,9 +1,9 @@
 import { once } from 'node:events'
 import net from 'node:net'
-import { freePort } from './ports.ts'
-import { defer, type Scope } from './scope.ts'
+import { reserveFreePort } from './ports.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
-export interface TcpProxy {
+export interface FaultInjectingTcpProxy {
   port: number
   /** Closes every connection and refuses new ones. */
   cut(): Promise<void>
@@ -26,20 +26,20 @@ const MAX_SEGMENT_BYTES = 1448
  * The proxy's action on a chunk from the client. `lose` forwards it, then closes the connection instead of
  * returning the response; undefined just forwards it.
  */
-export type ProxyAction = 'lose' | undefined
+export type TcpProxyChunkAction = 'lose' | undefined
 
 /**
  * Starts a proxy between a server and its database, to simulate network faults while the database stays healthy.
  * `onClientData` receives the client's data, per connection; `rewrite` changes the database's responses.
  */
-export async function startTcpProxy(
-  t: Scope,
+export async function startFaultInjectingTcpProxy(
+  t: TestCleanupScope,
   targetPort: number,
-  onClientData?: (chunk: Buffer, connection: object) => ProxyAction,
+  onClientData?: (chunk: Buffer, connection: object) => TcpProxyChunkAction,
   rewrite: (chunk: Buffer) => Buffer = chunk => chunk
-): Promise<TcpProxy> {
+): Promise<FaultInjectingTcpProxy> {
   const sockets = new Set<net.Socket>()
-  const port = await freePort()
+  const port = await reserveFreePort()
   let isFrozen = false
   let droppedDirection: 'responses' | 'requests' | undefined
 
@@ -82,7 +82,7 @@ export async function startTcpProxy(
     await closed
   }
   await listen()
-  defer(t, cut)
+  registerTestCleanup(t, cut)
   return {
     port,
     cut,

@@ -11,7 +11,7 @@ export const TIMEOUTS = {
 /** Scales a timeout of the server under test for a slow machine, and formats it for an environment variable. */
 export const scaledTimeout = (ms: number) => String(ms * multiplier)
 
-export const wait = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
+export const sleepMs = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
 /** Retries `fn` until it returns without throwing. After the timeout, rethrows its last error. */
 export async function eventually<T>(
@@ -25,6 +25,6 @@ export async function eventually<T>(
     } catch (error) {
       if (performance.now() > deadline) throw error
     }
-    await wait(options.intervalMs ?? 25)
+    await sleepMs(options.intervalMs ?? 25)
   }
 }

@@ -3,10 +3,10 @@ import { before } from 'node:test'
 import type { Store } from '../../src/open-store.ts'
 import type { DbSession } from '../../src/store/db-session.ts'
 import { createTestDatabase, TEST_SESSION_SECRET, type TestDatabase } from './databases.ts'
-import type { Engine } from './engines.ts'
-import { suiteScope } from './scope.ts'
+import type { TestDatabaseEngine } from './engines.ts'
+import { createSuiteCleanupScope } from './scope.ts'
 
-export interface TwoStores {
+export interface TwoDbStoresFixture {
   database: TestDatabase
   /** Two stores on one database, like those of two web servers. */
   stores: [Store, Store]
@@ -15,9 +15,9 @@ export interface TwoStores {
 }
 
 /** Sets up two stores on one database for a suite. The fields are filled in before its first test. */
-export function sharedTwoStores(engine: Engine): TwoStores {
-  const scope = suiteScope()
-  const fixture = {} as TwoStores
+export function setUpTwoDbStoresFixture(engine: TestDatabaseEngine): TwoDbStoresFixture {
+  const scope = createSuiteCleanupScope()
+  const fixture = {} as TwoDbStoresFixture
   before(async () => {
     const [{ readConfig }, { openStore }, { NOOP_STORE_EVENTS }, { migrate }] = await Promise.all([
       import('../../src/config/config.ts'),

@@ -1,20 +1,20 @@
 import { randomBytes } from 'node:crypto'
-import { createRandom } from './seed.ts'
+import { createSeededTestRandom } from './seed.ts'
 
 /**
  * The dimensions of a phone's photo. Use them only where size matters: such a picture takes ten times as long to
  * process.
  */
-export const PHONE_PHOTO_SIZE = { width: 2400, height: 1800 }
+export const PHONE_PHOTO_DIMENSIONS = { width: 2400, height: 1800 }
 
-const random = createRandom('photo')
+const random = createSeededTestRandom('photo')
 const randomChannel = () => Math.floor(random() * 256)
 
 /**
  * Creates a unique JPEG that resembles a small phone photo: rotated by its EXIF orientation, with GPS position and
  * date.
  */
-export async function createPhoto({ width = 480, height = 360 } = {}): Promise<Buffer> {
+export async function generateTestJpeg({ width = 480, height = 360 } = {}): Promise<Buffer> {
   // Import lazily: sharp takes 100 ms to load, and few tests need it.
   const { default: sharp } = await import('sharp')
   const [red, green, blue] = [randomChannel(), randomChannel(), randomChannel()]
@@ -30,7 +30,7 @@ export async function createPhoto({ width = 480, height = 360 } = {}): Promise<B
     .toBuffer()
 }
 
-export interface UploadedFile {
+export interface TestUploadFile {
   bytes: Buffer
   /** The file name that the browser reports; `type` is the media type that it reports. */
   name?: string
@@ -41,7 +41,7 @@ export interface UploadedFile {
 /** Builds a multipart/form-data body with these fields and files, as browsers send it. */
 export function buildMultipartForm(
   fields: Record<string, string>,
-  files: UploadedFile[]
+  files: TestUploadFile[]
 ): { type: string; body: Buffer } {
   const boundary = `----${randomBytes(12).toString('hex')}`
   const parts: Buffer[] = []

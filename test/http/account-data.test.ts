@@ -5,30 +5,30 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
   ACCOUNT_TABLES,
-  APP_TABLES,
-  AUTHORED_ROW_TABLES,
   items,
   LIST_TABLES,
-  type OwnedTable
+  NON_LEGACY_TABLES,
+  type OwnedTable,
+  TABLES_WITH_ROWS_ON_OTHERS_LISTS
 } from '../../src/store/tables.ts'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
-  type Engine,
   eventually,
-  findInput,
+  extractVisibleText,
+  findHtmlInputByName,
   forEachEngine,
-  getAccountIdByEmail,
+  generateAccountDetails,
   insertLegacyAccount,
   needsManyRows,
   needsOwnProcess,
-  newAccount,
-  sharedSite,
-  signedIn,
-  startServer,
+  queryTestAccountIdByEmail,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser,
   type TestDatabase,
-  TIMEOUTS,
-  visibleText
+  type TestDatabaseEngine,
+  TIMEOUTS
 } from '../helper.ts'
 
 type Row = Record<string, unknown>
@@ -52,7 +52,7 @@ async function countOwnedRows(database: TestDatabase, id: number, lists: number[
     const name = `${getTableName(table)} by ${ownerColumn.name}`
     counts[name] = await count(getTableName(table), ownerColumn.name, ids)
   }
-  for (const owned of [...ACCOUNT_TABLES, ...AUTHORED_ROW_TABLES]) await add(owned, [id])
+  for (const owned of [...ACCOUNT_TABLES, ...TABLES_WITH_ROWS_ON_OTHERS_LISTS]) await add(owned, [id])
   for (const owned of LIST_TABLES) await add(owned, lists.length > 0 ? lists : [-1])
   return counts
 }
@@ -108,10 +108,10 @@ async function insertItemsAndChanges(
 
 describe('the registry of account-owned and list-owned tables', () => {
   test('includes every table that has an account, owner or list id column', () => {
-    const registered = [...ACCOUNT_TABLES, ...LIST_TABLES, ...AUTHORED_ROW_TABLES].map(
+    const registered = [...ACCOUNT_TABLES, ...LIST_TABLES, ...TABLES_WITH_ROWS_ON_OTHERS_LISTS].map(
       ({ table, ownerColumn }) => `${getTableName(table)}.${ownerColumn.name}`
     )
-    const owners = [...APP_TABLES, items].flatMap(table =>
+    const owners = [...NON_LEGACY_TABLES, items].flatMap(table =>
       Object.entries(getTableColumns(table))
         .filter(([name]) => ['accountId', 'ownerId'].includes(name))
         .map(([, column]) => `${getTableName(table)}.${column.name}`)
@@ -121,7 +121,7 @@ describe('the registry of account-owned and list-owned tables', () => {
       [],
       'a table is missing from ACCOUNT_TABLES: its rows would survive account deletion'
     )
-    const lists = [...APP_TABLES].filter(table => 'listId' in table && !('accountId' in table))
+    const lists = [...NON_LEGACY_TABLES].filter(table => 'listId' in table && !('accountId' in table))
     assert.deepEqual(
       lists.filter(table => !LIST_TABLES.some(owned => owned.table === table)).map(getTableName),
       [],
@@ -131,12 +131,12 @@ describe('the registry of account-owned and list-owned tables', () => {
 })
 
 forEachEngine('account data export', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('contains the account, lists, items, changes and sessions, but no secrets or other accounts’ data', async t => {
-    const other = await signedIn(t, site.server)
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'segredo de outra' })
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Pão "de" água', 'Leite 🥛']) await client.addItem({ tipo })
     await client.addItem({ tipo: 'Sai' })
     const removed = (await client.items()).find(({ tipo }) => tipo === 'Sai')
@@ -151,7 +151,7 @@ forEachEngine('account data export', engine => {
     )
     assert.equal(response.headers['cache-control'], 'no-store')
     const exported = response.json() as DataExport
-    const id = await getAccountIdByEmail(site.database, client.account.email)
+    const id = await queryTestAccountIdByEmail(site.database, client.account.email)
     assert.deepEqual(exported.account, { id, name: client.account.name, email: client.account.email })
     assert.deepEqual(exported.items.map(({ type }) => type).sort(), ['Leite 🥛', 'Pão "de" água'])
     assert.equal(exported.lists.length, 1)
@@ -184,11 +184,11 @@ forEachEngine('account data export', engine => {
   })
 
   test('is complete for a long list and a long history', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
     await insertItemsAndChanges(
       site.database,
-      await getAccountIdByEmail(site.database, client.account.email),
+      await queryTestAccountIdByEmail(site.database, client.account.email),
       1203,
       2406
     )
@@ -199,7 +199,7 @@ forEachEngine('account data export', engine => {
   })
 
   test('redirects an anonymous client to the login page', async t => {
-    const anonymous = new Client(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     const response = await anonymous.get('/conta/copia.json')
     assert.equal(response.status, 302)
     assert.match(response.headers.location ?? '', /^\/login\?next=/)
@@ -207,25 +207,25 @@ forEachEngine('account data export', engine => {
 })
 
 forEachEngine('account deletion', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
-  const postDeletion = async (client: Client, password: string) => {
+  const postDeletion = async (client: TestBrowser, password: string) => {
     await client.get('/conta/apagar')
     return client.post('/conta/apagar', { password })
   }
 
   test('shows a confirmation page, and requires the password and a CSRF token', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
     const account = await client.get('/conta')
     assert.match(account.text, /href="\/conta\/apagar"/)
     const confirmationPage = await client.get('/conta/apagar')
     assert.equal(confirmationPage.status, 200)
-    assert.ok(visibleText(confirmationPage.text).includes(client.account.email), 'the page names the account')
+    assert.ok(extractVisibleText(confirmationPage.text).includes(client.account.email), 'the page names the account')
     for (const password of ['', 'not the password']) {
       const response = await postDeletion(client, password)
       assert.equal(response.status, 400)
-      assert.equal(findInput(response.text, 'password')?.['aria-invalid'], 'true')
+      assert.equal(findHtmlInputByName(response.text, 'password')?.['aria-invalid'], 'true')
     }
     assert.equal(
       (await client.postRaw('/conta/apagar', { password: client.account.password })).status,
@@ -236,15 +236,15 @@ forEachEngine('account deletion', engine => {
   })
 
   test('deletes all of the account’s rows, ends all its sessions and frees the e-mail address', async t => {
-    const other = await signedIn(t, site.server)
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem()
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const { account } = client
     await client.addItem()
-    const phone = new Client(t, site.server)
+    const phone = new TestBrowser(t, site.server)
     await phone.login(account)
-    await new Client(t, site.server).tryLogin({ ...account, password: 'a wrong guess' })
-    const id = await getAccountIdByEmail(site.database, account.email)
+    await new TestBrowser(t, site.server).tryLogin({ ...account, password: 'a wrong guess' })
+    const id = await queryTestAccountIdByEmail(site.database, account.email)
     const lists = await getOwnedListIds(site.database, id)
     const [before] = await site.database.query('select count(*) as n from login_failures')
 
@@ -260,17 +260,17 @@ forEachEngine('account deletion', engine => {
     )
     assert.equal(await client.isSignedIn(), false)
     assert.equal(await phone.isSignedIn(), false)
-    assert.equal((await new Client(t, site.server).tryLogin(account)).status, 401)
+    assert.equal((await new TestBrowser(t, site.server).tryLogin(account)).status, 401)
     assert.equal((await other.items()).length, 1, 'other accounts are unaffected')
 
-    const newcomer = new Client(t, site.server)
+    const newcomer = new TestBrowser(t, site.server)
     await newcomer.signup(account)
     assert.deepEqual(await newcomer.items(), [])
   })
 
   test('also deletes an account created by the Flask application', async t => {
     const flask = await insertLegacyAccount(site.database)
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.login(flask)
     await client.addItem()
     const lists = await getOwnedListIds(site.database, flask.id)
@@ -283,15 +283,15 @@ forEachEngine('account deletion', engine => {
     needsOwnProcess,
     async t => {
       const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, database.env)
-      const first = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const first = await createSignedInBrowser(t, server)
       await first.addItem({ tipo: 'do primeiro' })
-      const id = await getAccountIdByEmail(database, first.account.email)
+      const id = await queryTestAccountIdByEmail(database, first.account.email)
       assert.equal((await postDeletion(first, first.account.password)).status, 303)
       await waitUntilPurged(database, id, [])
       await resetAccountIdSequence(database, id)
-      const second = await signedIn(t, server)
-      assert.equal(await getAccountIdByEmail(database, second.account.email), id)
+      const second = await createSignedInBrowser(t, server)
+      assert.equal(await queryTestAccountIdByEmail(database, second.account.email), id)
       assert.deepEqual(await second.items(), [])
       assert.equal(await first.isSignedIn(), false)
 
@@ -300,8 +300,8 @@ forEachEngine('account deletion', engine => {
       await database.query(`delete from compras where id_cliente = ${id}`)
       await database.query(`delete from clientes where id_cliente = ${id}`)
       await resetAccountIdSequence(database, id)
-      const third = await signedIn(t, server)
-      assert.equal(await getAccountIdByEmail(database, third.account.email), id)
+      const third = await createSignedInBrowser(t, server)
+      assert.equal(await queryTestAccountIdByEmail(database, third.account.email), id)
       const exported = await third.get('/conta/copia.json')
       assert.doesNotMatch(exported.text, /da segunda/)
       assert.equal((exported.json() as DataExport).changes.length, 0)
@@ -312,7 +312,7 @@ forEachEngine('account deletion', engine => {
       await resetAccountIdSequence(database, id)
       const flask = await insertLegacyAccount(database)
       assert.equal(flask.id, id)
-      const fourth = new Client(t, server)
+      const fourth = new TestBrowser(t, server)
       await fourth.login(flask)
       assert.equal((await fourth.items()).length, 2, 'the items inserted with the account remain')
       assert.equal(((await fourth.get('/conta/copia.json')).json() as DataExport).changes.length, 0)
@@ -321,9 +321,9 @@ forEachEngine('account deletion', engine => {
   )
 
   test('purges an account with 10,000 items and 100,000 changes', needsManyRows, async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
-    const id = await getAccountIdByEmail(site.database, client.account.email)
+    const id = await queryTestAccountIdByEmail(site.database, client.account.email)
     const lists = await getOwnedListIds(site.database, id)
     await insertItemsAndChanges(site.database, id, 10_000, 100_000)
     assert.equal((await postDeletion(client, client.account.password)).status, 303)
@@ -337,10 +337,10 @@ forEachEngine(
   engine => {
     test('also deletes a change that is committed while the deletion is running', async t => {
       const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, database.env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, server)
       await client.addItem()
-      const id = await getAccountIdByEmail(database, client.account.email)
+      const id = await queryTestAccountIdByEmail(database, client.account.email)
       const lists = await getOwnedListIds(database, id)
       const [list] = lists
       // Like every change: first increment the list's version, then insert the change row before the commit.
@@ -368,10 +368,10 @@ forEachEngine(
       skip: engine === 'sqlite'
     }, async t => {
       const database = await createTestDatabase(t, engine)
-      const doomedServer = await startServer(t, database.env)
-      const client = await signedIn(t, doomedServer)
+      const doomedServer = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, doomedServer)
       await client.addItem()
-      const id = await getAccountIdByEmail(database, client.account.email)
+      const id = await queryTestAccountIdByEmail(database, client.account.email)
       const lists = await getOwnedListIds(database, id)
       await insertItemsAndChanges(database, id, 5000, 60_000)
       assert.equal((await client.get('/conta/apagar')).status, 200)
@@ -380,7 +380,7 @@ forEachEngine(
         () => 'connection lost'
       )
       await eventually(async () => {
-        const isClosed = Number.isNaN(await getAccountIdByEmail(database, client.account.email))
+        const isClosed = Number.isNaN(await queryTestAccountIdByEmail(database, client.account.email))
         assert.ok(isClosed, 'the account is still open')
       })
       await doomedServer.kill()
@@ -388,11 +388,11 @@ forEachEngine(
       const before = await countOwnedRows(database, id, lists)
       assert.equal(before.clientes, 1, 'the server was killed too late: the deletion had finished')
 
-      const nextServer = await startServer(t, database.env)
-      assert.equal((await new Client(t, nextServer).tryLogin(client.account)).status, 401)
+      const nextServer = await startTestServerProcess(t, database.env)
+      assert.equal((await new TestBrowser(t, nextServer).tryLogin(client.account)).status, 401)
       client.moveTo(nextServer)
       assert.equal(await client.isSignedIn(), false)
-      await new Client(t, nextServer).signup({ ...newAccount(), email: client.account.email })
+      await new TestBrowser(t, nextServer).signup({ ...generateAccountDetails(), email: client.account.email })
       const { openStore } = await import('../../src/open-store.ts')
       const { readAdminCommandConfig } = await import('../../src/config/config.ts')
       const { NOOP_STORE_EVENTS } = await import('../../src/store/events.ts')
@@ -409,7 +409,7 @@ forEachEngine(
 )
 
 /** Begins a transaction on a separate connection, runs `firstStatement` and leaves the transaction open. */
-async function beginOpenTransaction(t: TestContext, engine: Engine, url: string, firstStatement: string) {
+async function beginOpenTransaction(t: TestContext, engine: TestDatabaseEngine, url: string, firstStatement: string) {
   const open = async (): Promise<{ run(statement: string): Promise<unknown> }> => {
     if (engine === 'mariadb') {
       const connection = await mysql.createConnection(url)

@@ -1,33 +1,33 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseAddedPicture, stripApiPrefix, uploadPictureViaApi } from '../helper/api-pictures.ts'
+import { parsePictureUploadResponse, stripApiPrefix, uploadPictureViaApi } from '../helper/api-pictures.ts'
 import {
-  addItemWithPictures,
+  addTestItemWithPictures,
   createListViaApi,
-  createShareLink,
-  deleteAccount,
-  parseVersionResponse,
-  postRole,
-  sharedSiteWithUsers,
-  shareList,
+  createShareTokenViaApi,
+  deleteAccountViaForm,
+  getChangeVersionFromResponse,
+  setUpSuiteSiteWithUsers,
+  shareListViaApi,
+  submitMemberRoleForm,
   type TestUser
 } from '../helper/users.ts'
 import {
-  assertProblem,
-  createPhoto,
+  assertProblemResponse,
   eventually,
+  extractVisibleText,
   forEachEngine,
-  IF_MATCH_ANY,
+  generateTestJpeg,
+  IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
-  type TestResponse,
-  visibleText
+  type TestResponse
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 
 forEachEngine('account quotas', engine => {
-  const { site, createTestUser, getItems } = sharedSiteWithUsers(engine)
+  const { site, createTestUser, getItems } = setUpSuiteSiteWithUsers(engine)
 
   let serial = 0
   const insert = (into: string, count: number, row: (n: number) => string) =>
@@ -45,84 +45,88 @@ forEachEngine('account quotas', engine => {
   const countPictures = async ({ id }: TestUser) =>
     Number((await site.database.query(`select count(*) as n from pictures where account_id = ${id}`))[0]?.n)
   const upload = async ({ apiClient }: TestUser, list: string, item: string) =>
-    uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await createPhoto())
+    uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
   const getStatusAndError = (response: TestResponse) => [response.status, (response.json() as { error: string }).error]
 
   test('pictures: copy, move, fill from a template and ownership transfer are rejected if they exceed the new owner’s quota', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     const [anaList, ruiList] = [
-      await shareList(ana, await createListViaApi(ana), rui),
-      await shareList(rui, await createListViaApi(rui), ana)
+      await shareListViaApi(ana, await createListViaApi(ana), rui),
+      await shareListViaApi(rui, await createListViaApi(rui), ana)
     ]
-    await addItemWithPictures(rui, ruiList, 'milk', 3)
+    await addTestItemWithPictures(rui, ruiList, 'milk', 3)
     await fillPictures(ana, 498)
     for (const { apiClient } of [ana, rui]) {
       for (const action of ['copy', 'move']) {
-        assertProblem(
+        assertProblemResponse(
           await apiClient.post(`/lists/${ruiList}/${action}`, { items: ['milk'], to: anaList }),
           409,
           'account_pictures_full'
         )
       }
-      assertProblem(await apiClient.post(`/lists/${anaList}/fill`, { from: ruiList }), 409, 'account_pictures_full')
+      assertProblemResponse(
+        await apiClient.post(`/lists/${anaList}/fill`, { from: ruiList }),
+        409,
+        'account_pictures_full'
+      )
     }
-    assert.deepEqual(getStatusAndError(await postRole(rui, ruiList, ana, 'owner')), [409, 'account_full'])
+    assert.deepEqual(getStatusAndError(await submitMemberRoleForm(rui, ruiList, ana, 'owner')), [409, 'account_full'])
     const [row] = await site.database.query(`select id_compras as id from compras where id_cliente = ${rui.id}`)
     await ana.client.get(`/listas/${ruiList}/mover`)
     const page = await ana.client.post(`/listas/${ruiList}/mover`, { id: String(row?.id), to: anaList, do: 'copiar' })
-    assert.match(visibleText(page.text), /até 500 fotografias/)
+    assert.match(extractVisibleText(page.text), /até 500 fotografias/)
     assert.deepEqual([await countPictures(ana), await getItems(ana.apiClient, anaList)], [498, []])
   })
 
   test('pictures: an editor’s upload counts against the editor’s quota, and after a month against the owner’s if still in use', async t => {
     const [ana, rui, eva] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(ana, await createListViaApi(ana), rui)
-    const other = await shareList(eva, await createListViaApi(eva), rui)
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
+    const other = await shareListViaApi(eva, await createListViaApi(eva), rui)
     await fillPictures(ana, 497)
     await fillPictures(rui, 497)
-    await addItemWithPictures(rui, list, 'beer', 3)
-    await addItemWithPictures(rui, other, 'wine', 0)
-    assertProblem(await upload(rui, other, 'wine'), 409, 'account_pictures_full')
-    await addItemWithPictures(ana, list, 'milk', 1)
+    await addTestItemWithPictures(rui, list, 'beer', 3)
+    await addTestItemWithPictures(rui, other, 'wine', 0)
+    assertProblemResponse(await upload(rui, other, 'wine'), 409, 'account_pictures_full')
+    await addTestItemWithPictures(ana, list, 'milk', 1)
 
     const addedByRui = `account_id = ${ana.id} and added_by = ${rui.id}`
     await site.database.query(`update pictures set added_at = added_at - ${32 * DAY_MS} where ${addedByRui}`)
-    parseAddedPicture(await upload(rui, other, 'wine'))
-    assertProblem(await upload(ana, list, 'milk'), 409, 'account_pictures_full')
+    parsePictureUploadResponse(await upload(rui, other, 'wine'))
+    assertProblemResponse(await upload(ana, list, 'milk'), 409, 'account_pictures_full')
     await site.database.query(`update pictures set unnamed_since = ${Date.now()} where ${addedByRui}`)
-    parseAddedPicture(await upload(ana, list, 'milk'))
+    parsePictureUploadResponse(await upload(ana, list, 'milk'))
   })
 
   test('pictures: a list received from an account that is then deleted does not use up the new owner’s quota', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(rui, await createListViaApi(rui), ana)
-    await addItemWithPictures(rui, list, 'beer', 2)
+    const list = await shareListViaApi(rui, await createListViaApi(rui), ana)
+    await addTestItemWithPictures(rui, list, 'beer', 2)
     await fillPictures(ana, 498)
-    parseVersionResponse(await postRole(rui, list, ana, 'owner'))
-    await deleteAccount(rui)
-    await addItemWithPictures(ana, list, 'milk', 2)
+    getChangeVersionFromResponse(await submitMemberRoleForm(rui, list, ana, 'owner'))
+    await deleteAccountViaForm(rui)
+    await addTestItemWithPictures(ana, list, 'milk', 2)
   })
 
   test('a list is inherited even beyond the heir’s quotas, and the heir can read, edit, delete and restore it', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(rui, await createListViaApi(rui), ana)
-    const [hash] = await addItemWithPictures(rui, list, 'milk')
+    const list = await shareListViaApi(rui, await createListViaApi(rui), ana)
+    const [hash] = await addTestItemWithPictures(rui, list, 'milk')
     await fillLists(ana, 200)
-    assert.deepEqual(getStatusAndError(await postRole(rui, list, ana, 'owner')), [409, 'heir_full'])
+    assert.deepEqual(getStatusAndError(await submitMemberRoleForm(rui, list, ana, 'owner')), [409, 'heir_full'])
     await fillPictures(ana, 700)
     await site.database.query(
       `update pictures set hash = ${engine === 'mariadb' ? "concat('0', hash)" : "'0' || hash"} where account_id = ${ana.id}`
     )
-    await deleteAccount(rui)
+    await deleteAccountViaForm(rui)
     await eventually(async () =>
       assert.equal(parseListResponse(await ana.apiClient.get(`/lists/${list}`)).role, 'owner')
     )
     const milk = parseItemResponse(
-      await ana.apiClient.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY)
+      await ana.apiClient.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY_OPTIONS)
     )
     assert.equal((await ana.apiClient.get(stripApiPrefix(milk.pictures[0]?.url ?? ''))).status, 200)
     assert.ok((await ana.client.get(`/listas/${list}/historico/${milk.version}`)).text.includes(`/${hash}`))
-    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
+    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
     parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
   })
 
@@ -130,12 +134,12 @@ forEachEngine('account quotas', engine => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
     await fillLists(ana, 999, Date.now() - 29 * DAY_MS)
-    assertProblem(await ana.apiClient.post('/lists', { name: 'Festa' }), 409, 'deleted_lists_full')
+    assertProblemResponse(await ana.apiClient.post('/lists', { name: 'Festa' }), 409, 'deleted_lists_full')
     const file = { raw: Buffer.from('leite'), headers: { 'content-type': 'text/plain' } }
-    assertProblem(await ana.apiClient.post('/import', undefined, file), 409, 'deleted_lists_full')
+    assertProblemResponse(await ana.apiClient.post('/import', undefined, file), 409, 'deleted_lists_full')
     await ana.client.get('/listas/')
-    assert.match(visibleText((await ana.client.post('/listas/', { name: 'Festa' })).text), /últimos 30 dias/)
-    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
+    assert.match(extractVisibleText((await ana.client.post('/listas/', { name: 'Festa' })).text), /últimos 30 dias/)
+    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
     parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
     await site.database.query(`update lists set removed_at = removed_at - ${2 * DAY_MS} where owner_id = ${ana.id}`)
     await createListViaApi(ana)
@@ -143,17 +147,20 @@ forEachEngine('account quotas', engine => {
 
   test('joined lists: the 201st is rejected without consuming the invitation, and so is an ownership transfer', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const token = await createShareLink(ana, await createListViaApi(ana))
-    const own = await shareList(rui, await createListViaApi(rui), ana)
+    const token = await createShareTokenViaApi(ana, await createListViaApi(ana))
+    const own = await shareListViaApi(rui, await createListViaApi(rui), ana)
     const eva = await createTestUser(t)
     await fillLists(eva, 200)
     await site.database.query(
       `insert into list_members (list_id, account_id, role, joined_at) select id, ${rui.id}, 'reader', 1 from lists where owner_id = ${eva.id}`
     )
-    assertProblem(await rui.apiClient.post(`/invitations/${token}/accept`), 409, 'joined_lists_full')
-    assert.deepEqual(getStatusAndError(await postRole(rui, own, ana, 'owner')), [409, 'too_many_joined_lists'])
+    assertProblemResponse(await rui.apiClient.post(`/invitations/${token}/accept`), 409, 'joined_lists_full')
+    assert.deepEqual(getStatusAndError(await submitMemberRoleForm(rui, own, ana, 'owner')), [
+      409,
+      'too_many_joined_lists'
+    ])
     const [row] = await site.database.query(`select min(id) as id from lists where owner_id = ${eva.id}`)
-    parseVersionResponse(await rui.apiClient.delete(`/lists/${row?.id}/members/${rui.id}`))
+    getChangeVersionFromResponse(await rui.apiClient.delete(`/lists/${row?.id}/members/${rui.id}`))
     parseListResponse(await rui.apiClient.post(`/invitations/${token}/accept`))
   })
 
@@ -161,9 +168,9 @@ forEachEngine('account quotas', engine => {
     const ana = await createTestUser(t)
     const columns = 'shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)'
     await insert(columns, 200, n => `${ana.id}, 's${n}', 's${n}', '[]', 0, '[]', 1, 1`)
-    const setOrder = () => ana.apiClient.put('/shops/items?shop=Lidl', { items: ['leite'] }, IF_MATCH_ANY)
-    assertProblem(await setOrder(), 409, 'shops_full')
-    assert.equal((await ana.apiClient.put('/shops', { shops: ['Lidl'] }, IF_MATCH_ANY)).status, 200)
-    assertProblem(await setOrder(), 409, 'shops_full')
+    const setOrder = () => ana.apiClient.put('/shops/items?shop=Lidl', { items: ['leite'] }, IF_MATCH_ANY_OPTIONS)
+    assertProblemResponse(await setOrder(), 409, 'shops_full')
+    assert.equal((await ana.apiClient.put('/shops', { shops: ['Lidl'] }, IF_MATCH_ANY_OPTIONS)).status, 200)
+    assertProblemResponse(await setOrder(), 409, 'shops_full')
   })
 })

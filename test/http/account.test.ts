@@ -3,27 +3,27 @@ import { pbkdf2Sync } from 'node:crypto'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
-  findInput,
-  findTags,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
   forEachEngine,
+  generateAccountDetails,
   needsOwnProcess,
-  newAccount,
-  request,
-  sharedSite,
-  signedIn,
-  startServer,
-  visibleText
+  sendTestRequest,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
 
 forEachEngine('accounts', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('sign-up signs the user in, with an empty list', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/signup')
-    const account = newAccount()
+    const account = generateAccountDetails()
     const response = await client.post('/signup', { ...account })
     assert.equal(response.status, 303)
     assert.ok(await client.isSignedIn())
@@ -31,8 +31,8 @@ forEachEngine('accounts', engine => {
   })
 
   test('the list redirects an anonymous client to the login page, and back after login', async t => {
-    const { account } = await signedIn(t, site.server)
-    const client = new Client(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const redirect = await client.get('/carrinho/')
     assert.equal(redirect.status, 302)
     assert.equal(redirect.headers.location, '/login?next=%2Fcarrinho%2F')
@@ -45,7 +45,7 @@ forEachEngine('accounts', engine => {
   test('an account inserted by another application at run time can log in at once, and its e-mail address is taken', async t => {
     const password = 'escrito à mão 77'
     const hash = `pbkdf2:sha256:1000$c2FsdHNhbHQ$${pbkdf2Sync(password, 'c2FsdHNhbHQ', 1000, 32, 'sha256').toString('hex')}`
-    const email = newAccount().email
+    const email = generateAccountDetails().email
     await site.database.query(
       `insert into clientes (nome, email, password) values ('Lia', ' ${email.toUpperCase()}', '${hash}')`
     )
@@ -53,12 +53,16 @@ forEachEngine('accounts', engine => {
       `insert into compras (id_cliente, tipo, quantidade, local) select max(id_cliente), 'pão', 2, 'padaria' from clientes`
     )
 
-    const anonymous = new Client(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     await anonymous.get('/signup')
-    assert.equal((await anonymous.post('/signup', { ...newAccount(), email })).status, 400, 'the e-mail is taken')
+    assert.equal(
+      (await anonymous.post('/signup', { ...generateAccountDetails(), email })).status,
+      400,
+      'the e-mail is taken'
+    )
     assert.notEqual((await anonymous.tryLogin({ email, password: 'not the password' })).status, 303)
 
-    const owner = new Client(t, site.server)
+    const owner = new TestBrowser(t, site.server)
     await owner.login({ email, password })
     assert.deepEqual(
       (await owner.items()).map(({ tipo }) => tipo),
@@ -66,13 +70,13 @@ forEachEngine('accounts', engine => {
     )
     const [row] = await site.database.query(`select email_key from clientes where email_key = '${email}'`)
     assert.ok(row, 'the login filled in email_key')
-    await new Client(t, site.server).login({ email, password })
+    await new TestBrowser(t, site.server).login({ email, password })
   })
 
   test('a deleted account’s session is not valid for a new account with the same id', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, engine)
-    const server = await startServer(t, database.env)
-    const deletedClient = await signedIn(t, server)
+    const server = await startTestServerProcess(t, database.env)
+    const deletedClient = await createSignedInBrowser(t, server)
     await database.query('delete from clientes')
     // Reuse the id, as happens after an import or in a table created without AUTOINCREMENT.
     await database.query(
@@ -82,7 +86,7 @@ forEachEngine('accounts', engine => {
         postgres: `select setval(pg_get_serial_sequence('clientes', 'id_cliente'), 1, false)`
       }[engine]
     )
-    const newClient = await signedIn(t, server)
+    const newClient = await createSignedInBrowser(t, server)
     const rows = await database.query('select id_cliente from clientes')
     assert.deepEqual(
       rows.map(row => Number(row.id_cliente)),
@@ -93,7 +97,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('login redirects to a local next path, and never to another site', async t => {
-    const { account } = await signedIn(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
     for (const [next, expected] of [
       ['/conta', '/conta'],
       ['/carrinho/?before=7', '/carrinho/?before=7'],
@@ -109,7 +113,7 @@ forEachEngine('accounts', engine => {
       ['evil.example', undefined],
       ['/\r\nset-cookie: a=b', undefined]
     ]) {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       await client.get('/login')
       const response = await client.post('/login', { ...account, next: next ?? '' })
       assert.equal(response.status, 303)
@@ -121,14 +125,14 @@ forEachEngine('accounts', engine => {
   })
 
   test('a wrong password and an unknown account get the same response', async t => {
-    const { account } = await signedIn(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
     const results = []
-    for (const email of [account.email, newAccount().email]) {
-      const client = new Client(t, site.server)
+    for (const email of [account.email, generateAccountDetails().email]) {
+      const client = new TestBrowser(t, site.server)
       const response = await client.tryLogin({ email, password: 'not the password' })
-      assert.equal(findInput(response.text, 'email')?.value, email, 'the e-mail input is preserved')
+      assert.equal(findHtmlInputByName(response.text, 'email')?.value, email, 'the e-mail input is preserved')
       assert.doesNotMatch(response.text, /not the password/)
-      const pageText = visibleText(response.text).replaceAll(email, '…')
+      const pageText = extractVisibleText(response.text).replaceAll(email, '…')
       results.push({ status: response.status, pageText, retryAfter: response.headers['retry-after'] })
     }
     assert.deepEqual(results[0], results[1])
@@ -136,12 +140,12 @@ forEachEngine('accounts', engine => {
   })
 
   test('a wrong password and an unknown account take about the same CPU time', async t => {
-    const { account } = await signedIn(t, site.server)
-    const client = new Client(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/login')
     // Measure CPU time, which other processes do not inflate.
     const readCpuSeconds = async () => {
-      const { text } = await request(`${site.server.url}/metrics`)
+      const { text } = await sendTestRequest(`${site.server.url}/metrics`)
       return Number(/^process_cpu_user_seconds_total\S* (\S+)$/m.exec(text)?.[1])
     }
     const measureLoginCpu = async (email: string) => {
@@ -153,32 +157,32 @@ forEachEngine('accounts', engine => {
     // Stay below the login throttle's limit for one account.
     for (let round = 0; round < 4; round++) {
       wrongPasswordCpu += await measureLoginCpu(account.email)
-      unknownAccountCpu += await measureLoginCpu(newAccount().email)
+      unknownAccountCpu += await measureLoginCpu(generateAccountDetails().email)
     }
     const ratio = unknownAccountCpu / wrongPasswordCpu
     assert.ok(ratio > 0.5 && ratio < 2, `unknown takes ${ratio.toFixed(2)} times the CPU time of a wrong password`)
   })
 
   test('e-mail addresses are case-insensitive at login and sign-up', async t => {
-    const { account } = await signedIn(t, site.server)
-    await new Client(t, site.server).login({ ...account, email: account.email.toUpperCase() })
-    const second = new Client(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
+    await new TestBrowser(t, site.server).login({ ...account, email: account.email.toUpperCase() })
+    const second = new TestBrowser(t, site.server)
     await second.get('/signup')
-    const response = await second.post('/signup', { ...newAccount(), email: account.email.toUpperCase() })
+    const response = await second.post('/signup', { ...generateAccountDetails(), email: account.email.toUpperCase() })
     assert.equal(response.status, 400)
-    assert.equal(findInput(response.text, 'email')?.['aria-invalid'], 'true')
+    assert.equal(findHtmlInputByName(response.text, 'email')?.['aria-invalid'], 'true')
   })
 
   test('two concurrent sign-ups with the same e-mail address create one account', async t => {
-    const account = newAccount()
-    const clients = [new Client(t, site.server), new Client(t, site.server)]
+    const account = generateAccountDetails()
+    const clients = [new TestBrowser(t, site.server), new TestBrowser(t, site.server)]
     for (const client of clients) await client.get('/signup')
     const responses = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
     assert.deepEqual(responses.map(response => response.status).sort(), [303, 400])
   })
 
   test('an invalid sign-up gets a field error and preserves the input, except the password', async t => {
-    const valid = newAccount()
+    const valid = generateAccountDetails()
     for (const [field, value] of [
       ['email', ''],
       ['email', 'ana'],
@@ -193,55 +197,55 @@ forEachEngine('accounts', engine => {
       ['password', 'short'],
       ['password', 'x'.repeat(5000)]
     ] as const) {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       await client.get('/signup')
       const response = await client.post('/signup', { ...valid, [field]: value })
       const label = `${field}=${JSON.stringify(value.slice(0, 20))}`
       assert.equal(response.status, 400, label)
-      assert.equal(findInput(response.text, field)?.['aria-invalid'], 'true', label)
+      assert.equal(findHtmlInputByName(response.text, field)?.['aria-invalid'], 'true', label)
       for (const other of ['email', 'name'] as const) {
-        if (other !== field) assert.equal(findInput(response.text, other)?.value, valid[other], label)
+        if (other !== field) assert.equal(findHtmlInputByName(response.text, other)?.value, valid[other], label)
       }
-      assert.equal(findInput(response.text, 'password')?.value ?? '', '', 'a password is never sent back')
+      assert.equal(findHtmlInputByName(response.text, 'password')?.value ?? '', '', 'a password is never sent back')
     }
   })
 
   test('sign-up asks for confirmation of an e-mail address that looks mistyped, with a button for each spelling', async t => {
-    const tag = newAccount().email.split('@')[0]
+    const tag = generateAccountDetails().email.split('@')[0]
     for (const [chosen, entered] of [
       [`${tag}.a@gmail.com`, `${tag}.a@gmail`],
       [`${tag}.b@gmail`, `${tag}.b@gmail`]
     ] as const) {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       await client.get('/signup')
-      const account = { ...newAccount(), email: entered }
+      const account = { ...generateAccountDetails(), email: entered }
       const confirmation = await client.post('/signup', { ...account, ask: '1' })
       assert.equal(confirmation.status, 400)
       assert.equal(await client.isSignedIn(), false)
-      const buttons = findTags(confirmation.text, 'button')
+      const buttons = findHtmlTagAttributes(confirmation.text, 'button')
       const choices = buttons.filter(({ name }) => name === 'sure').map(({ value }) => value)
       assert.deepEqual(choices, [`${entered}.com`, entered])
       const [, form = ''] = confirmation.text.split(`action="/signup"`)
-      assert.equal(findTags(form, 'button')[0]?.name, 'ask', 'the default button, which Enter submits')
+      assert.equal(findHtmlTagAttributes(form, 'button')[0]?.name, 'ask', 'the default button, which Enter submits')
       assert.equal((await client.post('/signup', { ...account, sure: chosen })).status, 303)
-      await new Client(t, site.server).login({ ...account, email: chosen })
+      await new TestBrowser(t, site.server).login({ ...account, email: chosen })
     }
   })
 
   test('sign-up without the ask field (a script or a pre-upgrade page) skips the e-mail typo check', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/signup')
-    const account = { ...newAccount(), email: `${newAccount().email.split('@')[0]}@localhost` }
+    const account = { ...generateAccountDetails(), email: `${generateAccountDetails().email.split('@')[0]}@localhost` }
     assert.equal((await client.post('/signup', account)).status, 303)
   })
 
   test('the login page explains what to do about a forgotten password', async t => {
-    const { text } = await new Client(t, site.server).get('/login')
-    assert.ok(visibleText(text).includes(getTranslatorForLanguage('pt')('login.forgotten')))
+    const { text } = await new TestBrowser(t, site.server).get('/login')
+    assert.ok(extractVisibleText(text).includes(getTranslatorForLanguage('pt')('login.forgotten')))
   })
 
   test('a password change requires the current password, and the new one twice', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const { password } = client.account
     const newPassword = 'uma frase bem comprida'
     for (const [field, form] of [
@@ -252,7 +256,7 @@ forEachEngine('accounts', engine => {
       await client.get('/conta')
       const response = await client.post('/conta/password', { ...form })
       assert.equal(response.status, 400, field)
-      const input = findTags(response.text, 'input').find(({ id }) => id === `f-${field}`)
+      const input = findHtmlTagAttributes(response.text, 'input').find(({ id }) => id === `f-${field}`)
       assert.equal(input?.['aria-invalid'], 'true', field)
       assert.ok(!response.text.includes(newPassword), 'a password is never sent back')
     }
@@ -264,18 +268,20 @@ forEachEngine('accounts', engine => {
     })
     assert.equal(response.status, 303)
     assert.ok(await client.isSignedIn(), 'the current session remains valid')
-    const other = new Client(t, site.server)
+    const other = new TestBrowser(t, site.server)
     assert.notEqual((await other.tryLogin(client.account)).status, 303)
     await other.login({ ...client.account, password: newPassword })
   })
 
   test('the account page has collapsed sections with summaries, and expands the one whose form was rejected', async t => {
-    const client = await signedIn(t, site.server)
-    await new Client(t, site.server).login(client.account)
-    const getOpenStates = (html: string) => findTags(html, 'details').map(({ open }) => open !== undefined)
+    const client = await createSignedInBrowser(t, site.server)
+    await new TestBrowser(t, site.server).login(client.account)
+    const getOpenStates = (html: string) => findHtmlTagAttributes(html, 'details').map(({ open }) => open !== undefined)
     const { text } = await client.get('/conta')
     assert.deepEqual(getOpenStates(text), [false, false, false, false])
-    const summaries = [...text.matchAll(/<summary>(.*?)<\/summary>/gs)].map(([, inside = '']) => visibleText(inside))
+    const summaries = [...text.matchAll(/<summary>(.*?)<\/summary>/gs)].map(([, inside = '']) =>
+      extractVisibleText(inside)
+    )
     assert.ok(summaries[0]?.includes(`${client.account.name} · ${client.account.email}`))
     assert.ok(summaries[2]?.includes(getTranslatorForLanguage('pt')('account.sessions.count', { count: 2 })))
     for (const [index, path] of ['identidade', 'password', 'sessoes'].entries()) {
@@ -291,17 +297,17 @@ forEachEngine('accounts', engine => {
   })
 
   test('the account page has a working logout form', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const { text } = await client.get('/conta')
     const [, main = ''] = text.split('<main')
-    assert.ok(findTags(main, 'form').some(({ action }) => action === '/logout'))
+    assert.ok(findHtmlTagAttributes(main, 'form').some(({ action }) => action === '/logout'))
     assert.equal((await client.post('/logout', {})).status, 303)
     assert.equal(await client.isSignedIn(), false)
   })
 
   test('a password change ends the other sessions', async t => {
-    const client = await signedIn(t, site.server)
-    const other = new Client(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
+    const other = new TestBrowser(t, site.server)
     await other.login(client.account)
     const newPassword = 'outra frase bem comprida'
     await client.get('/conta')
@@ -311,7 +317,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('account and list routes redirect an anonymous client to the login page', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const page = await client.get('/conta')
     assert.equal(page.status, 302)
     assert.equal(page.headers.location, '/login?next=%2Fconta')
@@ -324,7 +330,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('JSON requests without a session get 401 as JSON', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const list = await client.getJson('/carrinho/')
     assert.equal(list.status, 401)
     assert.equal((list.json() as { error: string }).error, 'unauthenticated')
@@ -338,16 +344,16 @@ forEachEngine('accounts', engine => {
 forEachEngine(
   'SIGNUP=closed',
   engine => {
-    const site = sharedSite(engine, { SIGNUP: 'closed' })
+    const site = setUpSuiteSite(engine, { SIGNUP: 'closed' })
 
     test('rejects sign-ups and hides the links to the sign-up page', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       const page = await client.get('/signup')
       assert.ok([403, 404].includes(page.status), `status ${page.status}`)
       for (const path of ['/', '/signup', '/login']) {
         assert.doesNotMatch((await client.get(path)).text, /(href|action)="\/signup/, path)
       }
-      const response = await client.post('/signup', { ...newAccount() })
+      const response = await client.post('/signup', { ...generateAccountDetails() })
       assert.ok([403, 404].includes(response.status), `status ${response.status}`)
     })
   },

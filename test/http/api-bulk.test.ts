@@ -3,23 +3,23 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
   type ApiClient,
-  type ApiItem,
-  assertProblem,
+  assertProblemResponse,
   eventually,
   forEachEngine,
-  IF_MATCH_ANY,
+  IF_MATCH_ANY_OPTIONS,
+  type ItemResponseBody,
   parseItemResponse,
   parseListResponse,
-  type Scope,
-  sharedApiSite,
-  type TestResponse,
-  toNames
+  pluckNames,
+  setUpSuiteApiSite,
+  type TestCleanupScope,
+  type TestResponse
 } from '../helper.ts'
 
 interface AddResult {
   list: string
   version: number
-  items: ApiItem[]
+  items: ItemResponseBody[]
 }
 
 const parseAddResult = (response: TestResponse): AddResult => {
@@ -33,13 +33,13 @@ const parseOkJson = <T>(response: TestResponse): T => {
 const withKey = (key: string) => ({ headers: { 'idempotency-key': key } })
 
 forEachEngine('API: bulk operations', engine => {
-  const { site, createUser, getItems, countRows, testResponseCoverage } = sharedApiSite(engine, 'many')
+  const { site, createUser, getItems, countRows, testResponseCoverage } = setUpSuiteApiSite(engine, 'many')
 
   /** Creates an account with these items on its first list, and a second, empty list. */
-  const createUserWithItems = async (t: Scope, ...names: string[]) => {
+  const createUserWithItems = async (t: TestCleanupScope, ...names: string[]) => {
     const { client, apiClient } = await createUser(t)
     const other = parseListResponse(await apiClient.post('/lists', { name: 'Outra' }))
-    const added: ApiItem[] = []
+    const added: ItemResponseBody[] = []
     for (const name of names) {
       // Every other item gets a client-chosen id.
       const id = added.length % 2 === 0 ? { id: randomUUID() } : {}
@@ -48,7 +48,7 @@ forEachEngine('API: bulk operations', engine => {
     return { client, apiClient, other, added, ids: added.map(({ id }) => id) }
   }
   const getSortedNames = async (apiClient: ApiClient, ...lists: string[]) =>
-    Promise.all(lists.map(async list => toNames(await getItems(apiClient, list)).sort()))
+    Promise.all(lists.map(async list => pluckNames(await getItems(apiClient, list)).sort()))
 
   test('POST /add adds up to 200 items atomically, in order, as one change', async t => {
     const { apiClient } = await createUser(t)
@@ -61,7 +61,7 @@ forEachEngine('API: bulk operations', engine => {
     ]
     const response = await apiClient.post('/lists/first/add', { items: newItems }, withKey(key))
     const { items: added, version } = parseAddResult(response)
-    assert.deepEqual(toNames(added), ['Leite', 'Pão', 'Ovos'])
+    assert.deepEqual(pluckNames(added), ['Leite', 'Pão', 'Ovos'])
     assert.ok(added.every(item => item.version === version && item.merged === undefined && !item.done))
     assert.equal(added[2]?.id, clientId)
     assert.equal(new Set(added.map(({ id }) => id)).size, 3)
@@ -69,15 +69,15 @@ forEachEngine('API: bulk operations', engine => {
       assert.equal(parseItemResponse(await apiClient.get(`/lists/first/items/${id}`)).name, name)
 
     await apiClient.delete(`/lists/first/items/${added[0]?.id}`)
-    await apiClient.patch(`/lists/first/items/${added[1]?.id}`, { name: 'Broa' }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/first/items/${added[1]?.id}`, { name: 'Broa' }, IF_MATCH_ANY_OPTIONS)
     const replay = await apiClient.post('/lists/first/add', { items: newItems }, withKey(key))
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [response.json(), 'true'])
-    assertProblem(
+    assertProblemResponse(
       await apiClient.post('/lists/first/add', { items: newItems.slice(1) }, withKey(key)),
       422,
       'key_reused'
     )
-    assertProblem(await apiClient.post(`/lists/first/changes/${version}/undo`), 409, 'overtaken')
+    assertProblemResponse(await apiClient.post(`/lists/first/changes/${version}/undo`), 409, 'overtaken')
 
     const many = Array.from({ length: 200 }, (_, n) => ({ name: `coisa ${n}` }))
     const before = await countRows('changes')
@@ -99,18 +99,22 @@ forEachEngine('API: bulk operations', engine => {
       [{ items: [{ name: 'a' }], colour: 'red' }, ['/colour']],
       [[{ name: 'a' }], ['']]
     ] as const) {
-      const { errors } = assertProblem(await apiClient.post('/lists/first/add', body), 400, 'invalid')
+      const { errors } = assertProblemResponse(await apiClient.post('/lists/first/add', body), 400, 'invalid')
       assert.deepEqual(errors?.map(({ pointer }) => pointer).sort(), [...pointers].sort(), JSON.stringify(body))
     }
     const takenBody = { items: [{ name: 'a' }, { name: 'b', id: clientId }] }
-    const takenProblem = assertProblem(await apiClient.post('/lists/first/add', takenBody), 409, 'id_taken')
+    const takenProblem = assertProblemResponse(await apiClient.post('/lists/first/add', takenBody), 409, 'id_taken')
     assert.deepEqual(
       [takenProblem.detail, takenProblem.errors],
       ['Another item on the list has this id. Nothing was done.', undefined]
     )
     const repeatedId = randomUUID()
     const duplicateBody = { items: [repeatedId, repeatedId].map(id => ({ name: 'a', id })) }
-    const duplicateProblem = assertProblem(await apiClient.post('/lists/first/add', duplicateBody), 409, 'id_taken')
+    const duplicateProblem = assertProblemResponse(
+      await apiClient.post('/lists/first/add', duplicateBody),
+      409,
+      'id_taken'
+    )
     assert.equal(duplicateProblem.detail, 'The same id is in this request twice. Nothing was done.')
     assert.deepEqual(
       duplicateProblem.errors?.map(({ pointer }) => pointer),
@@ -120,7 +124,7 @@ forEachEngine('API: bulk operations', engine => {
       items: [clientId, repeatedId, clientId, repeatedId].map(id => ({ name: 'a', id })),
       merge: true
     }
-    const doubleDuplicateProblem = assertProblem(
+    const doubleDuplicateProblem = assertProblemResponse(
       await apiClient.post('/lists/first/add', doubleDuplicateBody),
       409,
       'id_taken'
@@ -145,11 +149,11 @@ forEachEngine('API: bulk operations', engine => {
     const milk = [added[0]?.id, 'Leite', 4, true]
     assert.deepEqual(results, [[bread, 'Pão', 4, false], milk, [bread, 'Pão', 4, false], milk])
     assert.equal((await getItems(apiClient)).length, 2)
-    await apiClient.patch(`/lists/first/items/${added[0]?.id}`, { quantity: 9, done: true }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/first/items/${added[0]?.id}`, { quantity: 9, done: true }, IF_MATCH_ANY_OPTIONS)
     await apiClient.delete(`/lists/first/items/${added[0]?.id}`)
     assert.deepEqual((await apiClient.post('/lists/first/add', body, withKey(key))).json(), response.json())
     const tooMuch = { items: [{ name: 'Pão', quantity: 9998 }], merge: true }
-    assertProblem(await apiClient.post('/lists/first/add', tooMuch), 409, 'out_of_bounds')
+    assertProblemResponse(await apiClient.post('/lists/first/add', tooMuch), 409, 'out_of_bounds')
   })
 
   test('POST /clear removes ticked items at the given versions, and keeps those that have changed since', async t => {
@@ -157,12 +161,12 @@ forEachEngine('API: bulk operations', engine => {
     const tickedVersions: { id: string; version: number }[] = []
     for (const id of ids) {
       const { version } = parseItemResponse(
-        await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY)
+        await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
       )
       tickedVersions.push({ id, version })
     }
     const [firstId, secondId, thirdId, fourthId, fifthId] = ids as [string, string, string, string, string]
-    await apiClient.patch(`/lists/first/items/${secondId}`, { done: false }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/first/items/${secondId}`, { done: false }, IF_MATCH_ANY_OPTIONS)
     await apiClient.post(`/lists/first/items/${thirdId}/adjust`, { by: 1 })
     await apiClient.delete(`/lists/first/items/${fourthId}`)
     const key = randomUUID()
@@ -180,8 +184,12 @@ forEachEngine('API: bulk operations', engine => {
     await apiClient.post(`/lists/first/changes/${cleared.version}/undo`)
     assert.deepEqual(await getSortedNames(apiClient, 'first'), [['Cinco', 'Dois', 'Três', 'Um']])
     const before = await countRows('changes')
-    assertProblem(await apiClient.post('/lists/first/clear', { items: [tickedVersions[3]] }), 404, 'not_found')
-    assertProblem(await apiClient.post('/lists/first/clear', { items: [{ id: '404', version: 1 }] }), 404, 'not_found')
+    assertProblemResponse(await apiClient.post('/lists/first/clear', { items: [tickedVersions[3]] }), 404, 'not_found')
+    assertProblemResponse(
+      await apiClient.post('/lists/first/clear', { items: [{ id: '404', version: 1 }] }),
+      404,
+      'not_found'
+    )
     for (const invalid of [
       [],
       [{ id: firstId }],
@@ -194,7 +202,7 @@ forEachEngine('API: bulk operations', engine => {
       ],
       undefined
     ]) {
-      assertProblem(await apiClient.post('/lists/first/clear', { items: invalid }), 400, 'invalid')
+      assertProblemResponse(await apiClient.post('/lists/first/clear', { items: invalid }), 400, 'invalid')
     }
     assert.equal(await countRows('changes'), before)
   })
@@ -211,10 +219,14 @@ forEachEngine('API: bulk operations', engine => {
       assert.ok(parseItemResponse(await apiClient.get(`/lists/${other.id}/items/${id}`)))
     const replay = await apiClient.post('/lists/first/move', move, withKey(key))
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [response.json(), 'true'])
-    assertProblem(await apiClient.post('/lists/first/move', { ...move, to: 'first' }, withKey(key)), 422, 'key_reused')
+    assertProblemResponse(
+      await apiClient.post('/lists/first/move', { ...move, to: 'first' }, withKey(key)),
+      422,
+      'key_reused'
+    )
 
     const before = await countRows('changes')
-    const partlyMissing = assertProblem(
+    const partlyMissing = assertProblemResponse(
       await apiClient.post('/lists/first/move', { items: [ids[2], ids[0]], to: other.id }),
       404,
       'not_found'
@@ -223,13 +235,17 @@ forEachEngine('API: bulk operations', engine => {
       partlyMissing.errors?.map(({ pointer }) => pointer),
       ['/items/1']
     )
-    assertProblem(
+    assertProblemResponse(
       await apiClient.post('/lists/first/copy', { items: [ids[2], ids[0]], to: other.id }),
       404,
       'not_found'
     )
     for (const path of ['move', 'copy']) {
-      assertProblem(await apiClient.post(`/lists/first/${path}`, { items: [ids[2]], to: 'first' }), 409, 'same_list')
+      assertProblemResponse(
+        await apiClient.post(`/lists/first/${path}`, { items: [ids[2]], to: 'first' }),
+        409,
+        'same_list'
+      )
       for (const body of [
         { items: [ids[2]] },
         { items: [], to: other.id },
@@ -239,10 +255,10 @@ forEachEngine('API: bulk operations', engine => {
         { items: ['a/b'], to: other.id },
         { items: [ids[2]], to: other.id, colour: 'red' }
       ]) {
-        assertProblem(await apiClient.post(`/lists/first/${path}`, body), 400, 'invalid')
+        assertProblemResponse(await apiClient.post(`/lists/first/${path}`, body), 400, 'invalid')
       }
       for (const to of ['404', '99999999999', 'none']) {
-        assertProblem(await apiClient.post(`/lists/first/${path}`, { items: [ids[2]], to }), 404, 'not_found')
+        assertProblemResponse(await apiClient.post(`/lists/first/${path}`, { items: [ids[2]], to }), 404, 'not_found')
       }
     }
     assert.equal(await countRows('changes'), before)
@@ -267,7 +283,7 @@ forEachEngine('API: bulk operations', engine => {
   test('POST /fill adds a template’s items to a list, repeatedly, without changing the template', async t => {
     const { apiClient, other, ids } = await createUserWithItems(t, 'Leite', 'Pão')
     await apiClient.post('/lists/first/move', { items: ids, to: other.id })
-    await apiClient.patch(`/lists/${other.id}`, { isTemplate: true }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/${other.id}`, { isTemplate: true }, IF_MATCH_ANY_OPTIONS)
     await apiClient.post('/lists/first/items', { name: 'Pão', quantity: 2 })
     const key = randomUUID()
     const filled = await apiClient.post('/lists/first/fill', { from: other.id }, withKey(key))
@@ -276,7 +292,7 @@ forEachEngine('API: bulk operations', engine => {
       ['Leite', false, 1],
       ['Pão', true, 3]
     ])
-    await apiClient.delete(`/lists/${other.id}`, IF_MATCH_ANY)
+    await apiClient.delete(`/lists/${other.id}`, IF_MATCH_ANY_OPTIONS)
     const replay = await apiClient.post('/lists/first/fill', { from: other.id }, withKey(key))
     assert.deepEqual(replay.json(), filled.json(), 'replayed although the template is deleted')
     await apiClient.post(`/lists/${other.id}/restore`)
@@ -286,9 +302,9 @@ forEachEngine('API: bulk operations', engine => {
       ['Leite', 'Leite', 'Pão', 'Pão'],
       ['Leite', 'Pão']
     ])
-    assertProblem(await apiClient.post('/lists/first/fill', { from: 'first' }), 409, 'same_list')
-    assertProblem(await apiClient.post('/lists/first/fill', { from: '404' }), 404, 'not_found')
-    assertProblem(await apiClient.post('/lists/first/fill', {}), 400, 'invalid')
+    assertProblemResponse(await apiClient.post('/lists/first/fill', { from: 'first' }), 409, 'same_list')
+    assertProblemResponse(await apiClient.post('/lists/first/fill', { from: '404' }), 404, 'not_found')
+    assertProblemResponse(await apiClient.post('/lists/first/fill', {}), 400, 'invalid')
   })
 
   test('GET /lists/:id/shops groups items by shop, in the account’s order', async t => {
@@ -306,7 +322,7 @@ forEachEngine('API: bulk operations', engine => {
       })
     ).items
     const sal = added[5]?.id
-    await apiClient.patch(`/lists/first/items/${sal}`, { done: true }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/first/items/${sal}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     const getItemsByShop = async () => {
       const { shops, done, version } = parseOkJson<{
         version: number
@@ -375,9 +391,9 @@ forEachEngine('API: bulk operations', engine => {
       [`/lists/${foreignListId}/fill`, { from: 'first' }],
       [`/lists/${foreignListId}/undo`, { since: 0 }]
     ] as const) {
-      assertProblem(await apiClient.post(path, body), 404, 'not_found')
+      assertProblemResponse(await apiClient.post(path, body), 404, 'not_found')
     }
-    assertProblem(await apiClient.get(`/lists/${foreignListId}/shops`), 404, 'not_found')
+    assertProblemResponse(await apiClient.get(`/lists/${foreignListId}/shops`), 404, 'not_found')
     assert.deepEqual(await Promise.all(tables.map(countRows)), before)
     assert.deepEqual(
       await Promise.all([
@@ -408,7 +424,7 @@ forEachEngine('API: bulk operations', engine => {
         headers: { 'if-match': '*' }
       })
       const foreign = await apiClient.call(method, path + suffix, { body: sent, headers: { 'if-match': '*' } })
-      assertProblem(foreign, 404, 'not_found')
+      assertProblemResponse(foreign, 404, 'not_found')
       const withoutRequestId = ({ requestId: _, ...rest }: Record<string, unknown>) => rest
       assert.deepEqual(withoutRequestId(foreign.json() as never), withoutRequestId(missing.json() as never))
     }

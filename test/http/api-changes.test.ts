@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import {
-  type ApiItem,
-  type ApiList,
-  assertProblem,
-  IF_MATCH_ANY,
+  assertProblemResponse,
+  IF_MATCH_ANY_OPTIONS,
+  type ItemResponseBody,
+  type ListResponseBody,
   parseItemResponse,
   parseListResponse,
-  sharedApiSite
+  setUpSuiteApiSite
 } from '../helper.ts'
 
 describe('API: changes, history and undo', () => {
-  const { site, createUser, getItems, changesSince, testResponseCoverage } = sharedApiSite('sqlite', 'changes')
+  const { site, createUser, getItems, changesSince, testResponseCoverage } = setUpSuiteApiSite('sqlite', 'changes')
 
   test('GET /changes returns the changed and removed items since a version, or all items if it cannot compute the difference', async t => {
     const { client, apiClient } = await createUser(t)
@@ -25,7 +25,7 @@ describe('API: changes, history and undo', () => {
     assert.equal(typeof full, 'boolean')
     assert.deepEqual(await changesSince(apiClient, version), { version, full: false, items: [] })
 
-    await apiClient.patch(`/lists/first/items/${item.id}`, { done: true }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/first/items/${item.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     await apiClient.delete(`/lists/first/items/${removed.id}`)
     await client.post('/apagar_artigo', { id: withoutClientId.id })
     const shortLived = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Sopa', id: randomUUID() }))
@@ -43,11 +43,15 @@ describe('API: changes, history and undo', () => {
     assert.deepEqual(await changesSince(apiClient, 2 ** 52), fullSync)
     assert.deepEqual((await apiClient.get('/lists/first/changes')).json(), fullSync, 'without a version')
     for (const invalid of ['-1', 'x', '1.5', '', '1e3', '0x1', 'NaN', '1&since=2']) {
-      const { errors } = assertProblem(await apiClient.get(`/lists/first/changes?since=${invalid}`), 400, 'invalid')
+      const { errors } = assertProblemResponse(
+        await apiClient.get(`/lists/first/changes?since=${invalid}`),
+        400,
+        'invalid'
+      )
       assert.equal(errors?.[0]?.field, 'since', invalid)
     }
     // Simulate the pruning of changes after a year.
-    const { lists } = (await apiClient.get('/lists')).json() as { lists: ApiList[] }
+    const { lists } = (await apiClient.get('/lists')).json() as { lists: ListResponseBody[] }
     await site.database.query(`delete from changes where list_id = ${lists[0]?.id} and version <= ${version + 1}`)
     assert.equal((await changesSince(apiClient, version)).full, true, 'too old')
     assert.equal((await changesSince(apiClient, version + 1)).full, false)
@@ -55,7 +59,7 @@ describe('API: changes, history and undo', () => {
 
   test('a client that applies GET /changes always has the same items as the list', async t => {
     const { apiClient } = await createUser(t)
-    const replica = new Map<string, ApiItem>()
+    const replica = new Map<string, ItemResponseBody>()
     let version = 0
     const sync = async () => {
       const changes = await changesSince(apiClient, version)
@@ -65,7 +69,7 @@ describe('API: changes, history and undo', () => {
         else replica.set(item.id, item)
       }
       version = changes.version
-      const byId = (a: ApiItem, b: ApiItem) => a.id.localeCompare(b.id)
+      const byId = (a: ItemResponseBody, b: ItemResponseBody) => a.id.localeCompare(b.id)
       assert.deepEqual([...replica.values()].sort(byId), (await getItems(apiClient)).sort(byId))
     }
     const undoable: number[] = []
@@ -76,7 +80,11 @@ describe('API: changes, history and undo', () => {
       if (kind < 2 || id === undefined)
         await apiClient.post('/lists/first/items', { name: `Coisa ${step}`, ...(kind ? { id: randomUUID() } : {}) })
       else if (kind === 2)
-        await apiClient.patch(`/lists/first/items/${id}`, { done: step % 4 === 0, note: `${step}` }, IF_MATCH_ANY)
+        await apiClient.patch(
+          `/lists/first/items/${id}`,
+          { done: step % 4 === 0, note: `${step}` },
+          IF_MATCH_ANY_OPTIONS
+        )
       else if (kind === 3) await apiClient.post(`/lists/first/items/${id}/adjust`, { by: 1 })
       else if (kind === 4) {
         const removed = (await apiClient.delete(`/lists/first/items/${id}`)).json() as { version: number }
@@ -93,7 +101,7 @@ describe('API: changes, history and undo', () => {
       await apiClient.post('/lists/first/items', { name: 'Azeite', quantity: 1, id: randomUUID() })
     )
     const path = `/lists/first/items/${item.id}`
-    const edited = parseItemResponse(await apiClient.patch(path, { quantity: 3 }, IF_MATCH_ANY))
+    const edited = parseItemResponse(await apiClient.patch(path, { quantity: 3 }, IF_MATCH_ANY_OPTIONS))
     const removed = (await apiClient.delete(path)).json() as { version: number }
     const undone = await apiClient.post(`/lists/first/changes/${removed.version}/undo`)
     assert.equal(undone.status, 200)
@@ -124,16 +132,16 @@ describe('API: changes, history and undo', () => {
     assert.deepEqual(changes[2]?.items, [{ id: item.id, before: { quantity: 1 }, after: { quantity: 3 } }])
     assert.equal(changes[3]?.items[0]?.before, null)
 
-    assertProblem(await apiClient.post(`/lists/first/changes/${removed.version}/undo`), 409, 'undone')
+    assertProblemResponse(await apiClient.post(`/lists/first/changes/${removed.version}/undo`), 409, 'undone')
     for (const version of ['9999', '0', '-1', 'x', '1.5']) {
-      assertProblem(await apiClient.post(`/lists/first/changes/${version}/undo`), 404, 'not_found')
+      assertProblemResponse(await apiClient.post(`/lists/first/changes/${version}/undo`), 404, 'not_found')
     }
-    await apiClient.patch(path, { quantity: 5 }, IF_MATCH_ANY)
-    assertProblem(await apiClient.post(`/lists/first/changes/${edited.version}/undo`), 409, 'overtaken')
+    await apiClient.patch(path, { quantity: 5 }, IF_MATCH_ANY_OPTIONS)
+    assertProblemResponse(await apiClient.post(`/lists/first/changes/${edited.version}/undo`), 409, 'overtaken')
     await site.database.query(
       `update changes set at = ${Date.now() - 31 * 86_400_000} where version = ${edited.version} and account_id = (select id_cliente from clientes where email = '${client.account.email}')`
     )
-    assertProblem(await apiClient.post(`/lists/first/changes/${edited.version}/undo`), 409, 'too_old')
+    assertProblemResponse(await apiClient.post(`/lists/first/changes/${edited.version}/undo`), 409, 'too_old')
 
     const page = (await apiClient.get('/lists/first/history?limit=2')).json() as {
       changes: { version: number }[]
@@ -152,7 +160,7 @@ describe('API: changes, history and undo', () => {
       await apiClient.post('/lists/first/items', { name: 'Arroz', quantity: 2, id: randomUUID() })
     )
     const path = `/lists/first/items/${item.id}`
-    await apiClient.patch(path, { quantity: 5, done: true }, IF_MATCH_ANY)
+    await apiClient.patch(path, { quantity: 5, done: true }, IF_MATCH_ANY_OPTIONS)
     await apiClient.post('/lists/first/items', { name: 'Massa' })
     await apiClient.delete(path)
     const revert = (body: unknown, key: string = randomUUID()) =>
@@ -165,7 +173,7 @@ describe('API: changes, history and undo', () => {
     await apiClient.post('/lists/first/items', { name: 'Sal' })
     const replay = await revert({ since: item.version }, key)
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [response.json(), 'true'])
-    assertProblem(await revert({ since: 0 }, key), 422, 'key_reused')
+    assertProblemResponse(await revert({ since: 0 }, key), 422, 'key_reused')
     assert.equal((await revert({ since: version })).status, 200)
     assert.equal((await apiClient.post(`/lists/first/changes/${version}/undo`)).status, 200)
     assert.deepEqual(
@@ -175,7 +183,7 @@ describe('API: changes, history and undo', () => {
 
     const { version: currentVersion } = parseListResponse(await apiClient.get('/lists/first'))
     for (const since of [currentVersion, currentVersion + 1, 2 ** 52])
-      assertProblem(await revert({ since }), 409, 'nothing_to_undo')
+      assertProblemResponse(await revert({ since }), 409, 'nothing_to_undo')
     for (const body of [
       {},
       { since: -1 },
@@ -185,15 +193,15 @@ describe('API: changes, history and undo', () => {
       { since: 1, more: 1 },
       []
     ]) {
-      assertProblem(await revert(body), 400, 'invalid')
+      assertProblemResponse(await revert(body), 400, 'invalid')
     }
-    assertProblem(await apiClient.post('/lists/404/undo', { since: 0 }), 404, 'not_found')
-    assertProblem(await apiClient.get('/lists/404/history'), 404, 'not_found')
-    assertProblem(await apiClient.get('/lists/404/changes'), 404, 'not_found')
+    assertProblemResponse(await apiClient.post('/lists/404/undo', { since: 0 }), 404, 'not_found')
+    assertProblemResponse(await apiClient.get('/lists/404/history'), 404, 'not_found')
+    assertProblemResponse(await apiClient.get('/lists/404/changes'), 404, 'not_found')
     await site.database.query(
       `update changes set at = ${Date.now() - 31 * 86_400_000} where account_id = (select owner_id from lists where id = ${(response.json() as { list: string }).list})`
     )
-    assertProblem(await revert({ since: 0 }), 409, 'too_old')
+    assertProblemResponse(await revert({ since: 0 }), 409, 'too_old')
     assert.equal(parseListResponse(await apiClient.get('/lists/first')).version, currentVersion)
   })
 
@@ -202,7 +210,7 @@ describe('API: changes, history and undo', () => {
     const item = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Arroz' }))
     const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))
     const deletedList = parseListResponse(await apiClient.post('/lists', { name: 'Antiga' }))
-    await apiClient.delete(`/lists/${deletedList.id}`, IF_MATCH_ANY)
+    await apiClient.delete(`/lists/${deletedList.id}`, IF_MATCH_ANY_OPTIONS)
     for (const [method, path] of [
       ['POST', `/lists/first/changes/${item.version}/undo`],
       ['DELETE', `/lists/first/items/${item.id}`],
@@ -217,8 +225,8 @@ describe('API: changes, history and undo', () => {
         [7, ['body']],
         [null, ['body']]
       ] as const) {
-        const rejected = await apiClient.call(method, path, { body, ...IF_MATCH_ANY })
-        const { errors } = assertProblem(rejected, 400, 'invalid')
+        const rejected = await apiClient.call(method, path, { body, ...IF_MATCH_ANY_OPTIONS })
+        const { errors } = assertProblemResponse(rejected, 400, 'invalid')
         assert.deepEqual(
           errors?.map(({ field }) => field),
           fields,
@@ -226,7 +234,7 @@ describe('API: changes, history and undo', () => {
         )
       }
       const sent = { raw: '{', headers: { 'if-match': '*', 'content-type': 'application/json' } }
-      assertProblem(await apiClient.call(method, path, sent), 400, 'bad_json')
+      assertProblemResponse(await apiClient.call(method, path, sent), 400, 'bad_json')
     }
     assert.equal((await getItems(apiClient)).length, 1)
     assert.equal((await apiClient.call('DELETE', `/lists/first/items/${item.id}`, { body: {} })).status, 200)

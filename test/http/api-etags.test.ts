@@ -2,16 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   type ApiClient,
-  assertProblem,
-  createFilesDir,
-  createPhoto,
+  assertProblemResponse,
+  createTempPictureFolder,
   forEachEngine,
-  parseAddedPicture,
+  generateTestJpeg,
   parseItemResponse,
-  request,
-  type Scope,
-  sharedApiSite,
+  parsePictureUploadResponse,
+  sendTestRequest,
+  setUpSuiteApiSite,
   stripApiPrefix,
+  type TestCleanupScope,
   type TestResponse,
   uploadPictureViaApi
 } from '../helper.ts'
@@ -60,13 +60,18 @@ const nonMatchingHeaders = (tag: string): string[] => {
 forEachEngine(
   'ETags',
   engine => {
-    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
+    const { site, createUser } = setUpSuiteApiSite(engine, undefined, {
+      FILES_DIR: createTempPictureFolder(),
+      FILES_MS: '60000'
+    })
 
-    const createItemWithPicture = async (t: Scope) => {
+    const createItemWithPicture = async (t: TestCleanupScope) => {
       const { client, apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
       const path = `/lists/first/items/${id}`
-      const picture = parseAddedPicture(await uploadPictureViaApi(apiClient, `${path}/pictures`, await createPhoto()))
+      const picture = parsePictureUploadResponse(
+        await uploadPictureViaApi(apiClient, `${path}/pictures`, await generateTestJpeg())
+      )
       return { client, apiClient, path, picture }
     }
 
@@ -88,7 +93,7 @@ forEachEngine(
         [stylesheetPath, { 'accept-encoding': 'br' }]
       ] as const) {
         const get = (ifNoneMatch?: string | string[]) =>
-          request(`${site.server.url}${url}`, {
+          sendTestRequest(`${site.server.url}${url}`, {
             headers: { ...headers, ...(ifNoneMatch === undefined ? {} : { 'if-none-match': ifNoneMatch }) }
           })
         const { status, headers: first } = await get()
@@ -111,7 +116,8 @@ forEachEngine(
     test('the ETag of a compressed asset does not match the uncompressed one, which a cache may store separately', async t => {
       const { client } = await createUser(t)
       const stylesheetPath = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
-      const get = (headers: Record<string, string>) => request(`${site.server.url}${stylesheetPath}`, { headers })
+      const get = (headers: Record<string, string>) =>
+        sendTestRequest(`${site.server.url}${stylesheetPath}`, { headers })
       const compressed = await get({ 'accept-encoding': 'gzip' })
       assert.equal(compressed.headers['content-encoding'], 'gzip')
       assert.equal((await get({ 'if-none-match': compressed.headers.etag ?? '' })).status, 200)
@@ -140,7 +146,7 @@ forEachEngine(
             ? [nonMatchingHeaders(await getCurrentEtag()), matchingHeaders]
             : [['W/"x-gzip"'], sampleMatchingHeaders]
         for (const ifMatch of nonMatching) {
-          assertProblem(await write({ headers: { 'if-match': ifMatch } }), 412, 'precondition_failed')
+          assertProblemResponse(await write({ headers: { 'if-match': ifMatch } }), 412, 'precondition_failed')
         }
         for (const index of matching('""').keys()) {
           const ifMatch = matching(await getCurrentEtag())[index]
@@ -181,7 +187,7 @@ async function assertConditionalDelete(
 ): Promise<void> {
   const tag = String((await apiClient.get(etagPath)).headers.etag)
   const rejected = await apiClient.delete(deletePath, { headers: { 'if-match': 'W/"0-gzip"' } })
-  assertProblem(rejected, 412, 'precondition_failed')
+  assertProblemResponse(rejected, 412, 'precondition_failed')
   const accepted = await apiClient.delete(deletePath, {
     headers: { 'if-match': `"0", W/${tag.replace(/"$/, '-gzip"')}` }
   })

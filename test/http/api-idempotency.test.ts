@@ -5,27 +5,27 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
   ApiClient,
-  assertProblem,
-  createApiToken,
+  assertProblemResponse,
+  createSignedInBrowser,
+  createTestApiToken,
   createTestDatabase,
-  defer,
-  type Engine,
   eventually,
   forEachEngine,
-  IF_MATCH_ANY,
+  IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
-  type Scope,
-  sharedApiSite,
-  sharedSite,
-  signedIn,
-  startServer,
-  startTcpProxy,
+  registerTestCleanup,
+  setUpSuiteApiSite,
+  setUpSuiteSite,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  type TestCleanupScope,
+  type TestDatabaseEngine,
   type TestResponse
 } from '../helper.ts'
 
 forEachEngine('API: idempotency keys', engine => {
-  const { site, createUser, getItems, countRows } = sharedApiSite(engine)
+  const { site, createUser, getItems, countRows } = setUpSuiteApiSite(engine)
 
   test('a write with a missing or malformed key is rejected; a retry with the same key is applied once and replayed', async t => {
     const { apiClient } = await createUser(t)
@@ -36,7 +36,7 @@ forEachEngine('API: idempotency keys', engine => {
         headers: { 'idempotency-key': key === undefined ? undefined : raw }
       })
       assert.equal(rejected.status, 400, String(key))
-      assertProblem(rejected, 400, key === undefined ? 'key_missing' : 'key_malformed')
+      assertProblemResponse(rejected, 400, key === undefined ? 'key_missing' : 'key_malformed')
     }
     assert.equal((await getItems(apiClient)).length, 0)
 
@@ -69,16 +69,20 @@ forEachEngine('API: idempotency keys', engine => {
         assert.equal(response?.headers['idempotency-replayed'], 'true')
       }
       if (otherBody !== undefined) {
-        assertProblem(await apiClient.call(method, path, { body: otherBody, headers }), 422, 'key_reused')
+        assertProblemResponse(await apiClient.call(method, path, { body: otherBody, headers }), 422, 'key_reused')
       }
-      assertProblem(await apiClient.post('/lists/first/items', { name: 'Outra coisa' }, { headers }), 422, 'key_reused')
+      assertProblemResponse(
+        await apiClient.post('/lists/first/items', { name: 'Outra coisa' }, { headers }),
+        422,
+        'key_reused'
+      )
       assert.equal(await countRows('changes'), before, `${method} ${path} was applied again`)
     }
   })
 
   test('concurrent requests with the same key are applied once, also across servers', async t => {
     const { client, apiClient } = await createUser(t)
-    const startSecondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
+    const startSecondServer = () => startTestServerProcess(t, { ...site.database.env, API_LIMIT: '100000' })
     const otherServerClient =
       engine === 'sqlite' ? apiClient : new ApiClient(await startSecondServer(), apiClient.token)
     for (let round = 0; round < 10; round++) {
@@ -144,13 +148,13 @@ forEachEngine('API: idempotency keys', engine => {
       assert.equal(await countRows('changes'), before)
     }
     await assertReplayed('immediately')
-    await apiClient.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, IF_MATCH_ANY)
-    await apiClient.patch(base, { name: 'Outra' }, IF_MATCH_ANY)
+    await apiClient.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, IF_MATCH_ANY_OPTIONS)
+    await apiClient.patch(base, { name: 'Outra' }, IF_MATCH_ANY_OPTIONS)
     await assertReplayed('after edits')
     await apiClient.delete(`${base}/items/${id}`)
     await apiClient.post(`${base}/move`, { items: [numericId], to: 'first' })
     await assertReplayed('after deleting and moving the items')
-    await apiClient.delete(base, IF_MATCH_ANY)
+    await apiClient.delete(base, IF_MATCH_ANY_OPTIONS)
     await assertReplayed('after deleting the list')
     await apiClient.post(`${base}/restore`)
     await assertReplayed('after restoring the list')
@@ -160,18 +164,18 @@ forEachEngine('API: idempotency keys', engine => {
 forEachEngine(
   'API: a write that waits for a database lock',
   engine => {
-    const site = sharedSite(engine, { DB_REQUEST_MS: '60000', DB_STATEMENT_MS: '60000' })
+    const site = setUpSuiteSite(engine, { DB_REQUEST_MS: '60000', DB_STATEMENT_MS: '60000' })
 
     test('a retry gets 409 in_progress while the write waits, and a replay once it has finished', async t => {
-      const { account } = await signedIn(t, site.server)
-      const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'write'))
+      const { account } = await createSignedInBrowser(t, site.server)
+      const apiClient = new ApiClient(site.server, await createTestApiToken(site, account.email, 'write'))
       await apiClient.post('/lists/first/items', { name: 'Sal' })
       const lock = await lockAllLists(t, engine, site.database.url as string)
       const headers = { 'idempotency-key': randomUUID() }
       const send = () => apiClient.post('/lists/first/items', { name: 'Açúcar' }, { headers })
       const pending = [send(), send()]
       const early = await Promise.race(pending)
-      assertProblem(early, 409, 'in_progress')
+      assertProblemResponse(early, 409, 'in_progress')
       assert.equal(early.headers['retry-after'], '1')
       // A request with another key also waits, and is not treated as a retry.
       const other = apiClient.post('/lists/first/items', { name: 'Mel' })
@@ -185,7 +189,7 @@ forEachEngine(
         [replay.status, replay.json(), replay.headers['idempotency-replayed']],
         [201, succeeded?.json(), 'true']
       )
-      assertProblem(await apiClient.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
+      assertProblemResponse(await apiClient.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
     })
   },
   { only: ['mariadb', 'postgres'] }
@@ -196,10 +200,10 @@ forEachEngine(
   engine => {
     test('returns 503 with Retry-After, and a later retry with the same key is applied once', async t => {
       const database = await createTestDatabase(t, engine)
-      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port))
-      const server = await startServer(t, database.envWithPort(proxy.port))
-      const { account } = await signedIn(t, server)
-      const apiClient = new ApiClient(server, await createApiToken({ database }, account.email, 'write'))
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url as string).port))
+      const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
+      const { account } = await createSignedInBrowser(t, server)
+      const apiClient = new ApiClient(server, await createTestApiToken({ database }, account.email, 'write'))
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Sal' }))
       let added = 1
       for (const breakConnection of [() => proxy.cut(), () => proxy.freeze()]) {
@@ -211,11 +215,11 @@ forEachEngine(
         const responses = await Promise.all([
           apiClient.get('/lists/first/items'),
           apiClient.get('/account'),
-          apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY),
+          apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
           ...writes.map(write => write())
         ])
         for (const response of responses) {
-          assertProblem(response, 503, 'database_unavailable')
+          assertProblemResponse(response, 503, 'database_unavailable')
           assert.ok(Number(response.headers['retry-after']) > 0, response.headers['retry-after'])
         }
         await proxy.restore()
@@ -235,11 +239,15 @@ forEachEngine(
 )
 
 /** Locks all list rows in a separate transaction, so that writes wait while reads continue. */
-async function lockAllLists(t: Scope, engine: Engine, url: string): Promise<{ release(): Promise<unknown> }> {
+async function lockAllLists(
+  t: TestCleanupScope,
+  engine: TestDatabaseEngine,
+  url: string
+): Promise<{ release(): Promise<unknown> }> {
   const lockSql = 'select id from lists for update'
   if (engine === 'mariadb') {
     const connection = await mysql.createConnection(url)
-    defer(t, () => connection.destroy())
+    registerTestCleanup(t, () => connection.destroy())
     await connection.beginTransaction()
     await connection.query(lockSql)
     return { release: () => connection.rollback() }
@@ -247,7 +255,7 @@ async function lockAllLists(t: Scope, engine: Engine, url: string): Promise<{ re
   const client = new pg.Client(url)
   client.on('error', () => {})
   await client.connect()
-  defer(t, () => client.end())
+  registerTestCleanup(t, () => client.end())
   await client.query('begin')
   await client.query(lockSql)
   return { release: () => client.query('rollback') }

@@ -1,15 +1,21 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { type ApiList, assertProblem, forEachEngine, sharedApiSite, toNames } from '../helper.ts'
+import {
+  assertProblemResponse,
+  forEachEngine,
+  type ListResponseBody,
+  pluckNames,
+  setUpSuiteApiSite
+} from '../helper.ts'
 
 interface ImportResult {
-  lists: ApiList[]
+  lists: ListResponseBody[]
   unread: { line: number | null; text: string; detail: string }[]
 }
 
 forEachEngine('API: import and export', engine => {
-  const { createUser, getItems, testResponseCoverage } = sharedApiSite(engine, 'files')
+  const { createUser, getItems, testResponseCoverage } = setUpSuiteApiSite(engine, 'files')
   const plainText = { headers: { 'content-type': 'text/plain' } }
 
   test('POST /import previews a file, creates its lists once, and replays the response for a retry', async t => {
@@ -28,11 +34,11 @@ forEachEngine('API: import and export', engine => {
     assert.equal(created.status, 201)
     const [list] = (created.json() as ImportResult).lists
     assert.deepEqual([list?.name, list?.open], ['Casa', 2])
-    assert.deepEqual(toNames(await getItems(apiClient, list?.id)).sort(), ['arroz', 'leite'])
+    assert.deepEqual(pluckNames(await getItems(apiClient, list?.id)).sort(), ['arroz', 'leite'])
     const replay = await apiClient.post('/import?name=Casa', undefined, options)
     assert.equal(replay.headers['idempotency-replayed'], 'true')
     assert.deepEqual(replay.json(), created.json())
-    assertProblem(await apiClient.post('/import?name=Outra', undefined, options), 422, 'key_reused')
+    assertProblemResponse(await apiClient.post('/import?name=Outra', undefined, options), 422, 'key_reused')
   })
 
   test('POST /import explains unparsed lines in English, unless Accept-Language selects another language', async t => {
@@ -60,19 +66,19 @@ forEachEngine('API: import and export', engine => {
         assert.match(file.text, /Laranjas/)
       }
     }
-    assertProblem(await apiClient.get('/lists/99999/export'), 404, 'not_found')
-    assertProblem(await apiClient.get('/export?format=exe'), 400, 'invalid')
+    assertProblemResponse(await apiClient.get('/lists/99999/export'), 404, 'not_found')
+    assertProblemResponse(await apiClient.get('/export?format=exe'), 400, 'invalid')
   })
 
   test('POST /import rejects an empty, oversized or unsupported file', async t => {
     const { apiClient } = await createUser(t)
-    assertProblem(await apiClient.post('/import', undefined, { ...plainText, raw: ' ' }), 400, 'invalid')
-    assertProblem(
+    assertProblemResponse(await apiClient.post('/import', undefined, { ...plainText, raw: ' ' }), 400, 'invalid')
+    assertProblemResponse(
       await apiClient.post('/import', undefined, { ...plainText, raw: 'x'.repeat(5_300_000) }),
       413,
       'too_large'
     )
-    assertProblem(
+    assertProblemResponse(
       await apiClient.post('/import', undefined, { headers: { 'content-type': 'image/png' }, raw: 'x' }),
       415,
       'unsupported_media_type'

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  type ApiItem,
-  type ApiList,
-  assertProblem,
+  assertProblemResponse,
   forEachEngine,
-  IF_MATCH_ANY,
+  IF_MATCH_ANY_OPTIONS,
+  type ItemResponseBody,
+  type ListResponseBody,
   parseItemResponse,
-  sharedApiSite,
-  type TestResponse,
-  toNames
+  pluckNames,
+  setUpSuiteApiSite,
+  type TestResponse
 } from '../helper.ts'
 
 forEachEngine('API: items', engine => {
-  const { site, createUser, getItems, testResponseCoverage } = sharedApiSite(engine, 'items')
+  const { site, createUser, getItems, testResponseCoverage } = setUpSuiteApiSite(engine, 'items')
 
   test('an item with a client-chosen id can be added, read, edited, ticked and deleted', async t => {
     const { client, apiClient } = await createUser(t)
@@ -66,22 +66,29 @@ forEachEngine('API: items', engine => {
       [parseItemResponse(edited).quantity, parseItemResponse(edited).note, parseItemResponse(edited).name],
       [0.25, '', 'Laranjas']
     )
-    const ticked = parseItemResponse(await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY))
+    const ticked = parseItemResponse(
+      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+    )
     assert.ok(ticked.done && Math.abs(Date.parse(ticked.doneAt ?? '') - Date.now()) < 10 * 60_000)
     const tickedAgain = parseItemResponse(
-      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY)
+      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     )
     assert.equal(tickedAgain.doneAt, ticked.doneAt, 'done is a state, not a toggle')
     assert.equal(
-      parseItemResponse(await apiClient.patch(`/lists/first/items/${id}`, { done: false }, IF_MATCH_ANY)).doneAt,
+      parseItemResponse(await apiClient.patch(`/lists/first/items/${id}`, { done: false }, IF_MATCH_ANY_OPTIONS))
+        .doneAt,
       null
     )
 
     const removed = await apiClient.delete(`/lists/first/items/${id}`)
     assert.equal(removed.status, 200)
-    assertProblem(await apiClient.get(`/lists/first/items/${id}`), 404, 'not_found')
-    assertProblem(await apiClient.delete(`/lists/first/items/${id}`), 404, 'not_found')
-    assertProblem(await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY), 404, 'not_found')
+    assertProblemResponse(await apiClient.get(`/lists/first/items/${id}`), 404, 'not_found')
+    assertProblemResponse(await apiClient.delete(`/lists/first/items/${id}`), 404, 'not_found')
+    assertProblemResponse(
+      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
+      404,
+      'not_found'
+    )
   })
 
   test('items added on the page are available in the API, and vice versa', async t => {
@@ -110,21 +117,25 @@ forEachEngine('API: items', engine => {
     for (const response of responses) assert.equal(response.status, 200, response.text)
     assert.equal(parseItemResponse(await apiClient.get(`/lists/first/items/${id}`)).quantity, 3)
     for (const by of [-3, -9999, 9999]) {
-      const { errors } = assertProblem(await apiClient.post(`/lists/first/items/${id}/adjust`, { by }), 400, 'invalid')
+      const { errors } = assertProblemResponse(
+        await apiClient.post(`/lists/first/items/${id}/adjust`, { by }),
+        400,
+        'invalid'
+      )
       assert.equal(errors?.[0]?.field, 'by')
     }
     for (const by of [0, 0.0001, 'one', null, 10_000]) {
-      assertProblem(await apiClient.post(`/lists/first/items/${id}/adjust`, { by }), 400, 'invalid')
+      assertProblemResponse(await apiClient.post(`/lists/first/items/${id}/adjust`, { by }), 400, 'invalid')
     }
-    assertProblem(await apiClient.post('/lists/first/items/404/adjust', { by: 1 }), 404, 'not_found')
+    assertProblemResponse(await apiClient.post('/lists/first/items/404/adjust', { by: 1 }), 404, 'not_found')
   })
 
   test('a duplicate item id in a list returns 409, and ids are case-sensitive', async t => {
     const { apiClient } = await createUser(t)
     const id = randomUUID()
     await apiClient.post('/lists/first/items', { name: 'Um', id })
-    assertProblem(await apiClient.post('/lists/first/items', { name: 'Dois', id }), 409, 'id_taken')
-    assert.deepEqual(toNames(await getItems(apiClient)), ['Um'])
+    assertProblemResponse(await apiClient.post('/lists/first/items', { name: 'Dois', id }), 409, 'id_taken')
+    assert.deepEqual(pluckNames(await getItems(apiClient)), ['Um'])
     const upperCase = await apiClient.post('/lists/first/items', { name: 'Três', id: id.toUpperCase() })
     assert.equal(upperCase.status, /[a-f]/.test(id) ? 201 : 409)
   })
@@ -167,7 +178,7 @@ forEachEngine('API: items', engine => {
       [{ quantity: 0, note: 1, colour: 1 }, ['name', 'quantity', 'note', 'colour']],
       [{ name: ' ', unit: '!' }, ['name', 'unit']]
     ] as const) {
-      const { errors } = assertProblem(await apiClient.post('/lists/first/items', body), 400, 'invalid')
+      const { errors } = assertProblemResponse(await apiClient.post('/lists/first/items', body), 400, 'invalid')
       assert.deepEqual(new Set(errors?.map(({ field }) => field)), new Set(fields), JSON.stringify(body))
       for (const error of errors ?? []) {
         assert.deepEqual([error.in, error.pointer], ['body', `/${error.field}`])
@@ -175,16 +186,23 @@ forEachEngine('API: items', engine => {
       }
     }
     for (const body of [[], null, 'Sal', 7, [valid]]) {
-      assertProblem(await apiClient.post('/lists/first/items', body), 400, 'invalid')
+      assertProblemResponse(await apiClient.post('/lists/first/items', body), 400, 'invalid')
     }
-    assertProblem(await apiClient.post('/lists/first/items', undefined), 400, 'invalid')
+    assertProblemResponse(await apiClient.post('/lists/first/items', undefined), 400, 'invalid')
     const { id } = parseItemResponse(await apiClient.post('/lists/first/items', valid))
     for (const body of [{}, { done: 'true' }, { done: null }, { name: '' }, { id: 'other' }, { quantity: 0 }]) {
-      assertProblem(await apiClient.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY), 400, 'invalid')
+      assertProblemResponse(
+        await apiClient.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY_OPTIONS),
+        400,
+        'invalid'
+      )
     }
     const getErrorDetail = async (body: object) =>
-      assertProblem(await apiClient.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY), 400, 'invalid').errors?.[0]
-        ?.detail
+      assertProblemResponse(
+        await apiClient.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY_OPTIONS),
+        400,
+        'invalid'
+      ).errors?.[0]?.detail
     assert.equal(await getErrorDetail({ quantity: 0 }), 'It has to be more than 0.')
     assert.equal(await getErrorDetail({}), 'There is nothing to change here: name at least one field.')
     for (const body of [
@@ -196,11 +214,11 @@ forEachEngine('API: items', engine => {
       { name: 1 },
       { name: 'a', more: 1 }
     ]) {
-      assertProblem(await apiClient.post('/lists', body), 400, 'invalid')
-      assertProblem(await apiClient.patch('/lists/first', body, IF_MATCH_ANY), 400, 'invalid')
+      assertProblemResponse(await apiClient.post('/lists', body), 400, 'invalid')
+      assertProblemResponse(await apiClient.patch('/lists/first', body, IF_MATCH_ANY_OPTIONS), 400, 'invalid')
     }
-    assert.deepEqual(toNames(await getItems(apiClient)), ['Sal'])
-    assert.equal(((await apiClient.get('/lists')).json() as { lists: ApiList[] }).lists.length, 1)
+    assert.deepEqual(pluckNames(await getItems(apiClient)), ['Sal'])
+    assert.equal(((await apiClient.get('/lists')).json() as { lists: ListResponseBody[] }).lists.length, 1)
   })
 
   test('rejects a body that is malformed JSON, has duplicate members, is too large, has another content type or is not UTF-8', async t => {
@@ -218,7 +236,7 @@ forEachEngine('API: items', engine => {
       '{"name":NaN}',
       '{"__proto__":{},"name":"a"}'
     ]) {
-      assertProblem(await send(raw), 400, 'bad_json')
+      assertProblemResponse(await send(raw), 400, 'bad_json')
     }
     for (const [raw, field, pointer] of [
       ['{"name":"a","name":"b"}', 'name', '/name'],
@@ -226,13 +244,13 @@ forEachEngine('API: items', engine => {
       ['{"name":"a","x":[1,{"y":1,"y":2}]}', 'y', '/x/1/y'],
       ['{"name":"{\\"a\\":1}","note":":","note":""}', 'note', '/note']
     ] as const) {
-      const { errors } = assertProblem(await send(raw), 400, 'invalid')
+      const { errors } = assertProblemResponse(await send(raw), 400, 'invalid')
       assert.deepEqual([errors?.[0]?.field, errors?.[0]?.pointer], [field, pointer])
     }
     const buildLongBody = (bytes: number) =>
       JSON.stringify({ name: 'a', note: '' }).replace('"note":""', `"note":"${'x'.repeat(bytes)}"`)
-    assertProblem(await send(buildLongBody(64 * 1024)), 413, 'too_large')
-    assertProblem(await send(buildLongBody(63 * 1024)), 400, 'invalid')
+    assertProblemResponse(await send(buildLongBody(64 * 1024)), 413, 'too_large')
+    assertProblemResponse(await send(buildLongBody(63 * 1024)), 400, 'invalid')
     for (const type of [
       'text/plain',
       'application/x-www-form-urlencoded',
@@ -240,15 +258,19 @@ forEachEngine('API: items', engine => {
       'application/xml',
       'nonsense'
     ]) {
-      assertProblem(await send('{"name":"a"}', { 'content-type': type }), 415, 'unsupported_media_type')
+      assertProblemResponse(await send('{"name":"a"}', { 'content-type': type }), 415, 'unsupported_media_type')
     }
     for (const coding of ['gzip', 'br']) {
-      assertProblem(await send('{"name":"a"}', { 'content-encoding': coding }), 415, 'unsupported_media_type')
+      assertProblemResponse(await send('{"name":"a"}', { 'content-encoding': coding }), 415, 'unsupported_media_type')
     }
-    assertProblem(await send(Buffer.from([0x7b, 0xff, 0x7d])), 400, 'not_utf8')
-    assertProblem(await send(Buffer.from('{"name":"pão"}', 'latin1')), 400, 'not_utf8')
-    assertProblem(await send('{"name":"pão"}', { 'content-type': 'application/json; charset=latin1' }), 400, 'not_utf8')
-    assertProblem(await send('{"name":"\\ud83e"}'), 400, 'invalid')
+    assertProblemResponse(await send(Buffer.from([0x7b, 0xff, 0x7d])), 400, 'not_utf8')
+    assertProblemResponse(await send(Buffer.from('{"name":"pão"}', 'latin1')), 400, 'not_utf8')
+    assertProblemResponse(
+      await send('{"name":"pão"}', { 'content-type': 'application/json; charset=latin1' }),
+      400,
+      'not_utf8'
+    )
+    assertProblemResponse(await send('{"name":"\\ud83e"}'), 400, 'invalid')
     assert.deepEqual(await getItems(apiClient), [])
     const merged = await apiClient.call('POST', '/lists/first/items', {
       raw: '{"name":"Ação 🍊"}',
@@ -267,8 +289,8 @@ forEachEngine('API: items', engine => {
     let pages = 0
     while (path !== null) {
       const response: TestResponse = await apiClient.get(path)
-      const page = response.json() as { items: ApiItem[]; next: string | null }
-      names.push(...toNames(page.items))
+      const page = response.json() as { items: ItemResponseBody[]; next: string | null }
+      names.push(...pluckNames(page.items))
       if (page.next === null) assert.equal(response.headers.link, undefined)
       else assert.equal(response.headers.link, `<${page.next}>; rel="next"`)
       path = page.next?.replace('/api/v1', '') ?? null
@@ -288,14 +310,14 @@ forEachEngine('API: items', engine => {
     const { apiClient } = await createUser(t)
     const item = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Queijo', quantity: 1 }))
     const path = `/lists/first/items/${item.id}`
-    assertProblem(await apiClient.patch(path, { quantity: 2 }), 428, 'precondition_required')
+    assertProblemResponse(await apiClient.patch(path, { quantity: 2 }), 428, 'precondition_required')
     await apiClient.patch(path, { quantity: 3 }, { headers: { 'if-match': `"${item.version}"` } })
     for (const etag of [`"${item.version}"`, '"0"', '"another"', 'W/"1"', '', '"1", "99"', item.version.toString()]) {
       const rejected = await apiClient.patch(path, { quantity: 9 }, { headers: { 'if-match': etag } })
-      const { current } = assertProblem(rejected, 412, 'precondition_failed')
+      const { current } = assertProblemResponse(rejected, 412, 'precondition_failed')
       assert.deepEqual([current?.quantity, current?.id], [3, item.id], etag)
       assert.equal(rejected.headers.etag, `"${current?.version}"`)
-      assertProblem(await apiClient.delete(path, { headers: { 'if-match': etag } }), 412, 'precondition_failed')
+      assertProblemResponse(await apiClient.delete(path, { headers: { 'if-match': etag } }), 412, 'precondition_failed')
     }
     assert.equal(parseItemResponse(await apiClient.get(path)).quantity, 3)
   })
@@ -303,8 +325,8 @@ forEachEngine('API: items', engine => {
   test('reading or adding items returns 404 for an unknown list', async t => {
     const { apiClient } = await createUser(t)
     for (const list of ['404', '0x1', 'none']) {
-      assertProblem(await apiClient.get(`/lists/${list}/items`), 404, 'not_found')
-      assertProblem(await apiClient.post(`/lists/${list}/items`, { name: 'x' }), 404, 'not_found')
+      assertProblemResponse(await apiClient.get(`/lists/${list}/items`), 404, 'not_found')
+      assertProblemResponse(await apiClient.post(`/lists/${list}/items`, { name: 'x' }), 404, 'not_found')
     }
   })
 
@@ -314,7 +336,7 @@ forEachEngine('API: items', engine => {
       await apiClient.post('/lists/first/items', { name: 'Leite', quantity: 2, unit: 'l', shop: 'Lidl' })
     )
     assert.equal(milk.merged, undefined)
-    await apiClient.patch(`/lists/first/items/${milk.id}`, { done: true }, IF_MATCH_ANY)
+    await apiClient.patch(`/lists/first/items/${milk.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     const add = (body: object, key = randomUUID()) =>
       apiClient.post(
         '/lists/first/items',
@@ -342,11 +364,11 @@ forEachEngine('API: items', engine => {
     assert.deepEqual([otherShop.status, parseItemResponse(otherShop).merged], [201, false])
     const unmerged = await add({ shop: 'Lidl', merge: false })
     assert.deepEqual([unmerged.status, parseItemResponse(unmerged).merged], [201, undefined])
-    assertProblem(await add({ quantity: 9999 }), 409, 'out_of_bounds')
-    assertProblem(await add({ merge: 'yes' }), 400, 'invalid')
+    assertProblemResponse(await add({ quantity: 9999 }), 409, 'out_of_bounds')
+    assertProblemResponse(await add({ merge: 'yes' }), 400, 'invalid')
     await apiClient.delete(`/lists/first/items/${milk.id}`)
     const reused = await add({ quantity: 0.5, id: undefined }, key)
-    assertProblem(reused, 422, 'key_reused')
+    assertProblemResponse(reused, 422, 'key_reused')
     assert.equal((await getItems(apiClient)).length, 2)
   })
 

@@ -3,18 +3,18 @@ import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import {
   ApiClient,
-  type ApiList,
-  assertProblem,
-  createApiToken,
-  IF_MATCH_ANY,
+  assertProblemResponse,
+  createTestApiToken,
+  IF_MATCH_ANY_OPTIONS,
+  type ListResponseBody,
   parseItemResponse,
   parseListResponse,
-  sharedApiSite,
-  toNames
+  pluckNames,
+  setUpSuiteApiSite
 } from '../helper.ts'
 
 describe('API: lists', () => {
-  const { site, createUser, getItems, countRows, testResponseCoverage } = sharedApiSite('sqlite', 'lists')
+  const { site, createUser, getItems, countRows, testResponseCoverage } = setUpSuiteApiSite('sqlite', 'lists')
 
   test('a list can be created, renamed, archived, unarchived, deleted and restored', async t => {
     const { apiClient } = await createUser(t)
@@ -32,13 +32,23 @@ describe('API: lists', () => {
       (await apiClient.get(path, { headers: { 'if-none-match': `W/${created.headers.etag}, "x"` } })).status,
       304
     )
-    assert.equal(parseListResponse(await apiClient.patch(path, { name: 'Anos' }, IF_MATCH_ANY)).name, 'Anos')
-    assert.equal(parseListResponse(await apiClient.patch(path, { isTemplate: true }, IF_MATCH_ANY)).isTemplate, true)
-    assert.ok(parseListResponse(await apiClient.patch(path, { isPutAway: true }, IF_MATCH_ANY)).putAwayAt)
-    assert.equal(parseListResponse(await apiClient.patch(path, { isPutAway: false }, IF_MATCH_ANY)).putAwayAt, null)
-    assertProblem(await apiClient.patch(path, { isPutAway: false, name: 'x' }, IF_MATCH_ANY), 400, 'invalid')
+    assert.equal(parseListResponse(await apiClient.patch(path, { name: 'Anos' }, IF_MATCH_ANY_OPTIONS)).name, 'Anos')
+    assert.equal(
+      parseListResponse(await apiClient.patch(path, { isTemplate: true }, IF_MATCH_ANY_OPTIONS)).isTemplate,
+      true
+    )
+    assert.ok(parseListResponse(await apiClient.patch(path, { isPutAway: true }, IF_MATCH_ANY_OPTIONS)).putAwayAt)
+    assert.equal(
+      parseListResponse(await apiClient.patch(path, { isPutAway: false }, IF_MATCH_ANY_OPTIONS)).putAwayAt,
+      null
+    )
+    assertProblemResponse(
+      await apiClient.patch(path, { isPutAway: false, name: 'x' }, IF_MATCH_ANY_OPTIONS),
+      400,
+      'invalid'
+    )
     await apiClient.post(`${path}/items`, { name: 'Bolo' })
-    const { lists } = (await apiClient.get('/lists')).json() as { lists: ApiList[] }
+    const { lists } = (await apiClient.get('/lists')).json() as { lists: ListResponseBody[] }
     assert.deepEqual(
       lists.map(({ isFirst, name, open }) => [isFirst, name, open]),
       [
@@ -47,20 +57,27 @@ describe('API: lists', () => {
       ]
     )
 
-    assert.equal((await apiClient.delete(path, IF_MATCH_ANY)).status, 200)
-    assertProblem(await apiClient.get(path), 404, 'not_found')
-    assertProblem(await apiClient.post(`${path}/items`, { name: 'x' }), 404, 'not_found')
+    assert.equal((await apiClient.delete(path, IF_MATCH_ANY_OPTIONS)).status, 200)
+    assertProblemResponse(await apiClient.get(path), 404, 'not_found')
+    assertProblemResponse(await apiClient.post(`${path}/items`, { name: 'x' }), 404, 'not_found')
     const removed = (await apiClient.get('/removed-lists')).json() as { lists: { id: string; removedAt: string }[] }
     assert.deepEqual(
       removed.lists.map(({ id }) => id),
       [list.id]
     )
     assert.equal(parseListResponse(await apiClient.post(`${path}/restore`)).open, 1)
-    assert.deepEqual(toNames(await getItems(apiClient, list.id)), ['Bolo'])
-    assertProblem(await apiClient.post(`${path}/restore`), 404, 'not_found')
-    assertProblem(await apiClient.patch('/lists/first', { isPutAway: true }, IF_MATCH_ANY), 409, 'first_list')
-    assertProblem(await apiClient.delete('/lists/first', IF_MATCH_ANY), 409, 'first_list')
-    assert.equal(parseListResponse(await apiClient.patch('/lists/first', { name: 'Casa' }, IF_MATCH_ANY)).name, 'Casa')
+    assert.deepEqual(pluckNames(await getItems(apiClient, list.id)), ['Bolo'])
+    assertProblemResponse(await apiClient.post(`${path}/restore`), 404, 'not_found')
+    assertProblemResponse(
+      await apiClient.patch('/lists/first', { isPutAway: true }, IF_MATCH_ANY_OPTIONS),
+      409,
+      'first_list'
+    )
+    assertProblemResponse(await apiClient.delete('/lists/first', IF_MATCH_ANY_OPTIONS), 409, 'first_list')
+    assert.equal(
+      parseListResponse(await apiClient.patch('/lists/first', { name: 'Casa' }, IF_MATCH_ANY_OPTIONS)).name,
+      'Casa'
+    )
   })
 
   test('every route returns 404 for another account’s lists, items and changes, and changes nothing', async t => {
@@ -72,11 +89,11 @@ describe('API: lists', () => {
     )
     const withoutClientId = parseItemResponse(await owner.apiClient.post(`/lists/${list.id}/items`, { name: 'Bolo' }))
     const first = parseItemResponse(await owner.apiClient.post('/lists/first/items', { name: 'Vela' }))
-    const firstId = ((await owner.apiClient.get('/lists')).json() as { lists: ApiList[] }).lists.find(
+    const firstId = ((await owner.apiClient.get('/lists')).json() as { lists: ListResponseBody[] }).lists.find(
       candidate => candidate.isFirst
     )?.id
     const deletedList = parseListResponse(await owner.apiClient.post('/lists', { name: 'Antiga' }))
-    await owner.apiClient.delete(`/lists/${deletedList.id}`, IF_MATCH_ANY)
+    await owner.apiClient.delete(`/lists/${deletedList.id}`, IF_MATCH_ANY_OPTIONS)
     const before = await countRows('changes')
     for (const id of [list.id, firstId, '2147483647', '99999999999', '-1', 'abc', '1.5', '%00', 'First']) {
       const path = `/lists/${id}`
@@ -101,19 +118,19 @@ describe('API: lists', () => {
         ['POST', '/restore']
       ] as const) {
         const response = await otherUser.apiClient.call(method, path + suffix, { body, headers: { 'if-match': '*' } })
-        assertProblem(response, 404, 'not_found')
+        assertProblemResponse(response, 404, 'not_found')
       }
     }
     for (const id of [item.id, withoutClientId.id, first.id]) {
-      assertProblem(await otherUser.apiClient.get(`/lists/first/items/${id}`), 404, 'not_found')
-      assertProblem(await otherUser.apiClient.delete(`/lists/first/items/${id}`), 404, 'not_found')
-      assertProblem(
-        await otherUser.apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY),
+      assertProblemResponse(await otherUser.apiClient.get(`/lists/first/items/${id}`), 404, 'not_found')
+      assertProblemResponse(await otherUser.apiClient.delete(`/lists/first/items/${id}`), 404, 'not_found')
+      assertProblemResponse(
+        await otherUser.apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
         404,
         'not_found'
       )
     }
-    assertProblem(await otherUser.apiClient.post(`/lists/${deletedList.id}/restore`), 404, 'not_found')
+    assertProblemResponse(await otherUser.apiClient.post(`/lists/${deletedList.id}/restore`), 404, 'not_found')
     assert.equal(await countRows('changes'), before)
     assert.equal((await getItems(owner.apiClient, list.id)).length, 2)
   })
@@ -121,7 +138,7 @@ describe('API: lists', () => {
   test('a read-only token gets 403 for writes, and changes nothing', async t => {
     const { client, apiClient } = await createUser(t)
     const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Chá' }))
-    const reader = new ApiClient(site.server, await createApiToken(site, client.account.email, 'read'))
+    const reader = new ApiClient(site.server, await createTestApiToken(site, client.account.email, 'read'))
     const before = await countRows('changes')
     for (const [method, path, body] of [
       ['POST', '/lists', { name: 'x' }],
@@ -131,7 +148,7 @@ describe('API: lists', () => {
       ['POST', '/lists/first/changes/1/undo']
     ] as const) {
       const response = await reader.call(method, path, { body, headers: { 'if-match': '*' } })
-      assertProblem(response, 403, 'wrong_scope')
+      assertProblemResponse(response, 403, 'wrong_scope')
       assert.match(response.headers['www-authenticate'] ?? '', /insufficient_scope.*scope="write"/)
     }
     assert.equal(await countRows('changes'), before)
@@ -141,17 +158,21 @@ describe('API: lists', () => {
   test('PATCH and DELETE return 428 without If-Match, and 412 with the current list for a stale ETag', async t => {
     const { apiClient } = await createUser(t)
     const list = parseListResponse(await apiClient.post('/lists', { name: 'Praia' }))
-    assertProblem(await apiClient.patch(`/lists/${list.id}`, { name: 'Mar' }), 428, 'precondition_required')
-    assertProblem(await apiClient.delete(`/lists/${list.id}`), 428, 'precondition_required')
+    assertProblemResponse(await apiClient.patch(`/lists/${list.id}`, { name: 'Mar' }), 428, 'precondition_required')
+    assertProblemResponse(await apiClient.delete(`/lists/${list.id}`), 428, 'precondition_required')
     await apiClient.post(`/lists/${list.id}/items`, { name: 'Toalha' })
     const staleIfMatch = { headers: { 'if-match': `"${list.version}"` } }
-    const { current } = assertProblem(
+    const { current } = assertProblemResponse(
       await apiClient.delete(`/lists/${list.id}`, staleIfMatch),
       412,
       'precondition_failed'
     )
     assert.deepEqual([current?.name, current?.open, current?.version], ['Praia', 1, list.version + 1])
-    assertProblem(await apiClient.patch(`/lists/${list.id}`, { name: 'Mar' }, staleIfMatch), 412, 'precondition_failed')
+    assertProblemResponse(
+      await apiClient.patch(`/lists/${list.id}`, { name: 'Mar' }, staleIfMatch),
+      412,
+      'precondition_failed'
+    )
     const currentIfMatch = { headers: { 'if-match': `"${current?.version}"` } }
     assert.equal(
       parseListResponse(await apiClient.patch(`/lists/${list.id}`, { name: 'Mar' }, currentIfMatch)).name,

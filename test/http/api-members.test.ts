@@ -2,16 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   type ApiClient,
-  assertProblem,
-  Client,
+  assertProblemResponse,
   forEachEngine,
   parseItemResponse,
   parseListResponse,
-  sharedApiSite
+  setUpSuiteApiSite,
+  TestBrowser
 } from '../helper.ts'
 
 forEachEngine('API: members, invitations and guest links', engine => {
-  const { site, createUser, testResponseCoverage } = sharedApiSite(engine, 'members')
+  const { site, createUser, testResponseCoverage } = setUpSuiteApiSite(engine, 'members')
 
   const invite = async (apiClient: ApiClient, body: object = {}): Promise<string> => {
     const response = await apiClient.post('/lists/first/invitations', body)
@@ -28,19 +28,19 @@ forEachEngine('API: members, invitations and guest links', engine => {
     )
     assert.equal(joined.role, 'reader')
     const { id } = joined
-    assertProblem(await memberClient.post(`/lists/${id}/items`, { name: 'pão' }), 403, 'not_allowed')
+    assertProblemResponse(await memberClient.post(`/lists/${id}/items`, { name: 'pão' }), 403, 'not_allowed')
     const members = await getMembers(ownerClient)
     assert.deepEqual(
       members.map(({ role }) => role),
       ['owner', 'reader']
     )
     const [owner, reader] = members
-    assertProblem(await memberClient.delete(`/lists/${id}/members/${owner?.id}`), 403, 'not_allowed')
-    assertProblem(await ownerClient.delete(`/lists/first/members/${owner?.id}`), 409, 'last_owner')
+    assertProblemResponse(await memberClient.delete(`/lists/${id}/members/${owner?.id}`), 403, 'not_allowed')
+    assertProblemResponse(await ownerClient.delete(`/lists/first/members/${owner?.id}`), 409, 'last_owner')
     assert.equal((await memberClient.delete(`/lists/${id}/members/${reader?.id}`)).status, 200)
     for (const path of [`/lists/${id}`, `/lists/${id}/members`])
-      assertProblem(await memberClient.get(path), 404, 'not_found')
-    assertProblem(await ownerClient.delete(`/lists/first/members/${reader?.id}`), 404, 'not_found')
+      assertProblemResponse(await memberClient.get(path), 404, 'not_found')
+    assertProblemResponse(await ownerClient.delete(`/lists/first/members/${reader?.id}`), 404, 'not_found')
   })
 
   test('an invitation can be accepted only once, and a retried request returns the same invitation', async t => {
@@ -52,9 +52,9 @@ forEachEngine('API: members, invitations and guest links', engine => {
     const token = await invite(ownerClient)
     const { id } = parseListResponse(await memberClient.post(`/invitations/${token}/accept`))
     parseItemResponse(await memberClient.post(`/lists/${id}/items`, { name: 'pão' }))
-    assertProblem(await outsiderClient.post(`/invitations/${token}/accept`), 409, 'invitation_closed')
-    assertProblem(await outsiderClient.post('/invitations/nunca-existiu/accept'), 404, 'not_found')
-    assertProblem(await outsiderClient.post(`/lists/${id}/invitations`, {}), 404, 'not_found')
+    assertProblemResponse(await outsiderClient.post(`/invitations/${token}/accept`), 409, 'invitation_closed')
+    assertProblemResponse(await outsiderClient.post('/invitations/nunca-existiu/accept'), 404, 'not_found')
+    assertProblemResponse(await outsiderClient.post(`/lists/${id}/invitations`, {}), 404, 'not_found')
     const headers = { 'idempotency-key': 'the-same-invitation' }
     const responses = [
       await ownerClient.post('/lists/first/invitations', {}, { headers }),
@@ -71,13 +71,17 @@ forEachEngine('API: members, invitations and guest links', engine => {
     const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
     parseItemResponse(await ownerClient.post('/lists/first/items', { name: 'pão' }))
     const invited = parseListResponse(await memberClient.post(`/invitations/${await invite(ownerClient)}/accept`))
-    assertProblem(await memberClient.post(`/lists/${invited.id}/guest-links`, { may: 'write' }), 403, 'not_allowed')
-    assertProblem(await memberClient.post('/lists/999999/guest-links', {}), 404, 'not_found')
+    assertProblemResponse(
+      await memberClient.post(`/lists/${invited.id}/guest-links`, { may: 'write' }),
+      403,
+      'not_allowed'
+    )
+    assertProblemResponse(await memberClient.post('/lists/999999/guest-links', {}), 404, 'not_found')
     const created = await ownerClient.post('/lists/first/guest-links', { may: 'write', days: 30 })
     assert.equal(created.status, 201, created.text)
     const { url, expiresAt } = created.json() as { url: string; expiresAt: string }
     assert.equal(Math.round((Date.parse(expiresAt) - Date.now()) / 86_400_000), 30)
-    const guest = new Client(t, site.server)
+    const guest = new TestBrowser(t, site.server)
     await guest.get(url)
     assert.equal((await guest.post(url, { entry: 'sal', operation: 'sal' })).status, 303)
     const { changes } = (await ownerClient.get('/lists/first/history')).json() as {

@@ -3,34 +3,34 @@ import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import sharp from 'sharp'
 import {
-  type ApiChanges,
   ApiClient,
-  type ApiItem,
-  type ApiPicture,
-  assertProblem,
-  createApiToken,
-  createFilesDir,
-  createPhoto,
-  hashPicture,
-  IF_MATCH_ANY,
-  PHONE_PHOTO_SIZE,
-  parseAddedPicture,
+  assertProblemResponse,
+  createTempPictureFolder,
+  createTestApiToken,
+  generateTestJpeg,
+  hashTestPicture,
+  IF_MATCH_ANY_OPTIONS,
+  type ItemResponseBody,
+  type ListChangesResponseBody,
+  PHONE_PHOTO_DIMENSIONS,
+  type PictureResponseBody,
   parseItemResponse,
   parseListResponse,
-  type Scope,
-  sharedApiSite,
+  parsePictureUploadResponse,
+  setUpSuiteApiSite,
   stripApiPrefix,
+  type TestCleanupScope,
   uploadPictureViaApi
 } from '../helper.ts'
 
 describe('API: pictures', () => {
-  const folder = createFilesDir()
-  const { site, createUser, countRows, changesSince, testResponseCoverage } = sharedApiSite('sqlite', 'pictures', {
+  const folder = createTempPictureFolder()
+  const { site, createUser, countRows, changesSince, testResponseCoverage } = setUpSuiteApiSite('sqlite', 'pictures', {
     FILES_DIR: folder,
     FILES_MS: '60000'
   })
 
-  const createUserWithItem = async (t: Scope, owner?: Awaited<ReturnType<typeof createUser>>) => {
+  const createUserWithItem = async (t: TestCleanupScope, owner?: Awaited<ReturnType<typeof createUser>>) => {
     const user = owner ?? (await createUser(t))
     const item = parseItemResponse(
       await user.apiClient.post('/lists/first/items', { name: 'Iogurte', id: randomUUID() })
@@ -41,14 +41,14 @@ describe('API: pictures', () => {
   const getPictureIds = async (apiClient: ApiClient, path: string) => {
     const { pictures } = parseItemResponse(await apiClient.get(path))
     const response = await apiClient.get(`${path}/pictures`)
-    assert.deepEqual((response.json() as { pictures: ApiPicture[] }).pictures, pictures)
+    assert.deepEqual((response.json() as { pictures: PictureResponseBody[] }).pictures, pictures)
     return pictures.map(({ id }) => id)
   }
 
   test('pictures and thumbnails support Range and If-Range requests', async t => {
     const { apiClient, pictures } = await createUserWithItem(t)
-    const { url, thumbnailUrl } = parseAddedPicture(
-      await uploadPictureViaApi(apiClient, pictures, await createPhoto(PHONE_PHOTO_SIZE))
+    const { url, thumbnailUrl } = parsePictureUploadResponse(
+      await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg(PHONE_PHOTO_DIMENSIONS))
     )
     for (const path of [url, thumbnailUrl].map(stripApiPrefix)) {
       const full = await apiClient.get(path)
@@ -71,7 +71,7 @@ describe('API: pictures', () => {
         assert.ok(part.body.equals(full.body.subarray(from, to + 1)))
       }
       const outOfRange = await getRange(`bytes=${size}-`)
-      assertProblem(outOfRange, 416, 'range_not_satisfiable')
+      assertProblemResponse(outOfRange, 416, 'range_not_satisfiable')
       assert.equal(outOfRange.headers['content-range'], `bytes */${size}`)
       for (const [range, extraHeaders] of [
         ['bytes=0-9', { 'if-range': '"other"' }],
@@ -89,10 +89,10 @@ describe('API: pictures', () => {
   test('an uploaded picture is listed on its item, and served as a resized JPEG and as a thumbnail', async t => {
     const { apiClient, path, pictures, item } = await createUserWithItem(t)
     assert.deepEqual(item.pictures, [])
-    const image = await createPhoto(PHONE_PHOTO_SIZE)
+    const image = await generateTestJpeg(PHONE_PHOTO_DIMENSIONS)
     const response = await uploadPictureViaApi(apiClient, pictures, image)
     assert.equal(response.status, 201, response.text)
-    const added = parseAddedPicture(response)
+    const added = parsePictureUploadResponse(response)
     assert.equal(response.headers.location, added.url)
     const itemResponse = await apiClient.get(path)
     assert.equal(response.headers.etag, itemResponse.headers.etag)
@@ -101,12 +101,12 @@ describe('API: pictures', () => {
     assert.deepEqual(parseItemResponse(itemResponse).pictures, [{ id, type, url, thumbnailUrl }])
     const list = await apiClient.get('/lists/first/items')
     assert.deepEqual(
-      (list.json() as { items: ApiItem[] }).items[0]?.pictures.map(picture => picture.id),
+      (list.json() as { items: ItemResponseBody[] }).items[0]?.pictures.map(picture => picture.id),
       [id]
     )
 
     const full = await apiClient.get(stripApiPrefix(url))
-    assert.equal(hashPicture(full.body), id)
+    assert.equal(hashTestPicture(full.body), id)
     const { format, width, height, exif } = await sharp(full.body).metadata()
     assert.deepEqual([format, width, height, exif], ['jpeg', 1200, 1600, undefined])
     assert.equal(full.headers['content-type'], 'image/jpeg')
@@ -128,11 +128,11 @@ describe('API: pictures', () => {
 
   test('the image format (PNG, WebP, JPEG) is detected from the content, whatever the Content-Type', async t => {
     const { apiClient, path, pictures } = await createUserWithItem(t)
-    const jpeg = await createPhoto({ width: 60, height: 40 })
-    const png = await sharp(await createPhoto({ width: 60, height: 40 }))
+    const jpeg = await generateTestJpeg({ width: 60, height: 40 })
+    const png = await sharp(await generateTestJpeg({ width: 60, height: 40 }))
       .png()
       .toBuffer()
-    const webp = await sharp(await createPhoto({ width: 60, height: 40 }))
+    const webp = await sharp(await generateTestJpeg({ width: 60, height: 40 }))
       .webp()
       .toBuffer()
     const ids: string[] = []
@@ -143,18 +143,18 @@ describe('API: pictures', () => {
     ] as const) {
       const response = await uploadPictureViaApi(apiClient, pictures, bytes, { headers: { 'content-type': type } })
       assert.equal(response.status, 201, `${type}: ${response.text}`)
-      ids.push(parseAddedPicture(response).id)
+      ids.push(parsePictureUploadResponse(response).id)
     }
     assert.deepEqual(await getPictureIds(apiClient, path), ids)
   })
 
   test('pictures appear in the history and the change feed, and follow undo, move, copy and merge', async t => {
     const { apiClient, path, pictures, item } = await createUserWithItem(t)
-    const first = parseAddedPicture(await uploadPictureViaApi(apiClient, pictures, await createPhoto()))
-    const second = parseAddedPicture(await uploadPictureViaApi(apiClient, pictures, await createPhoto()))
+    const first = parsePictureUploadResponse(await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg()))
+    const second = parsePictureUploadResponse(await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg()))
     const { items } = await changesSince(apiClient, first.version)
     assert.deepEqual(
-      (items[0] as ApiChanges['items'][0]).pictures.map(({ id }) => id),
+      (items[0] as ListChangesResponseBody['items'][0]).pictures.map(({ id }) => id),
       [first.id, second.id]
     )
     const history = (await apiClient.get('/lists/first/history')).json() as {
@@ -169,8 +169,8 @@ describe('API: pictures', () => {
     assert.deepEqual(await getPictureIds(apiClient, path), [second.id])
     assert.equal(removed.headers.etag, (await apiClient.get(path)).headers.etag)
     for (const { url, thumbnailUrl } of [first]) {
-      assertProblem(await apiClient.get(stripApiPrefix(url)), 404, 'not_found')
-      assertProblem(await apiClient.get(stripApiPrefix(thumbnailUrl)), 404, 'not_found')
+      assertProblemResponse(await apiClient.get(stripApiPrefix(url)), 404, 'not_found')
+      assertProblemResponse(await apiClient.get(stripApiPrefix(thumbnailUrl)), 404, 'not_found')
     }
     const { version } = removed.json() as { version: number }
     assert.equal((await apiClient.post(`/lists/first/changes/${version}/undo`)).status, 200)
@@ -180,11 +180,11 @@ describe('API: pictures', () => {
     const base = `/lists/${other.id}/items`
     // The other list has an item with the same name, which has its own picture.
     const existing = parseItemResponse(await apiClient.post(base, { name: 'iogurte' }))
-    const ownPicture = parseAddedPicture(
-      await uploadPictureViaApi(apiClient, `${base}/${existing.id}/pictures`, await createPhoto())
+    const ownPicture = parsePictureUploadResponse(
+      await uploadPictureViaApi(apiClient, `${base}/${existing.id}/pictures`, await generateTestJpeg())
     )
     const copied = await apiClient.post('/lists/first/copy', { items: [item.id], to: other.id, merge: true })
-    const [merged] = (copied.json() as { items: ApiItem[] }).items
+    const [merged] = (copied.json() as { items: ItemResponseBody[] }).items
     assert.deepEqual(
       merged?.pictures.map(({ id }) => id),
       [ownPicture.id, first.id, second.id]
@@ -193,19 +193,22 @@ describe('API: pictures', () => {
     for (const { url } of merged?.pictures ?? []) assert.equal((await apiClient.get(stripApiPrefix(url))).status, 200)
     await apiClient.post('/lists/first/move', { items: [item.id], to: other.id })
     assert.deepEqual(await getPictureIds(apiClient, `${base}/${item.id}`), [first.id, second.id])
-    assertProblem(await apiClient.get(stripApiPrefix(first.url)), 404, 'not_found')
+    assertProblemResponse(await apiClient.get(stripApiPrefix(first.url)), 404, 'not_found')
   })
 
   test('a retried upload or deletion gets the original response, whatever has changed since', async t => {
     const { apiClient, path, pictures } = await createUserWithItem(t)
-    const image = await createPhoto()
+    const image = await generateTestJpeg()
     const addKey = { headers: { 'idempotency-key': randomUUID() } }
     const response = await uploadPictureViaApi(apiClient, pictures, image, addKey)
-    const picture = parseAddedPicture(response)
+    const picture = parsePictureUploadResponse(response)
     const duplicateKey = { headers: { 'idempotency-key': randomUUID() } }
     const duplicate = await uploadPictureViaApi(apiClient, pictures, image, duplicateKey)
     assert.equal(duplicate.status, 200, duplicate.text)
-    assert.deepEqual([parseAddedPicture(duplicate).id, duplicate.headers.etag], [picture.id, response.headers.etag])
+    assert.deepEqual(
+      [parsePictureUploadResponse(duplicate).id, duplicate.headers.etag],
+      [picture.id, response.headers.etag]
+    )
     assert.equal((await getPictureIds(apiClient, path)).length, 1)
     const removeKey = { headers: { 'idempotency-key': randomUUID() } }
     const removed = await apiClient.delete(stripApiPrefix(picture.url), removeKey)
@@ -222,57 +225,63 @@ describe('API: pictures', () => {
           label
         )
       }
-      assertProblem(await uploadPictureViaApi(apiClient, pictures, await createPhoto(), addKey), 422, 'key_reused')
-      assertProblem(await apiClient.post('/lists/first/items', { name: 'Pão' }, addKey), 422, 'key_reused')
+      assertProblemResponse(
+        await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg(), addKey),
+        422,
+        'key_reused'
+      )
+      assertProblemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }, addKey), 422, 'key_reused')
       assert.equal(await countRows('changes'), before, label)
     }
     await assertReplayed('immediately')
-    await uploadPictureViaApi(apiClient, pictures, await createPhoto())
+    await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg())
     await assertReplayed('after adding another picture')
     await apiClient.delete(path)
     await assertReplayed('after deleting the item')
-    assertProblem(await uploadPictureViaApi(apiClient, pictures, image), 404, 'not_found')
-    assertProblem(await apiClient.delete(stripApiPrefix(picture.url)), 404, 'not_found')
+    assertProblemResponse(await uploadPictureViaApi(apiClient, pictures, image), 404, 'not_found')
+    assertProblemResponse(await apiClient.delete(stripApiPrefix(picture.url)), 404, 'not_found')
     for (const key of [undefined, '', 'two words']) {
       const headers = { 'idempotency-key': key }
       const code = key === undefined ? 'key_missing' : 'key_malformed'
-      assertProblem(await uploadPictureViaApi(apiClient, pictures, image, { headers }), 400, code)
-      assertProblem(await apiClient.delete(stripApiPrefix(picture.url), { headers }), 400, code)
+      assertProblemResponse(await uploadPictureViaApi(apiClient, pictures, image, { headers }), 400, code)
+      assertProblemResponse(await apiClient.delete(stripApiPrefix(picture.url), { headers }), 400, code)
     }
   })
 
   test('upload and deletion return 412 for a stale If-Match', async t => {
     const { apiClient, path, pictures, item } = await createUserWithItem(t)
     const staleIfMatch = { headers: { 'if-match': `"${item.version}"` } }
-    await apiClient.patch(path, { quantity: 2 }, IF_MATCH_ANY)
-    const image = await createPhoto()
+    await apiClient.patch(path, { quantity: 2 }, IF_MATCH_ANY_OPTIONS)
+    const image = await generateTestJpeg()
     const stale = await uploadPictureViaApi(apiClient, pictures, image, staleIfMatch)
-    const { current } = assertProblem(stale, 412, 'precondition_failed')
+    const { current } = assertProblemResponse(stale, 412, 'precondition_failed')
     assert.deepEqual(current, (await apiClient.get(path)).json())
-    const added = parseAddedPicture(
+    const added = parsePictureUploadResponse(
       await uploadPictureViaApi(apiClient, pictures, image, { headers: { 'if-match': stale.headers.etag } })
     )
-    assertProblem(await apiClient.delete(stripApiPrefix(added.url), staleIfMatch), 412, 'precondition_failed')
-    assertProblem(
+    assertProblemResponse(await apiClient.delete(stripApiPrefix(added.url), staleIfMatch), 412, 'precondition_failed')
+    assertProblemResponse(
       await apiClient.delete(stripApiPrefix(added.url), { headers: { 'if-match': '"x"' } }),
       412,
       'precondition_failed'
     )
-    assert.equal((await apiClient.delete(stripApiPrefix(added.url), IF_MATCH_ANY)).status, 200)
+    assert.equal((await apiClient.delete(stripApiPrefix(added.url), IF_MATCH_ANY_OPTIONS)).status, 200)
   })
 
   test('picture routes return 404 for another account’s or item’s picture, and check the token and its scope', async t => {
     const owner = await createUserWithItem(t)
-    const added = parseAddedPicture(await uploadPictureViaApi(owner.apiClient, owner.pictures, await createPhoto()))
+    const added = parsePictureUploadResponse(
+      await uploadPictureViaApi(owner.apiClient, owner.pictures, await generateTestJpeg())
+    )
     const otherUser = await createUserWithItem(t)
-    const ownPicture = parseAddedPicture(
-      await uploadPictureViaApi(otherUser.apiClient, otherUser.pictures, await createPhoto())
+    const ownPicture = parsePictureUploadResponse(
+      await uploadPictureViaApi(otherUser.apiClient, otherUser.pictures, await generateTestJpeg())
     )
     const second = await createUserWithItem(t, otherUser)
     const before = await countRows('changes')
     const withoutRequestId = ({ requestId: _, ...rest }: Record<string, unknown>) => rest
     const notFoundBody = withoutRequestId((await otherUser.apiClient.get('/lists/first/items/404')).json() as never)
-    const image = await createPhoto()
+    const image = await generateTestJpeg()
     for (const [method, path, raw] of [
       ['GET', owner.pictures],
       ['POST', owner.pictures, image],
@@ -294,30 +303,30 @@ describe('API: pictures', () => {
       const response = raw
         ? await uploadPictureViaApi(otherUser.apiClient, path, raw)
         : await otherUser.apiClient.call(method, path)
-      assertProblem(response, 404, 'not_found')
+      assertProblemResponse(response, 404, 'not_found')
       assert.deepEqual(withoutRequestId(response.json() as never), notFoundBody, `${method} ${path}`)
     }
     assert.equal(await countRows('changes'), before)
     assert.equal((await owner.apiClient.get(stripApiPrefix(added.url))).status, 200)
 
-    const reader = new ApiClient(site.server, await createApiToken(site, owner.client.account.email, 'read'))
+    const reader = new ApiClient(site.server, await createTestApiToken(site, owner.client.account.email, 'read'))
     assert.equal((await reader.get(stripApiPrefix(added.url))).status, 200)
-    assertProblem(await uploadPictureViaApi(reader, owner.pictures, image), 403, 'wrong_scope')
-    assertProblem(await reader.delete(stripApiPrefix(added.url)), 403, 'wrong_scope')
+    assertProblemResponse(await uploadPictureViaApi(reader, owner.pictures, image), 403, 'wrong_scope')
+    assertProblemResponse(await reader.delete(stripApiPrefix(added.url)), 403, 'wrong_scope')
     const anonymous = new ApiClient(site.server, undefined)
     for (const path of [stripApiPrefix(added.url), owner.pictures]) {
-      assertProblem(await anonymous.get(path), 401, 'token_missing')
+      assertProblemResponse(await anonymous.get(path), 401, 'token_missing')
     }
-    assertProblem(await uploadPictureViaApi(anonymous, owner.pictures, image), 401, 'token_missing')
+    assertProblemResponse(await uploadPictureViaApi(anonymous, owner.pictures, image), 401, 'token_missing')
   })
 
   test('an upload returns 409 beyond 3 pictures per item or 500 per account', async t => {
     const owner = await createUserWithItem(t)
     const { apiClient, path, pictures, client } = owner
     for (let n = 0; n < 3; n++)
-      await uploadPictureViaApi(apiClient, pictures, await createPhoto({ width: 60, height: 40 }))
-    const fourth = assertProblem(
-      await uploadPictureViaApi(apiClient, pictures, await createPhoto()),
+      await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg({ width: 60, height: 40 }))
+    const fourth = assertProblemResponse(
+      await uploadPictureViaApi(apiClient, pictures, await generateTestJpeg()),
       409,
       'item_pictures_full'
     )
@@ -337,8 +346,8 @@ describe('API: pictures', () => {
       `insert into pictures (account_id, hash, small_hash, bytes, width, height, added_at) values ${rows.join()}`
     )
     const other = await createUserWithItem(t, owner)
-    const quotaProblem = assertProblem(
-      await uploadPictureViaApi(apiClient, other.pictures, await createPhoto()),
+    const quotaProblem = assertProblemResponse(
+      await uploadPictureViaApi(apiClient, other.pictures, await generateTestJpeg()),
       409,
       'account_pictures_full'
     )

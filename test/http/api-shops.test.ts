@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
   ApiClient,
-  assertProblem,
+  assertProblemResponse,
   forEachEngine,
-  IF_MATCH_ANY,
+  IF_MATCH_ANY_OPTIONS,
   needsManyRows,
-  sharedApiSite,
-  startServer,
+  setUpSuiteApiSite,
+  startTestServerProcess,
   type TestResponse
 } from '../helper.ts'
 
@@ -28,12 +28,12 @@ const parseOkJson = <T>(response: TestResponse): T => {
   return response.json() as T
 }
 const withKey = (key: string, ifMatch = '*') => ({ headers: { 'idempotency-key': key, 'if-match': ifMatch } })
-const put = (apiClient: ApiClient, path: string, body: unknown, options: object = IF_MATCH_ANY) =>
+const put = (apiClient: ApiClient, path: string, body: unknown, options: object = IF_MATCH_ANY_OPTIONS) =>
   apiClient.put(path, body, options)
 const itemOrderPath = (shop: string) => `/shops/items?shop=${encodeURIComponent(shop)}`
 
 forEachEngine('API: order of shops and items', engine => {
-  const { site, createUser, countRows, testResponseCoverage } = sharedApiSite(engine, 'shops')
+  const { site, createUser, countRows, testResponseCoverage } = setUpSuiteApiSite(engine, 'shops')
 
   const getShopOrder = async (apiClient: ApiClient) => parseOkJson<ShopOrder>(await apiClient.get('/shops')).shops
   const getItemOrder = async (apiClient: ApiClient, shop: string) =>
@@ -114,12 +114,12 @@ forEachEngine('API: order of shops and items', engine => {
       assert.equal((await put(apiClient, path, otherBody)).status, 200)
       await assertReplayed()
       assert.deepEqual((parseOkJson(await apiClient.get(path)) as { version: number }).version, 2)
-      assertProblem(await put(apiClient, path, otherBody, key), 422, 'key_reused')
+      assertProblemResponse(await put(apiClient, path, otherBody, key), 422, 'key_reused')
       // The key cannot be reused for another order either, nor can the key of a list change be used here.
-      assertProblem(await put(apiClient, itemOrderPath('Aldi'), { items: [] }, key), 422, 'key_reused')
+      assertProblemResponse(await put(apiClient, itemOrderPath('Aldi'), { items: [] }, key), 422, 'key_reused')
       const used = withKey(randomUUID())
       await apiClient.post('/lists/first/items', { name: 'Sal' }, used)
-      assertProblem(await put(apiClient, path, originalBody, used), 422, 'key_reused')
+      assertProblemResponse(await put(apiClient, path, originalBody, used), 422, 'key_reused')
     }
     // A write from the page in between does not evict the key.
     const key = randomUUID()
@@ -138,7 +138,7 @@ forEachEngine('API: order of shops and items', engine => {
 
   test('PUT requires If-Match, and only one of several concurrent writes succeeds', async t => {
     const { apiClient } = await createUser(t)
-    const startSecondServer = () => startServer(t, { ...site.database.env, API_LIMIT: '100000' })
+    const startSecondServer = () => startTestServerProcess(t, { ...site.database.env, API_LIMIT: '100000' })
     const otherServerClient =
       engine === 'sqlite' ? apiClient : new ApiClient(await startSecondServer(), apiClient.token)
     for (const [path, field, names] of [
@@ -146,7 +146,7 @@ forEachEngine('API: order of shops and items', engine => {
       [itemOrderPath('Lidl'), 'items', ['Leite', 'Pão']]
     ] as const) {
       const headers = { 'if-match': undefined }
-      assertProblem(await put(apiClient, path, { [field]: names }, { headers }), 428, 'precondition_required')
+      assertProblemResponse(await put(apiClient, path, { [field]: names }, { headers }), 428, 'precondition_required')
       for (let round = 0; round < 5; round++) {
         const etag = round === 0 ? '"0"' : ((await apiClient.get(path)).headers.etag as string)
         const responses = await Promise.all(
@@ -159,12 +159,12 @@ forEachEngine('API: order of shops and items', engine => {
         const latest = await apiClient.get(path)
         for (const response of responses) {
           if (response.status === 200) continue
-          const { current } = assertProblem(response, 412, 'precondition_failed')
+          const { current } = assertProblemResponse(response, 412, 'precondition_failed')
           assert.deepEqual([current, response.headers.etag], [latest.json(), latest.headers.etag])
         }
         assert.equal(latest.headers.etag, succeeded[0]?.headers.etag)
       }
-      assertProblem(
+      assertProblemResponse(
         await put(apiClient, path, { [field]: names }, { headers: { 'if-match': 'x' } }),
         412,
         'precondition_failed'
@@ -180,7 +180,7 @@ forEachEngine('API: order of shops and items', engine => {
       const body = JSON.stringify({ [field]: names })
       // Some clients escape all non-ASCII characters.
       const escaped = body.replace(/[^ -~]/g, char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
-      const { headers } = IF_MATCH_ANY
+      const { headers } = IF_MATCH_ANY_OPTIONS
       for (const raw of [body, escaped]) {
         const response = await apiClient.put(path, undefined, {
           raw: Buffer.from(raw),
@@ -286,21 +286,21 @@ forEachEngine('API: order of shops and items', engine => {
       ]
     ] as const) {
       for (const [names, pointers] of cases) {
-        const { errors } = assertProblem(await put(apiClient, path, { [field]: names }), 400, 'invalid')
+        const { errors } = assertProblemResponse(await put(apiClient, path, { [field]: names }), 400, 'invalid')
         assert.deepEqual(
           errors?.map(({ pointer }) => pointer),
           pointers,
           JSON.stringify(names)
         )
       }
-      assertProblem(await put(apiClient, path, {}), 400, 'invalid')
-      assertProblem(await put(apiClient, path, { [field]: [], colour: 'red' }), 400, 'invalid')
+      assertProblemResponse(await put(apiClient, path, {}), 400, 'invalid')
+      assertProblemResponse(await put(apiClient, path, { [field]: [], colour: 'red' }), 400, 'invalid')
     }
     for (const query of ['', '?shop=', '?shop=%20', '?shop=a,b', '?shop=a&shop=b', '?loja=a', '?shop=%00']) {
-      assertProblem(await apiClient.get(`/shops/items${query}`), 400, 'invalid')
-      assertProblem(await put(apiClient, `/shops/items${query}`, { items: [] }), 400, 'invalid')
+      assertProblemResponse(await apiClient.get(`/shops/items${query}`), 400, 'invalid')
+      assertProblemResponse(await put(apiClient, `/shops/items${query}`, { items: [] }), 400, 'invalid')
     }
-    assertProblem(await apiClient.get(itemOrderPath('Nenhures')), 404, 'not_found')
+    assertProblemResponse(await apiClient.get(itemOrderPath('Nenhures')), 404, 'not_found')
     assert.equal(await countRows('shop_orders'), before)
   })
 
@@ -310,7 +310,7 @@ forEachEngine('API: order of shops and items', engine => {
     await put(owner.apiClient, itemOrderPath('Segredo'), { items: ['Surpresa'] })
     const { client, apiClient } = await createUser(t)
     assert.deepEqual(await getShopOrder(apiClient), [])
-    assertProblem(await apiClient.get(itemOrderPath('Segredo')), 404, 'not_found')
+    assertProblemResponse(await apiClient.get(itemOrderPath('Segredo')), 404, 'not_found')
     await put(apiClient, itemOrderPath('Segredo'), { items: ['Minha'] })
     assert.deepEqual(await getItemOrder(owner.apiClient, 'Segredo'), ['Surpresa'])
     const [row] = await site.database.query(
@@ -324,7 +324,7 @@ forEachEngine('API: order of shops and items', engine => {
     await site.database.query(
       `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version) values ${rows.join()}`
     )
-    assertProblem(await put(apiClient, itemOrderPath('Mais uma'), { items: ['x'] }), 409, 'shops_full')
+    assertProblemResponse(await put(apiClient, itemOrderPath('Mais uma'), { items: ['x'] }), 409, 'shops_full')
     assert.equal((await put(apiClient, itemOrderPath('n7'), { items: ['x'] })).status, 200)
   })
 

@@ -1,28 +1,28 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { Validator } from '@seriousme/openapi-schema-validator'
-import { computeDigest } from '../../src/shared/crypto.ts'
-import { startInProcessSite } from '../helper/in-process.ts'
+import { computeSha256Digest } from '../../src/shared/crypto.ts'
+import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
 import {
+  API_OPERATION_IDS_BY_TEST_FILE,
   ApiClient,
-  assertProblem,
-  Client,
-  createApiToken,
+  assertProblemResponse,
+  createSignedInBrowser,
+  createTestApiToken,
   eventually,
   fetchOpenApiDocument,
-  OPERATIONS_BY_TEST_FILE,
-  request,
-  type Scope,
-  sharedSite,
-  signedIn
+  sendTestRequest,
+  setUpSuiteSite,
+  TestBrowser,
+  type TestCleanupScope
 } from '../helper.ts'
 
 describe('API: authentication and general behaviour', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
-  const createUser = async (t: Scope) => {
-    const client = await signedIn(t, site.server)
-    const token = await createApiToken(site, client.account.email)
+  const createUser = async (t: TestCleanupScope) => {
+    const client = await createSignedInBrowser(t, site.server)
+    const token = await createTestApiToken(site, client.account.email)
     return { client, token, apiClient: new ApiClient(site.server, token) }
   }
 
@@ -38,7 +38,7 @@ describe('API: authentication and general behaviour', () => {
   test('a session cookie does not authenticate, and is ignored next to a token', async t => {
     const { client, apiClient } = await createUser(t)
     const withSession = await client.get('/api/v1/account')
-    assertProblem(withSession, 401, 'token_missing')
+    assertProblemResponse(withSession, 401, 'token_missing')
     const other = await createUser(t)
     const cookie = [...other.client.cookies].map(pair => pair.join('=')).join('; ')
     const response = await apiClient.get('/account', { headers: { cookie } })
@@ -49,12 +49,14 @@ describe('API: authentication and general behaviour', () => {
     const { token, apiClient } = await createUser(t)
     const createAlteredToken = async (assignments: string) => {
       const other = await createUser(t)
-      await site.database.query(`update tokens set ${assignments} where token_hash = '${computeDigest(other.token)}'`)
+      await site.database.query(
+        `update tokens set ${assignments} where token_hash = '${computeSha256Digest(other.token)}'`
+      )
       return other.token
     }
     const mistyped = `${token.slice(0, -1)}${token.endsWith('a') ? 'b' : 'a'}`
     const deletedToken = (await createUser(t)).token
-    await site.database.query(`delete from tokens where token_hash = '${computeDigest(deletedToken)}'`)
+    await site.database.query(`delete from tokens where token_hash = '${computeSha256Digest(deletedToken)}'`)
     for (const [sent, code] of [
       [undefined, 'token_missing'],
       [mistyped, 'token_mistyped'],
@@ -67,7 +69,7 @@ describe('API: authentication and general behaviour', () => {
       [await createAlteredToken('revoked_at = 1, expires_at = 1'), 'token_revoked']
     ] as const) {
       const response = await new ApiClient(site.server, sent).get('/account')
-      const problem = assertProblem(response, 401, code)
+      const problem = assertProblemResponse(response, 401, code)
       assert.equal(problem.type, `/api#${code}`)
       assert.match(
         response.headers['www-authenticate'] ?? '',
@@ -83,23 +85,23 @@ describe('API: authentication and general behaviour', () => {
       assert.match(lines, /"why":"(expired|revoked|mistyped|unknown)"/)
     })
     const basic = await apiClient.get('/account', { headers: { authorization: 'Basic YTpi' } })
-    assertProblem(basic, 401, 'token_missing')
+    assertProblemResponse(basic, 401, 'token_missing')
   })
 
   test('a token revoked on the account page is rejected immediately', async t => {
     const { client, token, apiClient } = await createUser(t)
     assert.equal((await apiClient.get('/account')).status, 200)
-    const [row] = await site.database.query(`select id from tokens where token_hash = '${computeDigest(token)}'`)
+    const [row] = await site.database.query(`select id from tokens where token_hash = '${computeSha256Digest(token)}'`)
     await client.get('/conta')
     await client.post('/conta/tokens/revogar', { id: String(row?.id) })
-    assertProblem(await apiClient.get('/account'), 401, 'token_revoked')
+    assertProblemResponse(await apiClient.get('/account'), 401, 'token_revoked')
   })
 
   test('records a token’s last use at most once an hour', async t => {
     const { token, apiClient } = await createUser(t)
     const getLastUsedAt = async () => {
       const [row] = await site.database.query(
-        `select last_used_at from tokens where token_hash = '${computeDigest(token)}'`
+        `select last_used_at from tokens where token_hash = '${computeSha256Digest(token)}'`
       )
       return row?.last_used_at == null ? null : Number(row.last_used_at)
     }
@@ -113,7 +115,9 @@ describe('API: authentication and general behaviour', () => {
     for (let i = 0; i < 5; i++) await apiClient.get('/account')
     assert.equal(await getLastUsedAt(), first)
     const before = first - 61 * 60_000
-    await site.database.query(`update tokens set last_used_at = ${before} where token_hash = '${computeDigest(token)}'`)
+    await site.database.query(
+      `update tokens set last_used_at = ${before} where token_hash = '${computeSha256Digest(token)}'`
+    )
     await apiClient.get('/account')
     await eventually(async () => {
       const at = await getLastUsedAt()
@@ -123,23 +127,23 @@ describe('API: authentication and general behaviour', () => {
 
   test('returns problem details for an unknown path, method or query parameter, and for a malformed URL', async t => {
     const { apiClient } = await createUser(t)
-    assertProblem(await apiClient.get('/nothing'), 404, 'not_found')
-    assertProblem(await apiClient.get(''), 404, 'not_found')
-    assertProblem(await apiClient.get('/'), 404, 'not_found')
+    assertProblemResponse(await apiClient.get('/nothing'), 404, 'not_found')
+    assertProblemResponse(await apiClient.get(''), 404, 'not_found')
+    assertProblemResponse(await apiClient.get('/'), 404, 'not_found')
     const method = await apiClient.delete('/account')
-    assertProblem(method, 405, 'method_not_allowed')
+    assertProblemResponse(method, 405, 'method_not_allowed')
     assert.equal(method.headers.allow, 'GET, HEAD')
-    const query = assertProblem(await apiClient.get('/account?verbose=1'), 400, 'invalid')
+    const query = assertProblemResponse(await apiClient.get('/account?verbose=1'), 400, 'invalid')
     assert.deepEqual(
       query.errors?.map(({ field, in: location }) => [field, location]),
       [['verbose', 'query']]
     )
     for (const limit of ['0', '-1', '51', '1.5', '1e1', '0x1', '', 'ten', '1&limit=2']) {
-      const problem = assertProblem(await apiClient.get(`/suggestions?limit=${limit}`), 400, 'invalid')
+      const problem = assertProblemResponse(await apiClient.get(`/suggestions?limit=${limit}`), 400, 'invalid')
       assert.equal(problem.errors?.[0]?.field, 'limit', limit)
     }
-    assertProblem(await apiClient.get('/suggestions?q=%ff'), 400, 'not_utf8')
-    assertProblem(await request(`${site.server.url}/api/v1/%zz`), 400, 'bad_request')
+    assertProblemResponse(await apiClient.get('/suggestions?q=%ff'), 400, 'not_utf8')
+    assertProblemResponse(await sendTestRequest(`${site.server.url}/api/v1/%zz`), 400, 'bad_request')
   })
 
   test('responds in the language of Accept-Language, and in English by default', async t => {
@@ -174,13 +178,13 @@ describe('API: authentication and general behaviour', () => {
 })
 
 describe('API: rate limit and OpenAPI document', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   test('limits the requests of each token per minute, and sends Retry-After', async t => {
-    const limited = await startInProcessSite(t, () => {}, { API_LIMIT: '20' })
-    const { account } = await signedIn(t, limited)
-    const apiClient = new ApiClient(limited, await createApiToken(limited, account.email))
-    const other = new ApiClient(limited, await createApiToken(limited, account.email))
+    const limited = await startInProcessServerWithNewDb(t, () => {}, { API_LIMIT: '20' })
+    const { account } = await createSignedInBrowser(t, limited)
+    const apiClient = new ApiClient(limited, await createTestApiToken(limited, account.email))
+    const other = new ApiClient(limited, await createTestApiToken(limited, account.email))
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
     for (let remaining = 19; remaining >= 0; remaining--) {
       const { status, headers } = await apiClient.get('/account')
@@ -189,7 +193,7 @@ describe('API: rate limit and OpenAPI document', () => {
       assert.equal(headers['ratelimit-remaining'], String(remaining))
     }
     const rejected = await apiClient.get('/account')
-    assertProblem(rejected, 429, 'rate_limited')
+    assertProblemResponse(rejected, 429, 'rate_limited')
     assert.equal(rejected.headers['retry-after'], '60')
     assert.equal((await other.get('/account')).status, 200)
     t.mock.timers.tick(60_001)
@@ -206,7 +210,7 @@ describe('API: rate limit and OpenAPI document', () => {
     assert.equal(new Set(ids).size, ids.length)
     assert.deepEqual(
       ids.toSorted(),
-      Object.values(OPERATIONS_BY_TEST_FILE).flat().sort(),
+      Object.values(API_OPERATION_IDS_BY_TEST_FILE).flat().sort(),
       'every operation is covered by a test file'
     )
     for (const { operationId, responses } of operations) {
@@ -226,7 +230,7 @@ describe('API: rate limit and OpenAPI document', () => {
   })
 
   test('/api renders every operation and the error codes, and loads nothing from other origins', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const page = await client.get('/api')
     assert.equal(page.status, 200)
     const document = await fetchOpenApiDocument(site.server.url)

@@ -4,24 +4,24 @@ import { join } from 'node:path'
 import { before, test } from 'node:test'
 import sharp from 'sharp'
 // @ts-expect-error the build script has no types
-import { bundle } from '../../scripts/bundle.mjs'
+import { bundleBrowserAssets } from '../../scripts/bundle.mjs'
 import {
-  Client,
   createTempFolder,
-  findTags,
+  findHtmlTagAttributes,
   forEachEngine,
   REPO_ROOT,
-  request,
-  type Scope,
-  sharedSite,
-  startServer,
+  sendTestRequest,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
   type TestServer
 } from '../helper.ts'
 
 const CACHE_FOR_A_YEAR = 'public, max-age=31536000, immutable'
 
 /** Builds a release with a changed stylesheet and an additional one. Returns the path of its `cli.js`. */
-async function buildNextRelease(t: Scope): Promise<string> {
+async function buildNextRelease(t: TestCleanupScope): Promise<string> {
   const folder = await createTempFolder(t)
   for (const name of [
     'dist',
@@ -39,22 +39,24 @@ async function buildNextRelease(t: Scope): Promise<string> {
   await symlink(join(REPO_ROOT, 'node_modules'), join(folder, 'node_modules'))
   await appendFile(join(folder, 'static/main.css'), '.of-the-next-release { color: red }\n')
   await writeFile(join(folder, 'static/of-the-next-release.css'), '.new { color: red }\n')
-  await bundle(folder, join(folder, 'dist/static'))
+  await bundleBrowserAssets(folder, join(folder, 'dist/static'))
   return join(folder, 'dist/cli.js')
 }
 
 const getStylesheetUrl = async ({ url }: TestServer): Promise<string> => {
-  const { text } = await request(url, { headers: { accept: 'text/html' } })
-  return findTags(text, 'link').find(({ rel }) => rel === 'stylesheet')?.href ?? ''
+  const { text } = await sendTestRequest(url, { headers: { accept: 'text/html' } })
+  return findHtmlTagAttributes(text, 'link').find(({ rel }) => rel === 'stylesheet')?.href ?? ''
 }
 
 forEachEngine(
   'static assets',
   engine => {
-    const site = sharedSite(engine)
+    const site = setUpSuiteSite(engine)
     let nextRelease: TestServer
     before(async () => {
-      nextRelease = await startServer(site.scope, site.database.env, { cli: await buildNextRelease(site.scope) })
+      nextRelease = await startTestServerProcess(site.scope, site.database.env, {
+        cli: await buildNextRelease(site.scope)
+      })
     })
 
     test('a request with another release’s hash gets this server’s asset of that name, with no-store', async () => {
@@ -65,10 +67,10 @@ forEachEngine(
         const foreignUrl = await getStylesheetUrl(pageServer)
         const ownUrl = await getStylesheetUrl(assetServer)
         assert.notEqual(foreignUrl, ownUrl)
-        const expected = await request(`${assetServer.url}${ownUrl}`)
+        const expected = await sendTestRequest(`${assetServer.url}${ownUrl}`)
         for (const method of ['GET', 'HEAD']) {
           for (const encoding of ['identity', 'gzip', 'br']) {
-            const response = await request(`${assetServer.url}${foreignUrl}`, {
+            const response = await sendTestRequest(`${assetServer.url}${foreignUrl}`, {
               method,
               headers: { 'accept-encoding': encoding }
             })
@@ -84,7 +86,7 @@ forEachEngine(
 
     test('a server’s own assets are cacheable for a year', async () => {
       for (const server of [site.server, nextRelease]) {
-        const response = await request(`${server.url}${await getStylesheetUrl(server)}`)
+        const response = await sendTestRequest(`${server.url}${await getStylesheetUrl(server)}`)
         assert.equal(response.status, 200)
         assert.equal(response.headers['cache-control'], CACHE_FOR_A_YEAR)
         assert.equal(response.text.includes('of-the-next-release'), server === nextRelease)
@@ -92,7 +94,7 @@ forEachEngine(
     })
 
     test('pages preload the stylesheet with a Link header, and its url() references are absolute and exist', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       const href = await getStylesheetUrl(site.server)
       for (const path of ['/', '/login', '/nowhere']) {
         const { headers } = await client.get(path)
@@ -107,9 +109,9 @@ forEachEngine(
     })
 
     test('the apple-touch-icon is an opaque 180×180 PNG, as iOS supports neither SVG nor transparency there', async () => {
-      const { text } = await request(site.server.url, { headers: { accept: 'text/html' } })
-      const { href } = findTags(text, 'link').find(({ rel }) => rel === 'apple-touch-icon') ?? {}
-      const icon = await request(`${site.server.url}${href}`)
+      const { text } = await sendTestRequest(site.server.url, { headers: { accept: 'text/html' } })
+      const { href } = findHtmlTagAttributes(text, 'link').find(({ rel }) => rel === 'apple-touch-icon') ?? {}
+      const icon = await sendTestRequest(`${site.server.url}${href}`)
       assert.equal(icon.headers['content-type'], 'image/png')
       const picture = sharp(icon.body)
       const { format, width, height } = await picture.metadata()
@@ -141,12 +143,12 @@ forEachEngine(
       ]
       for (const path of paths) {
         for (const accept of ['text/html', '*/*', 'text/css,*/*;q=0.1']) {
-          const response = await request(`${site.server.url}/static/${path}`, { headers: { accept } })
+          const response = await sendTestRequest(`${site.server.url}/static/${path}`, { headers: { accept } })
           assert.equal(response.status, 404, path)
           assert.equal(response.headers['cache-control'], 'no-store', path)
         }
       }
-      const knownAsset = await request(`${nextRelease.url}/static/of-the-next-release.0123ABCD.css`)
+      const knownAsset = await sendTestRequest(`${nextRelease.url}/static/of-the-next-release.0123ABCD.css`)
       assert.equal(knownAsset.status, 200, 'a release that has the asset accepts any hash')
       assert.equal(knownAsset.headers['cache-control'], 'no-store')
     })

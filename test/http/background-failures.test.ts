@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { sharedSiteWithMail } from '../helper/mailbox.ts'
-import { ApiClient, createApiToken, eventually, signedIn } from '../helper.ts'
+import { setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
+import { ApiClient, createSignedInBrowser, createTestApiToken, eventually } from '../helper.ts'
 
 describe('failed background writes', () => {
-  const site = sharedSiteWithMail('sqlite')
+  const site = setUpSuiteSiteWithMail('sqlite')
 
   const failUpdates = (table: string) =>
     site.database.query(`create trigger no_${table} before update on ${table} begin select raise(abort, 'no'); end`)
@@ -12,7 +12,7 @@ describe('failed background writes', () => {
     eventually(() => assert.ok(site.server.logs.some(line => line.includes('"level":40') && line.includes(message))))
 
   test('logs a warning if a session’s last use cannot be recorded', async t => {
-    const ana = await signedIn(t, site.server)
+    const ana = await createSignedInBrowser(t, site.server)
     await site.database.query('update sessions set last_seen_at = 1')
     await failUpdates('sessions')
     assert.equal((await ana.get('/conta')).status, 200)
@@ -20,15 +20,15 @@ describe('failed background writes', () => {
   })
 
   test('logs a warning if a queued mail cannot be claimed', async t => {
-    const ana = await signedIn(t, site.server)
+    const ana = await createSignedInBrowser(t, site.server)
     await failUpdates('mails')
     await ana.post('/recuperar', { email: ana.account.email })
     await waitForWarning('failed to access the mail queue')
   })
 
   test('logs a warning if a token’s last use cannot be recorded', async t => {
-    const { account } = await signedIn(t, site.server)
-    const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'read'))
+    const { account } = await createSignedInBrowser(t, site.server)
+    const apiClient = new ApiClient(site.server, await createTestApiToken(site, account.email, 'read'))
     await failUpdates('tokens')
     assert.equal((await apiClient.get('/lists')).status, 200)
     await waitForWarning('failed to record token use')

@@ -2,22 +2,22 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage, type Language } from '../../src/i18n/index.ts'
 import {
-  Client,
-  findTags,
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlTagAttributes,
   forEachEngine,
   needsOwnProcess,
-  parseScriptTexts,
-  sharedSite,
-  signedIn,
-  startServer,
-  visibleText
+  parseEmbeddedTranslations,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
 
 describe('the /cluster demo page', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   test('shows the responding server and database node without JavaScript, and offers a reload', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     // The first two pages have their styles and a script inlined.
     for (let n = 0; n < 2; n++) await client.get('/cluster')
     for (const lang of ['pt', 'en', 'es'] as Language[]) {
@@ -25,7 +25,7 @@ describe('the /cluster demo page', () => {
       const { status, text, headers } = await client.get('/cluster', { 'accept-language': lang })
       assert.equal(status, 200)
       assert.equal(headers['cache-control'], 'no-store')
-      const pageText = visibleText(text)
+      const pageText = extractVisibleText(text)
       for (const expected of [
         translate('cluster.title'),
         translate('cluster.noScript'),
@@ -46,10 +46,10 @@ describe('the /cluster demo page', () => {
   })
 
   test('passes its scripts the same texts and placeholders in every language', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const getScriptTexts = async (lang: string) => {
       const { text } = await client.get('/cluster', { 'accept-language': lang })
-      return parseScriptTexts(text) as Record<string, string>
+      return parseEmbeddedTranslations(text) as Record<string, string>
     }
     const catalogues = await Promise.all(['pt', 'en', 'es'].map(getScriptTexts))
     const placeholders = catalogues.map(catalogue =>
@@ -63,12 +63,12 @@ describe('the /cluster demo page', () => {
   })
 
   test('reports as JSON on which server the session was created, and when', needsOwnProcess, async t => {
-    const anonymous = new Client(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     const response = await anonymous.getJson('/cluster')
     assert.deepEqual(response.json(), { server: site.server.name, databaseNode: null, slowNodes: [], session: null })
 
-    const client = await signedIn(t, site.server)
-    const other = await startServer(t, { ...site.database.env, SERVER_NAME: 'web-other' })
+    const client = await createSignedInBrowser(t, site.server)
+    const other = await startTestServerProcess(t, { ...site.database.env, SERVER_NAME: 'web-other' })
     client.moveTo(other)
     const { json, headers } = await client.getJson('/cluster')
     const { server, databaseNode, session } = json() as {
@@ -83,7 +83,7 @@ describe('the /cluster demo page', () => {
     assert.equal(session.email, client.account.email)
     assert.ok(Math.abs(Date.parse(session.since) - Date.now()) < 10 * 60_000)
 
-    const page = visibleText((await client.get('/cluster', { 'accept-language': 'pt' })).text)
+    const page = extractVisibleText((await client.get('/cluster', { 'accept-language': 'pt' })).text)
     assert.ok(
       page.includes(
         getTranslatorForLanguage('pt')('cluster.js.session', { madeOn: site.server.name, server: 'web-other' })
@@ -93,11 +93,11 @@ describe('the /cluster demo page', () => {
   })
 
   test('is linked from the page footer only with SERVER_LINE=on', needsOwnProcess, async t => {
-    const client = await signedIn(t, site.server)
-    const withServerLine = await startServer(t, { ...site.database.env, SERVER_LINE: 'on' })
+    const client = await createSignedInBrowser(t, site.server)
+    const withServerLine = await startTestServerProcess(t, { ...site.database.env, SERVER_LINE: 'on' })
     for (const path of ['/', '/carrinho/', '/listas/', '/nowhere']) {
       client.moveTo(site.server)
-      const getLinks = async () => findTags((await client.get(path)).text, 'a').map(({ href }) => href)
+      const getLinks = async () => findHtmlTagAttributes((await client.get(path)).text, 'a').map(({ href }) => href)
       assert.ok(!(await getLinks()).includes('/cluster'), path)
       assert.ok(!client.page.includes(site.server.name), path)
       client.moveTo(withServerLine)
@@ -107,8 +107,8 @@ describe('the /cluster demo page', () => {
   })
 
   test('returns 404 and is not linked with CLUSTER_PAGE=off', needsOwnProcess, async t => {
-    const client = await signedIn(t, site.server)
-    client.moveTo(await startServer(t, { ...site.database.env, CLUSTER_PAGE: 'off', SERVER_LINE: 'on' }))
+    const client = await createSignedInBrowser(t, site.server)
+    client.moveTo(await startTestServerProcess(t, { ...site.database.env, CLUSTER_PAGE: 'off', SERVER_LINE: 'on' }))
     assert.equal((await client.get('/cluster')).status, 404)
     assert.equal((await client.getJson('/cluster')).status, 404)
     for (const path of ['/', '/carrinho/', '/cluster']) {
@@ -120,11 +120,11 @@ describe('the /cluster demo page', () => {
 forEachEngine(
   'the /cluster demo page during a database outage',
   engine => {
-    const site = sharedSite(engine)
+    const site = setUpSuiteSite(engine)
 
     test('shows the session as unknown rather than signed out, and returns 503 to JSON requests', async t => {
-      const client = await signedIn(t, site.server)
-      const withoutDatabase = await startServer(
+      const client = await createSignedInBrowser(t, site.server)
+      const withoutDatabase = await startTestServerProcess(
         t,
         { ...site.database.env, DB_HOST: 'mysql://nobody:x@127.0.0.1:1/nothing', DB_REQUEST_MS: '300' },
         { waitFor: 'live' }
@@ -132,8 +132,8 @@ forEachEngine(
       client.moveTo(withoutDatabase)
       const page = await client.get('/cluster', { 'accept-language': 'en' })
       assert.equal(page.status, 200)
-      assert.ok(visibleText(page.text).includes(getTranslatorForLanguage('en')('server.unknown')))
-      assert.ok(!visibleText(page.text).includes(getTranslatorForLanguage('en')('cluster.js.noSession')))
+      assert.ok(extractVisibleText(page.text).includes(getTranslatorForLanguage('en')('server.unknown')))
+      assert.ok(!extractVisibleText(page.text).includes(getTranslatorForLanguage('en')('cluster.js.noSession')))
       assert.equal((await client.getJson('/cluster')).status, 503)
     })
   },

@@ -1,47 +1,52 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { acceptInvitation, createInvitationLink, joinList, signedInAs } from '../helper/invitations.ts'
-import { buildRowForm, findItemRow } from '../helper/row-forms.ts'
 import {
-  type Client,
-  decodeHtml,
-  findInput,
-  findTags,
+  acceptInvitationViaForm,
+  createInvitationLinkViaForm,
+  createSignedInBrowserWithName,
+  shareFirstListViaForms
+} from '../helper/invitations.ts'
+import { buildTickedItemsFormFields, fetchListPageItemByName } from '../helper/row-forms.ts'
+import {
+  decodeHtmlEntities,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
   forEachEngine,
-  type Scope,
-  sharedSite,
-  visibleText
+  setUpSuiteSite,
+  type TestBrowser,
+  type TestCleanupScope
 } from '../helper.ts'
 
 forEachEngine('two users on one list', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   /** Shares Inês's first list, which has milk on it, with Rui. */
-  const setUpSharedList = async (t: Scope) => {
-    const ines = await signedInAs(t, site.server, 'Inês')
-    const rui = await signedInAs(t, site.server, 'Rui Melo')
+  const setUpSharedList = async (t: TestCleanupScope) => {
+    const ines = await createSignedInBrowserWithName(t, site.server, 'Inês')
+    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui Melo')
     await ines.get('/carrinho/')
     await ines.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const base = await joinList(ines, rui)
-    const id = String((await findItemRow(ines, 'Leite'))?.id)
+    const base = await shareFirstListViaForms(ines, rui)
+    const id = String((await fetchListPageItemByName(ines, 'Leite'))?.id)
     return { ines, rui, base, id }
   }
-  const getPageText = async (client: Client, path: string) => visibleText((await client.get(path)).text)
-  const getHeading = async (client: Client, path: string) =>
-    visibleText(/<h1[\s\S]*?<\/h1>/.exec((await client.get(path)).text)?.[0] ?? '').trim()
+  const getPageText = async (client: TestBrowser, path: string) => extractVisibleText((await client.get(path)).text)
+  const getHeading = async (client: TestBrowser, path: string) =>
+    extractVisibleText(/<h1[\s\S]*?<\/h1>/.exec((await client.get(path)).text)?.[0] ?? '').trim()
   /** Returns the fields that the form on an item's page would submit. */
-  const getEditForm = async (client: Client, base: string, id: string) => {
+  const getEditForm = async (client: TestBrowser, base: string, id: string) => {
     const { text } = await client.get(`${base}/artigo/${id}`)
     const [form = ''] = /<form method="post" action="[^"]*\/artigo\/[\s\S]*?<\/form>/.exec(text) ?? []
     const [, note = ''] = /<textarea[^>]*>\n?([\s\S]*?)<\/textarea>/.exec(form) ?? []
-    const fields = findTags(form, 'input').map(({ name = '', value = '' }) => [name, value])
-    return { ...Object.fromEntries(fields), note: decodeHtml(note) } as Record<string, string>
+    const fields = findHtmlTagAttributes(form, 'input').map(({ name = '', value = '' }) => [name, value])
+    return { ...Object.fromEntries(fields), note: decodeHtmlEntities(note) } as Record<string, string>
   }
-  const submit = async (client: Client, path: string, form: Record<string, string>) => {
+  const submit = async (client: TestBrowser, path: string, form: Record<string, string>) => {
     const response = await client.post(path, form)
-    assert.equal(response.status, 303, visibleText(response.text))
+    assert.equal(response.status, 303, extractVisibleText(response.text))
   }
-  const tick = (client: Client, base: string, id: string) => submit(client, `${base}/marcar`, { done: id })
+  const tick = (client: TestBrowser, base: string, id: string) => submit(client, `${base}/marcar`, { done: id })
 
   test('an unnamed first list is shown to members under its owner’s name', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
@@ -51,7 +56,7 @@ forEachEngine('two users on one list', engine => {
       assert.match(await getHeading(rui, base + page), /Lista de Inês/, page)
     }
     assert.match(await getPageText(rui, '/procurar?q=leite'), /Lista de Inês/)
-    assert.match(await getHeading(rui, await createInvitationLink(ines)), /Lista de Inês/)
+    assert.match(await getHeading(rui, await createInvitationLinkViaForm(ines)), /Lista de Inês/)
     await rui.get(`${base}/mover`)
     await submit(rui, `${base}/mover`, { id, to: 'first', do: 'copiar' })
     assert.match(await getPageText(rui, '/carrinho/historico'), /de «Lista de Inês»/)
@@ -62,8 +67,8 @@ forEachEngine('two users on one list', engine => {
 
   test('the overview shows which lists are shared, and with whom', async t => {
     const { ines, rui, base } = await setUpSharedList(t)
-    const bea = await signedInAs(t, site.server, 'Bea')
-    await joinList(ines, bea)
+    const bea = await createSignedInBrowserWithName(t, site.server, 'Bea')
+    await shareFirstListViaForms(ines, bea)
     assert.match(await getPageText(ines, '/listas/'), /A minha lista 1 por comprar · com Rui Melo, Bea/)
     const ruiOverview = await getPageText(rui, '/listas/')
     assert.match(ruiOverview, /A minha lista 0 por comprar Opções/)
@@ -84,7 +89,7 @@ forEachEngine('two users on one list', engine => {
     assert.doesNotMatch(await getPageText(rui, `${base}/`), /Mercado · Rui/, 'a user’s own tick is not attributed')
 
     await ines.addItem({ tipo: 'Pão', local: '' })
-    await tick(ines, '/carrinho', String((await findItemRow(ines, 'Pão'))?.id))
+    await tick(ines, '/carrinho', String((await fetchListPageItemByName(ines, 'Pão'))?.id))
     assert.match(await getPageText(rui, `${base}/`), /Pão Inês/)
     await submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
     assert.doesNotMatch(await getPageText(ines, '/carrinho/'), /· (Rui|Inês)/, 'no name is shown after a later change')
@@ -100,10 +105,10 @@ forEachEngine('two users on one list', engine => {
     await submit(rui, `${base}/artigo/${id}`, { ...(await getEditForm(rui, base, id)), note: 'do dia' })
     assert.match(await getPageText(ines, page), /Adicionado por Inês · Editado por Rui Melo/)
 
-    const soloUser = await signedInAs(t, site.server, 'Eva')
+    const soloUser = await createSignedInBrowserWithName(t, site.server, 'Eva')
     await soloUser.get('/carrinho/')
     await soloUser.addItem({ tipo: 'Leite' })
-    const soloItemId = (await findItemRow(soloUser, 'Leite'))?.id
+    const soloItemId = (await fetchListPageItemByName(soloUser, 'Leite'))?.id
     assert.doesNotMatch(await getPageText(soloUser, `/carrinho/artigo/${soloItemId}`), /Adicionado por/)
   })
 
@@ -119,7 +124,7 @@ forEachEngine('two users on one list', engine => {
 
     await tick(rui, base, id)
     const { text } = await ines.get('/carrinho/historico')
-    const [button] = findTags(text, 'button').filter(({ name }) => name === 'from')
+    const [button] = findHtmlTagAttributes(text, 'button').filter(({ name }) => name === 'from')
     assert.equal(button?.['aria-label'], 'Anular: Rui Melo: Pôs no cesto «Leite».')
     const [, path = ''] = /action="(\/carrinho\/historico\/\d+\/anular)"/.exec(text) ?? []
     await submit(ines, path, { from: button?.value ?? '' })
@@ -139,8 +144,8 @@ forEachEngine('two users on one list', engine => {
 
   test('only members who can write are offered to restore a deleted item', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
-    const bea = await signedInAs(t, site.server, 'Bea')
-    await joinList(ines, bea, { role: 'reader' })
+    const bea = await createSignedInBrowserWithName(t, site.server, 'Bea')
+    await shareFirstListViaForms(ines, bea, { role: 'reader' })
     await submit(ines, '/carrinho/apagar', { id })
     for (const client of [rui, bea]) {
       await client.get(`${base}/artigo/${id}`)
@@ -153,8 +158,8 @@ forEachEngine('two users on one list', engine => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     await tick(ines, '/carrinho', id)
     await ines.addItem({ tipo: 'Pão' })
-    const form = await buildRowForm(rui, `${base}/`, 'Pão')
-    await submit(ines, '/carrinho/apagar', { id: String((await findItemRow(ines, 'Pão'))?.id) })
+    const form = await buildTickedItemsFormFields(rui, `${base}/`, 'Pão')
+    await submit(ines, '/carrinho/apagar', { id: String((await fetchListPageItemByName(ines, 'Pão'))?.id) })
     await rui.postRaw(`${base}/marcar`, form)
     assert.match(await getPageText(rui, `${base}/`), /«Leite» voltou à lista/)
   })
@@ -163,7 +168,7 @@ forEachEngine('two users on one list', engine => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     await tick(ines, '/carrinho', id)
     await ines.addItem({ tipo: 'Pão' })
-    await rui.postRaw(`${base}/marcar`, await buildRowForm(rui, `${base}/`, 'Pão'))
+    await rui.postRaw(`${base}/marcar`, await buildTickedItemsFormFields(rui, `${base}/`, 'Pão'))
     assert.match(await getPageText(rui, `${base}/`), /1 artigo marcado\. 1 artigo voltou à lista\./)
   })
 
@@ -171,7 +176,7 @@ forEachEngine('two users on one list', engine => {
     const { ines, rui } = await setUpSharedList(t)
     const party = String((await ines.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
     await submit(ines, `${party}/`, { entry: 'velas' })
-    await acceptInvitation(rui, await createInvitationLink(ines, {}, party))
+    await acceptInvitationViaForm(rui, await createInvitationLinkViaForm(ines, {}, party))
     await submit(ines, `${party}/guardar`, {})
     for (const client of [ines, rui]) assert.match(await getPageText(client, '/procurar?q=velas'), /lista arquivada/)
   })
@@ -181,7 +186,7 @@ forEachEngine('two users on one list', engine => {
     const [inesForm, ruiForm] = [await getEditForm(ines, '/carrinho', id), await getEditForm(rui, base, id)]
     await submit(ines, `/carrinho/artigo/${id}`, { ...inesForm, quantity: '3' })
     await submit(rui, `${base}/artigo/${id}`, { ...ruiForm, note: 'fresco' })
-    const row = await findItemRow(ines, 'Leite')
+    const row = await fetchListPageItemByName(ines, 'Leite')
     assert.deepEqual([row?.quantidade, row?.note], [3, 'fresco'])
   })
 
@@ -192,10 +197,10 @@ forEachEngine('two users on one list', engine => {
     await tick(ines, '/carrinho', id)
     const conflict = await ines.post(`/carrinho/artigo/${id}`, { ...inesForm, local: 'Aldi', note: 'fresco' })
     assert.equal(conflict.status, 409)
-    const pageText = visibleText(conflict.text)
+    const pageText = extractVisibleText(conflict.text)
     assert.ok(pageText.includes('Rui Melo mudou para: Lidl') && pageText.includes('O que escreveu: Aldi'), pageText)
-    assert.equal(findInput(conflict.text, 'local')?.value, 'Aldi')
-    const row = await findItemRow(ines, 'Leite')
+    assert.equal(findHtmlInputByName(conflict.text, 'local')?.value, 'Aldi')
+    const row = await fetchListPageItemByName(ines, 'Leite')
     assert.deepEqual([row?.local, row?.note], ['Lidl', 'fresco'])
   })
 
@@ -207,7 +212,10 @@ forEachEngine('two users on one list', engine => {
     await submit(ines, `/carrinho/artigo/${id}`, { ...inesForm, quantity: '3' })
     await submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
     assert.deepEqual(
-      [(await findItemRow(ines, 'Leite'))?.quantidade, (await findItemRow(ines, 'Leite'))?.done],
+      [
+        (await fetchListPageItemByName(ines, 'Leite'))?.quantidade,
+        (await fetchListPageItemByName(ines, 'Leite'))?.done
+      ],
       [4, true]
     )
 
@@ -216,7 +224,10 @@ forEachEngine('two users on one list', engine => {
       submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
     ])
     assert.deepEqual(
-      [(await findItemRow(ines, 'Leite'))?.quantidade, (await findItemRow(ines, 'Leite'))?.done],
+      [
+        (await fetchListPageItemByName(ines, 'Leite'))?.quantidade,
+        (await fetchListPageItemByName(ines, 'Leite'))?.done
+      ],
       [5, false]
     )
   })

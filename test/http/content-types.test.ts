@@ -1,16 +1,22 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { buildMultipartForm, createApiToken, request, sharedSite, signedIn } from '../helper.ts'
+import {
+  buildMultipartForm,
+  createSignedInBrowser,
+  createTestApiToken,
+  sendTestRequest,
+  setUpSuiteSite
+} from '../helper.ts'
 
-const site = sharedSite('sqlite')
+const site = setUpSuiteSite('sqlite')
 
 test('the API accepts a Content-Type with loosely formatted parameters', async t => {
-  const { account } = await signedIn(t, site.server)
-  const authorization = `Bearer ${await createApiToken(site, account.email, 'write')}`
+  const { account } = await createSignedInBrowser(t, site.server)
+  const authorization = `Bearer ${await createTestApiToken(site, account.email, 'write')}`
   for (const parameter of ['charset=', 'charset = utf-8', 'utf-8', 'a="b;c"; charset="utf-8"']) {
     const headers = { authorization, 'idempotency-key': randomUUID(), 'content-type': `application/json; ${parameter}` }
-    const response = await request(`${site.server.url}/api/v1/lists/first/items`, {
+    const response = await sendTestRequest(`${site.server.url}/api/v1/lists/first/items`, {
       method: 'POST',
       headers,
       body: '{"name":"Pão"}'
@@ -20,7 +26,7 @@ test('the API accepts a Content-Type with loosely formatted parameters', async t
 })
 
 test('a multipart form is accepted with an unquoted boundary that contains special characters', async t => {
-  const client = await signedIn(t, site.server)
+  const client = await createSignedInBrowser(t, site.server)
   const form = buildMultipartForm({ csrf_token: client.csrf() ?? '', text: 'sal' }, [])
   const [type = '', body = ''] = [form.type, String(form.body)].map(text => text.replace(/----(?=\w)/g, '----=_Part/'))
   assert.equal((await client.send('POST', '/listas/importar', { headers: { 'content-type': type }, body })).status, 200)

@@ -3,16 +3,16 @@ import { createHash, createHmac, randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { Tokens } from '@fastify/csrf'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
-  findTags,
+  findHtmlTagAttributes,
   needsOwnProcess,
-  request,
-  type Scope,
   SESSION_COOKIE_NAME,
-  sharedSite,
-  signedIn,
-  startServer,
+  sendTestRequest,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
   type TestResponse
 } from '../helper.ts'
 
@@ -22,13 +22,13 @@ const secret = 'the secret of these servers 1234'
 const getSetCookies = (response: TestResponse) => response.headers['set-cookie'] ?? []
 
 /** A client behind a proxy that terminates TLS. */
-class TlsClient extends Client {
-  override send(method: string, path: string, options: Parameters<Client['send']>[2] = {}): Promise<TestResponse> {
+class TlsClient extends TestBrowser {
+  override send(method: string, path: string, options: Parameters<TestBrowser['send']>[2] = {}): Promise<TestResponse> {
     return super.send(method, path, { ...options, headers: { ...tlsHeaders, ...options.headers } })
   }
 }
 
-async function signedInOverTls(t: Scope, server: { url: string }): Promise<TlsClient> {
+async function signedInOverTls(t: TestCleanupScope, server: { url: string }): Promise<TlsClient> {
   const client = new TlsClient(t, server)
   await client.signup()
   await client.get('/carrinho/')
@@ -37,7 +37,9 @@ async function signedInOverTls(t: Scope, server: { url: string }): Promise<TlsCl
 
 /** Finds out whose list this `Cookie` header gets. `firstItem` names the list's first item, and is undefined on 401. */
 async function identifyList(url: string, cookie: string, headers: Record<string, string> = {}) {
-  const response = await request(`${url}/carrinho/`, { headers: { accept: 'application/json', cookie, ...headers } })
+  const response = await sendTestRequest(`${url}/carrinho/`, {
+    headers: { accept: 'application/json', cookie, ...headers }
+  })
   assert.ok([200, 401].includes(response.status), `status ${response.status}`)
   const items = response.status === 200 ? (response.json() as { items: { tipo: string }[] }).items : []
   return { response, firstItem: response.status === 200 ? (items[0]?.tipo ?? 'empty') : undefined }
@@ -50,7 +52,7 @@ function toLegacyCookie(cookie: string, signingSecret = secret): string {
 }
 
 describe('cookies', () => {
-  const site = sharedSite('sqlite', { SESSION_SECRET: secret })
+  const site = setUpSuiteSite('sqlite', { SESSION_SECRET: secret })
 
   test('behind TLS, all cookies have the __Host- prefix, Secure, HttpOnly and SameSite=Lax', async t => {
     const client = new TlsClient(t, site.server)
@@ -86,7 +88,7 @@ describe('cookies', () => {
   })
 
   test('without TLS, cookies have no prefix and no Secure attribute, or browsers would drop them', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/signup')
     const response = await client.post('/idioma', { lang: 'es', next: '/' })
     for (const line of getSetCookies(response)) assert.doesNotMatch(line, /__Host-|Secure/)
@@ -96,7 +98,7 @@ describe('cookies', () => {
   test('behind TLS, an unprefixed session cookie planted by another host of the domain is ignored', async t => {
     const user = await signedInOverTls(t, site.server)
     await user.addItem({ tipo: 'mine' })
-    const other = await signedIn(t, site.server)
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'theirs' })
     const otherTls = await signedInOverTls(t, site.server)
     await otherTls.addItem({ tipo: 'theirs' })
@@ -124,15 +126,15 @@ describe('cookies', () => {
   })
 
   test('without TLS, a duplicate session cookie neither signs the user out nor into another account', async t => {
-    const user = await signedIn(t, site.server)
+    const user = await createSignedInBrowser(t, site.server)
     await user.addItem({ tipo: 'mine' })
-    const secondSession = new Client(t, site.server)
+    const secondSession = new TestBrowser(t, site.server)
     await secondSession.login(user.account)
-    const other = await signedIn(t, site.server)
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'theirs' })
     const toCookie = (value: string | undefined) => `${SESSION_COOKIE_NAME}=${value}`
     const userCookie = toCookie(user.cookies.get(SESSION_COOKIE_NAME))
-    const ended = await signedIn(t, site.server)
+    const ended = await createSignedInBrowser(t, site.server)
     const endedCookie = toCookie(ended.cookies.get(SESSION_COOKIE_NAME))
     await ended.get('/carrinho/')
     await ended.logout()
@@ -169,8 +171,8 @@ describe('cookies', () => {
     const otherSecret = 'the secret of another carrinho 1'
     for (const SESSION_SECRET of [otherSecret, secret]) {
       const database = await createTestDatabase(t, 'sqlite')
-      const otherServer = await startServer(t, { ...database.env, SESSION_SECRET })
-      const client = await signedIn(t, site.server)
+      const otherServer = await startTestServerProcess(t, { ...database.env, SESSION_SECRET })
+      const client = await createSignedInBrowser(t, site.server)
       await client.addItem()
       const before = new Map(client.cookies)
       client.moveTo(otherServer)
@@ -207,7 +209,7 @@ describe('cookies', () => {
     client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
     assert.equal(await client.isSignedIn(), false)
 
-    const plain = await signedIn(t, site.server)
+    const plain = await createSignedInBrowser(t, site.server)
     plain.cookies.set(SESSION_COOKIE_NAME, toLegacyCookie(plain.cookies.get(SESSION_COOKIE_NAME) ?? ''))
     const plainResponse = await plain.get('/carrinho/')
     assert.equal(plainResponse.status, 200)
@@ -219,7 +221,7 @@ describe('cookies', () => {
 
   test('a legacy CSRF token stays valid together with its cookie', async t => {
     const legacyTokens = Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
-    for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
+    for (const client of [await createSignedInBrowser(t, site.server), await signedInOverTls(t, site.server)]) {
       const cookie =
         client.cookies.get(SESSION_COOKIE_NAME) ?? client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
       const id = cookie.replace(/~[\w-]{43}/, '')
@@ -232,7 +234,7 @@ describe('cookies', () => {
   })
 
   test('a session signature is not valid for a flash cookie, nor vice versa', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const session = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     const [id, signature] = session.split('~')
     for (const flash of [
@@ -262,7 +264,7 @@ describe('SESSION_SECRET rotation', () => {
       const oldSecret = 'the old secret of these servers 1234'
       const newSecret = 'the new secret of these servers 5678'
       const database = await createTestDatabase(t, 'sqlite')
-      const start = (SESSION_SECRET: string) => startServer(t, { ...database.env, SESSION_SECRET })
+      const start = (SESSION_SECRET: string) => startTestServerProcess(t, { ...database.env, SESSION_SECRET })
       // The steps of a rotation: all servers verify the new secret, then they sign with it, then the old one is
       // removed.
       const oldServer = await start(`${oldSecret},${newSecret}`)
@@ -273,7 +275,7 @@ describe('SESSION_SECRET rotation', () => {
         [rotatedServer, oldServer],
         [rotatedServer, finalServer]
       ] as const) {
-        for (const ClientClass of [Client, TlsClient]) {
+        for (const ClientClass of [TestBrowser, TlsClient]) {
           const client = new ClientClass(t, from)
           await client.get('/signup')
           const form = {
@@ -294,7 +296,7 @@ describe('SESSION_SECRET rotation', () => {
           assert.match((await client.get('/carrinho/')).text, /<html lang="en/, 'a language')
         }
       }
-      for (const ClientClass of [Client, TlsClient]) {
+      for (const ClientClass of [TestBrowser, TlsClient]) {
         const client = new ClientClass(t, oldServer)
         await client.signup()
         await client.get('/carrinho/')
@@ -309,7 +311,7 @@ describe('SESSION_SECRET rotation', () => {
 })
 
 describe('security headers', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   test(
     'Strict-Transport-Security is sent only over TLS, for a year, as configured by HSTS',
@@ -321,11 +323,11 @@ describe('security headers', () => {
         ['subdomains', 'max-age=31536000; includeSubDomains'],
         ['off', undefined]
       ] as const) {
-        const server = HSTS === '' ? site.server : await startServer(t, { ...site.database.env, HSTS })
+        const server = HSTS === '' ? site.server : await startTestServerProcess(t, { ...site.database.env, HSTS })
         for (const path of ['/', '/health/live', '/nowhere', '/static/none.css']) {
-          const secure = await request(`${server.url}${path}`, { headers: tlsHeaders })
+          const secure = await sendTestRequest(`${server.url}${path}`, { headers: tlsHeaders })
           assert.equal(secure.headers['strict-transport-security'], expected, `${HSTS} ${path}`)
-          const plain = await request(`${server.url}${path}`)
+          const plain = await sendTestRequest(`${server.url}${path}`)
           assert.equal(plain.headers['strict-transport-security'], undefined, 'browsers ignore it without TLS')
         }
       }
@@ -334,28 +336,28 @@ describe('security headers', () => {
 
   test('Cross-Origin-Opener-Policy is same-origin, and Permissions-Policy denies camera and geolocation', async () => {
     for (const path of ['/', '/login', '/nowhere', '/health/live', '/%ff']) {
-      const { headers } = await request(`${site.server.url}${path}`, { headers: { accept: 'text/html' } })
+      const { headers } = await sendTestRequest(`${site.server.url}${path}`, { headers: { accept: 'text/html' } })
       assert.equal(headers['cross-origin-opener-policy'], 'same-origin', path)
       assert.match(String(headers['permissions-policy']), /camera=\(\).*geolocation=\(\)/, path)
     }
   })
 
   test('logout sends Clear-Site-Data for storage only, so the flash and language cookies survive', async t => {
-    for (const client of [await signedIn(t, site.server), await signedInOverTls(t, site.server)]) {
+    for (const client of [await createSignedInBrowser(t, site.server), await signedInOverTls(t, site.server)]) {
       await client.post('/idioma', { lang: 'en', next: '/' })
       await client.get('/logout')
       const response = await client.post('/logout')
       assert.equal(response.headers['clear-site-data'], '"storage"')
       const { text } = await client.get(String(response.headers.location))
       assert.match(text, /class="note/)
-      assert.equal(findTags(text, 'html')[0]?.lang?.slice(0, 2), 'en')
+      assert.equal(findHtmlTagAttributes(text, 'html')[0]?.lang?.slice(0, 2), 'en')
       assert.equal((await client.get('/login')).headers['clear-site-data'], undefined)
     }
   })
 
   test('logout and account deletion omit Clear-Site-Data if the form reports unsent changes', async t => {
     for (const kept of ['', '1']) {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       await client.get('/logout')
       const loggedOut = await client.post('/logout', { kept })
       assert.equal(loggedOut.status, 303)

@@ -1,18 +1,26 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { acceptInvitation, createInvitationLink, joinList, signedInAs } from '../helper/invitations.ts'
+import {
+  acceptInvitationViaForm,
+  createInvitationLinkViaForm,
+  createSignedInBrowserWithName,
+  shareFirstListViaForms
+} from '../helper/invitations.ts'
 import { createListViaForm } from '../helper/list-pages.ts'
-import { eventually, forEachEngine, sharedSite, visibleText } from '../helper.ts'
+import { eventually, extractVisibleText, forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('the account deletion page', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('counts only the items that are deleted, and names who inherits each shared list', async t => {
-    const ana = await signedInAs(t, site.server, 'Ana')
-    const rui = await signedInAs(t, site.server, 'Rui')
-    const eva = await signedInAs(t, site.server, 'Eva')
+    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
+    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
+    const eva = await createSignedInBrowserWithName(t, site.server, 'Eva')
     const readPage = async () =>
-      visibleText((await ana.get('/conta/apagar', { 'accept-language': 'en' })).text).replace(/[\u2068\u2069]/g, '')
+      extractVisibleText((await ana.get('/conta/apagar', { 'accept-language': 'en' })).text).replace(
+        /[\u2068\u2069]/g,
+        ''
+      )
     const [party, privateList] = [await createListViaForm(ana, 'Festa'), await createListViaForm(ana, 'Prendas')]
     await ana.post('/carrinho/', { entry: 'sal\npão\n[x] leite\novos' })
     await ana.post(`/listas/${party}/`, { entry: 'bolo\nvelas' })
@@ -21,13 +29,13 @@ forEachEngine('the account deletion page', engine => {
     assert.doesNotMatch(await readPage(), /new owner/)
 
     // A writer inherits before a reader who joined earlier.
-    await joinList(ana, eva, { role: 'reader' })
-    const first = await joinList(ana, rui, { role: 'writer' })
-    await acceptInvitation(eva, await createInvitationLink(ana, { role: 'reader' }, `/listas/${party}`))
+    await shareFirstListViaForms(ana, eva, { role: 'reader' })
+    const first = await shareFirstListViaForms(ana, rui, { role: 'writer' })
+    await acceptInvitationViaForm(eva, await createInvitationLinkViaForm(ana, { role: 'reader' }, `/listas/${party}`))
     // Neither a guest link nor membership of another list changes the count.
-    await createInvitationLink(ana, { guest: '1' }, `/listas/${privateList}`)
+    await createInvitationLinkViaForm(ana, { guest: '1' }, `/listas/${privateList}`)
     await rui.addItem()
-    await joinList(rui, ana)
+    await shareFirstListViaForms(rui, ana)
     const page = await readPage()
     assert.match(page, / 1 item,/)
     assert.match(page, /new owner: “My list” goes to Rui\. “Festa” goes to Eva\./)

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseForms } from '../../lab/workload/forms.ts'
-import { createSigner, deriveSigningKeys } from '../../src/http/request/cookies.ts'
-import type { Flash } from '../../src/http/response/respond.ts'
-import { findTags, sharedSite, signedIn } from '../helper.ts'
+import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
+import { createHmacSigner, deriveSigningKeys } from '../../src/http/request/cookies.ts'
+import type { FlashMessage } from '../../src/http/response/respond.ts'
+import { createSignedInBrowser, findHtmlTagAttributes, setUpSuiteSite } from '../helper.ts'
 
 const SESSION_SECRET = 'a long random text of these tests'
-const site = sharedSite('sqlite', { SESSION_SECRET })
+const site = setUpSuiteSite('sqlite', { SESSION_SECRET })
 
-const sign = (flash: Flash): string => {
+const sign = (flash: FlashMessage): string => {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
-  return `${text}.${createSigner(deriveSigningKeys('flash', [SESSION_SECRET])).sign(text)}`
+  return `${text}.${createHmacSigner(deriveSigningKeys('flash', [SESSION_SECRET])).sign(text)}`
 }
 
 test('a flash message can have an action button next to undo, and both work without JavaScript', async t => {
-  const ana = await signedIn(t, site.server)
+  const ana = await createSignedInBrowser(t, site.server)
   await ana.addItem({ tipo: 'leite', quantidade: 2 })
   const [item] = await ana.items()
   const action = { key: 'list.more', path: '/carrinho/quantidade', name: 'step', value: `${item?.id}:1000` } as const
@@ -23,13 +23,13 @@ test('a flash message can have an action button next to undo, and both work with
   const { text } = await ana.get('/carrinho/')
   const region = text.slice(text.indexOf('<toast-region'), text.indexOf('</toast-region>'))
   // With JavaScript they are separate forms, because the list's script detaches the buttons from the rows' form.
-  const [actionForm, undoForm] = parseForms(region, true)
+  const [actionForm, undoForm] = scrapeHtmlForms(region, true)
   assert.ok(actionForm && undoForm)
   assert.deepEqual([actionForm.action, undoForm.action], ['/carrinho/quantidade', '/carrinho/anular'])
   const submission = actionForm.buildSubmission({}, actionForm.buttons[0])
   assert.equal((await ana.postRaw(submission.path, submission.form as Record<string, string>)).status, 303)
   assert.equal((await ana.items())[0]?.quantidade, 3)
-  const withoutScripts = findTags(region, 'button').map(({ form, formaction }) => [form, formaction])
+  const withoutScripts = findHtmlTagAttributes(region, 'button').map(({ form, formaction }) => [form, formaction])
   assert.deepEqual(
     withoutScripts,
     ['/carrinho/', '/carrinho/quantidade', '/carrinho/anular'].map(path => ['items', path]),

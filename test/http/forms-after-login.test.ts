@@ -2,24 +2,31 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  buildRowForm,
-  findItemRow,
-  getOtherListId,
-  type ItemRow,
-  signedInWithItems,
+  buildTickedItemsFormFields,
+  createSignedInBrowserWithItems,
+  fetchListPageItemByName,
+  fetchSecondListId,
+  type ListPageJsonItem,
   submitRowForm
 } from '../helper/row-forms.ts'
-import { type Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  setUpSuiteSite,
+  type TestBrowser,
+  type TestCleanupScope
+} from '../helper.ts'
 
 describe('list forms submitted without JavaScript and without a session', () => {
-  const site = sharedSite('sqlite')
-  const signInWithItems = (t: Scope, ...names: string[]) => signedInWithItems(t, site, ...names)
+  const site = setUpSuiteSite('sqlite')
+  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInBrowserWithItems(t, site, ...names)
 
   test('redirect to the login page with their own list and the entered text in next', async t => {
     const client = await signInWithItems(t)
     await client.get('/listas/')
     await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
-    const list = await getOtherListId(client)
+    const list = await fetchSecondListId(client)
     assert.ok(list)
     client.cookies.delete('carrinho_session')
     for (const path of ['', 'marcar', 'quantidade']) {
@@ -32,7 +39,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
 
   describe('unsaved ticks after the session has ended', () => {
     /** Posts a form without the session cookie. Returns the login page's `next` and `kept` parameters and its text. */
-    const postWithoutSession = async (client: Client, path: string, form: [string, string][]) => {
+    const postWithoutSession = async (client: TestBrowser, path: string, form: [string, string][]) => {
       client.cookies.delete('carrinho_session')
       const response = await client.postRaw(path, form)
       assert.equal(response.status, 302)
@@ -42,10 +49,10 @@ describe('list forms submitted without JavaScript and without a session', () => 
       return {
         next: login.searchParams.get('next') ?? '',
         kept: login.searchParams.get('kept'),
-        text: visibleText(text)
+        text: extractVisibleText(text)
       }
     }
-    const logIn = async (client: Client, account: { email: string; password: string }, next: string) => {
+    const logIn = async (client: TestBrowser, account: { email: string; password: string }, next: string) => {
       await client.get('/login')
       const response = await client.post('/login', { email: account.email, password: account.password, next })
       assert.equal(response.status, 303, response.text)
@@ -54,30 +61,30 @@ describe('list forms submitted without JavaScript and without a session', () => 
     /** Returns the fields that the page's form submits with its only button. */
     const parsePendingForm = (text: string): [string, string][] => {
       const [form = ''] = /<form class="sheet"[\s\S]*?<\/form>/.exec(text) ?? []
-      return findTags(form, 'input')
+      return findHtmlTagAttributes(form, 'input')
         .filter(({ type, checked }) => type === 'hidden' || checked !== undefined)
         .map(({ name = '', value = '' }) => [name, value])
     }
     const t = getTranslatorForLanguage('pt')
-    const getTickedNames = async (client: Client, path: string) => {
-      const { items } = (await client.getJson(path)).json() as { items: ItemRow[] }
+    const getTickedNames = async (client: TestBrowser, path: string) => {
+      const { items } = (await client.getJson(path)).json() as { items: ListPageJsonItem[] }
       return items
         .filter(row => row.done)
         .map(({ tipo }) => tipo)
         .sort()
     }
     /** Adds Leite, Pão and a ticked Sal. Returns the row form with Leite ticked and Sal unticked. */
-    const prepareUnsavedTicks = async (client: Client, path: string) => {
+    const prepareUnsavedTicks = async (client: TestBrowser, path: string) => {
       await client.get(path)
       await client.post(path, { entry: 'Leite @Lidl\nPão\n[x] Sal', operation: client.hidden('operation') ?? '' })
-      return buildRowForm(client, path, 'Leite')
+      return buildTickedItemsFormFields(client, path, 'Leite')
     }
 
     test('are shown after login and saved with one click, with the entered text, whichever button was pressed', async scope => {
-      const client = await signedIn(scope, site.server)
+      const client = await createSignedInBrowser(scope, site.server)
       await client.get('/listas/')
       await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
-      const other = `/listas/${await getOtherListId(client)}/`
+      const other = `/listas/${await fetchSecondListId(client)}/`
       for (const path of ['/carrinho/', other]) {
         const buttons: [string, [string, string]?][] = [
           [path],
@@ -98,7 +105,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
           assert.ok(text.includes(t('login.keptBoxes')))
           const pendingPage = await logIn(client, client.account, next)
           assert.equal(pendingPage.status, 200, action)
-          const shown = visibleText(pendingPage.text)
+          const shown = extractVisibleText(pendingPage.text)
           assert.ok(shown.includes(t('pending.title')) && shown.includes('Leite') && !shown.includes('Pão'), shown)
           assert.match(shown, /Sal[^.]*volta à lista/)
           assert.deepEqual(await getTickedNames(client, path), ['Sal'], 'nothing is saved yet')
@@ -109,10 +116,10 @@ describe('list forms submitted without JavaScript and without a session', () => 
           assert.deepEqual(await getTickedNames(client, path), ['Leite'], action)
           // A second request finds nothing left to save, and redirects.
           assert.equal((await client.get(next)).headers.location, returnUrl)
-          const { items } = (await client.getJson(path)).json() as { items: ItemRow[] }
+          const { items } = (await client.getJson(path)).json() as { items: ListPageJsonItem[] }
           await client.get(path)
           await client.postJson(`${path}marcar`, { done: items.map(({ id }) => id), open: [] })
-          const fields = await buildRowForm(client, path)
+          const fields = await buildTickedItemsFormFields(client, path)
           const tickedVersions = fields.find(([name]) => name === 'was')?.[1] ?? ''
           await client.postJson(`${path}limpar`, { was: tickedVersions })
         }
@@ -120,11 +127,11 @@ describe('list forms submitted without JavaScript and without a session', () => 
     })
 
     test('are ignored for another account, after 30 minutes, or if the query is malformed', async scope => {
-      const client = await signedIn(scope, site.server)
+      const client = await createSignedInBrowser(scope, site.server)
       const form = await prepareUnsavedTicks(client, '/carrinho/?loja=Lidl')
       const { next } = await postWithoutSession(client, '/carrinho/marcar', form)
       assert.match(next, /loja=Lidl/)
-      const otherUser = await signedInWithItems(scope, site, 'Chá')
+      const otherUser = await createSignedInBrowserWithItems(scope, site, 'Chá')
       const { account } = otherUser
       otherUser.cookies.delete('carrinho_session')
       const otherUserResponse = await logIn(otherUser, account, next)
@@ -135,7 +142,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
       const expired = await logIn(client, client.account, withAge(31 * 60_000))
       assert.equal(expired.status, 302)
       const { text } = await client.get(String(expired.headers.location))
-      assert.ok(visibleText(text).includes(t('flash.keptTooOld')))
+      assert.ok(extractVisibleText(text).includes(t('flash.keptTooOld')))
       assert.equal((await client.get(withAge(-31 * 60_000))).status, 302)
       assert.equal((await client.get(withAge(29 * 60_000))).status, 200)
       for (const malformedQuery of [
@@ -154,7 +161,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
     })
 
     test('produce a notice if there are too many to carry over, or if an item has since been removed', async scope => {
-      const client = await signedIn(scope, site.server)
+      const client = await createSignedInBrowser(scope, site.server)
       const form = await prepareUnsavedTicks(client, '/carrinho/')
       const ids = Array.from({ length: 1000 }, (_, n): [string, string] => ['done', String(1_000_000 + n)])
       const tooMany = await postWithoutSession(client, '/carrinho/marcar', [...form, ['entry', 'arroz'], ...ids])
@@ -164,10 +171,10 @@ describe('list forms submitted without JavaScript and without a session', () => 
       const long = await postWithoutSession(client, '/carrinho/marcar', [...form, ['entry', 'a'.repeat(6000)]])
       assert.equal(long.kept, 'boxes')
       await client.login(client.account)
-      const salt = await findItemRow(client, 'Sal')
+      const salt = await fetchListPageItemByName(client, 'Sal')
       await client.get('/carrinho/')
       assert.equal((await client.postJson('/apagar_artigo', { id: salt?.id })).status, 200)
-      const shown = visibleText((await client.get(long.next)).text)
+      const shown = extractVisibleText((await client.get(long.next)).text)
       assert.ok(shown.includes(t('flash.goneToo', { count: 1 })), shown)
     })
   })

@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { Client, findTags, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  setUpSuiteSite,
+  TestBrowser,
+  type TestCleanupScope
+} from '../helper.ts'
 
 describe('guest links', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
-  const createGuestLink = async (owner: Client, form: Record<string, string> = {}) => {
+  const createGuestLink = async (owner: TestBrowser, form: Record<string, string> = {}) => {
     await owner.get('/carrinho/partilhar')
     return owner.post('/carrinho/partilhar', { guest: '1', operation: owner.hidden('operation') ?? '', ...form })
   }
@@ -15,18 +22,18 @@ describe('guest links', () => {
     return link
   }
   /** Creates Ana's list, a guest link to it, and a client without an account. */
-  const setUpGuest = async (t: Scope, form: Record<string, string> = {}) => {
-    const ana = await signedIn(t, site.server)
+  const setUpGuest = async (t: TestCleanupScope, form: Record<string, string> = {}) => {
+    const ana = await createSignedInBrowser(t, site.server)
     await ana.addItem({ tipo: 'Maçãs', quantidade: 2 })
     await ana.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
     const created = await createGuestLink(ana, form)
-    assert.equal(created.status, 200, visibleText(created.text))
-    const guest = new Client(t, site.server)
+    assert.equal(created.status, 200, extractVisibleText(created.text))
+    const guest = new TestBrowser(t, site.server)
     return { ana, guest, link: extractLink(created.text), createdPage: created.text }
   }
   /** Builds the form as a browser submits it, with the checkboxes in `press` toggled and `entry` as the text. */
   const buildGuestForm = (page: string, { press = [], entry = '' }: { press?: string[]; entry?: string }) => {
-    const inputs = findTags(page.split('<footer')[0] ?? '', 'input')
+    const inputs = findHtmlTagAttributes(page.split('<footer')[0] ?? '', 'input')
     const form = inputs
       .filter(({ type }) => type === 'hidden')
       .map(({ name = '', value = '' }): [string, string] => [name, value])
@@ -42,18 +49,18 @@ describe('guest links', () => {
     assert.match(createdPage, /<svg/, 'the page shows a QR code')
     const page = await guest.get(link)
     assert.equal(page.status, 200)
-    assert.match(visibleText(page.text), /Mercado.*Maçãs.*Padaria.*Pão/s)
+    assert.match(extractVisibleText(page.text), /Mercado.*Maçãs.*Padaria.*Pão/s)
     for (const secret of [ana.account.name, ana.account.email, 'Sousa']) assert.ok(!page.text.includes(secret), secret)
     assert.equal(page.headers['x-robots-tag'], 'noindex')
     assert.match(page.text, /<meta name="robots" content="noindex">/)
     assert.equal(page.headers['referrer-policy'], 'same-origin')
     assert.equal(page.headers['cache-control'], 'no-store')
     assert.deepEqual(
-      findTags(page.text, 'script').flatMap(({ src }) => src?.replace(/\.\w{8}(?=\.js)/, '') ?? []),
+      findHtmlTagAttributes(page.text, 'script').flatMap(({ src }) => src?.replace(/\.\w{8}(?=\.js)/, '') ?? []),
       ['/static/guest.js'],
       'no script that needs an account'
     )
-    const links = findTags(page.text, 'a').map(({ href }) => href)
+    const links = findHtmlTagAttributes(page.text, 'a').map(({ href }) => href)
     assert.deepEqual(links, ['#main'], 'no links to other pages')
   })
 
@@ -63,7 +70,7 @@ describe('guest links', () => {
     assert.equal(guest.hidden('was'), undefined, 'nothing to save')
     const rejected = await guest.post(link, { entry: 'sal', operation: 'a-ler' })
     assert.equal(rejected.status, 403)
-    assert.match(visibleText(rejected.text), /só se pode ver/)
+    assert.match(extractVisibleText(rejected.text), /só se pode ver/)
     assert.equal((await ana.items()).length, 2)
   })
 
@@ -72,12 +79,12 @@ describe('guest links', () => {
     const form = buildGuestForm((await guest.get(link)).text, { press: ['Maçãs'], entry: '3 ovos @Mercado' })
     for (const _ of ['sent', 'sent again']) {
       const saved = await guest.postRaw(link, form)
-      assert.equal(saved.status, 303, visibleText(saved.text))
+      assert.equal(saved.status, 303, extractVisibleText(saved.text))
       assert.equal(saved.headers.location, link)
     }
-    assert.match(visibleText((await guest.get(link)).text), /ovos.*Pão.*No cesto.*Maçãs(?!.*Convidado)/s)
+    assert.match(extractVisibleText((await guest.get(link)).text), /ovos.*Pão.*No cesto.*Maçãs(?!.*Convidado)/s)
     assert.match(
-      visibleText((await ana.get('/carrinho/')).text),
+      extractVisibleText((await ana.get('/carrinho/')).text),
       /Maçãs Mercado · Convidado/,
       'the row is attributed to the guest'
     )
@@ -101,7 +108,7 @@ describe('guest links', () => {
 
     const untickForm = buildGuestForm((await guest.get(link)).text, { press: ['Maçãs'] })
     assert.equal((await guest.postRaw(link, untickForm)).status, 303)
-    assert.doesNotMatch(visibleText((await guest.get(link)).text), /No cesto/, 'a ticked item can be unticked')
+    assert.doesNotMatch(extractVisibleText((await guest.get(link)).text), /No cesto/, 'a ticked item can be unticked')
   })
 
   test('invalid entry text gets a field error, and the ticks are still saved', async t => {
@@ -112,7 +119,7 @@ describe('guest links', () => {
     )
     assert.equal(rejected.status, 400)
     assert.match(rejected.text, /aria-invalid="true"/)
-    assert.match(visibleText(rejected.text), /No cesto.*Pão/s)
+    assert.match(extractVisibleText(rejected.text), /No cesto.*Pão/s)
   })
 
   test('a long list is paginated, and saving returns to the same page', async t => {
@@ -123,11 +130,13 @@ describe('guest links', () => {
       assert.equal((await ana.post('/carrinho/', { entry, operation: `parte-${part}` })).status, 303)
     }
     const first = await guest.get(link)
-    const [next = ''] = findTags(first.text, 'a').flatMap(({ rel, href }) => (rel === 'next' && href ? [href] : []))
+    const [next = ''] = findHtmlTagAttributes(first.text, 'a').flatMap(({ rel, href }) =>
+      rel === 'next' && href ? [href] : []
+    )
     assert.equal(next, `${link}?pagina=2`)
     const saved = await guest.postRaw(link, buildGuestForm((await guest.get(next)).text, { press: ['Pão'] }))
     assert.equal(saved.headers.location, next)
-    assert.match(visibleText((await guest.get(next)).text), /No cesto.*Pão/s)
+    assert.match(extractVisibleText((await guest.get(next)).text), /No cesto.*Pão/s)
   })
 
   test('a cross-site form, or one without a CSRF token, gets 403', async t => {
@@ -148,7 +157,7 @@ describe('guest links', () => {
 
   test('a revoked or expired link returns 410, and an unknown one 404', async t => {
     const { ana, guest, link } = await setUpGuest(t)
-    const page = visibleText((await ana.get('/carrinho/partilhar')).text)
+    const page = extractVisibleText((await ana.get('/carrinho/partilhar')).text)
     assert.match(page, /Ligações abertas.*Ver, marcar e adicionar.*sem conta/s)
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     await guest.get(link)
@@ -156,7 +165,7 @@ describe('guest links', () => {
     assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
     const closed = await guest.get(link)
     assert.equal(closed.status, 410)
-    assert.match(visibleText(closed.text), /já não serve.*cancelada/s)
+    assert.match(extractVisibleText(closed.text), /já não serve.*cancelada/s)
     assert.doesNotMatch(closed.text, /Maçãs/)
     assert.equal((await guest.postRaw(link, staleForm)).status, 410)
 
@@ -172,7 +181,7 @@ describe('guest links', () => {
 
   test('a guest token does not work as an invitation, nor vice versa', async t => {
     const { ana, link } = await setUpGuest(t)
-    const rui = await signedIn(t, site.server)
+    const rui = await createSignedInBrowser(t, site.server)
     assert.equal((await rui.get(link.replace('/p/', '/convite/'))).status, 404)
     await ana.get('/carrinho/partilhar')
     const invited = await ana.post('/carrinho/partilhar', { operation: 'um-convite' })
@@ -183,7 +192,7 @@ describe('guest links', () => {
 
   test('removing a member revokes the guest links, which the member may know', async t => {
     const { ana, guest, link } = await setUpGuest(t)
-    const rui = await signedIn(t, site.server)
+    const rui = await createSignedInBrowser(t, site.server)
     await ana.get('/carrinho/partilhar')
     const invited = await ana.post('/carrinho/partilhar', { operation: 'para-o-rui' })
     const [invitation = ''] = /\/convite\/[\w-]+/.exec(invited.text) ?? []
@@ -193,7 +202,7 @@ describe('guest links', () => {
     const { people } = (await ana.getJson('/carrinho/partilhar')).json() as { people: { id: number }[] }
     await ana.get('/carrinho/partilhar')
     await ana.post('/carrinho/partilhar/papel', { id: String(people[1]?.id), role: 'none', operation: 'tirar-o-rui' })
-    assert.match(visibleText((await ana.get('/carrinho/partilhar')).text), /Foi cancelada 1 ligação/)
+    assert.match(extractVisibleText((await ana.get('/carrinho/partilhar')).text), /Foi cancelada 1 ligação/)
     assert.equal((await guest.get(link)).status, 410)
   })
 

@@ -2,28 +2,28 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   createListViaApi,
-  createShareLink,
-  parseVersionResponse,
-  sharedSiteWithUsers,
-  shareList,
+  createShareTokenViaApi,
+  getChangeVersionFromResponse,
+  setUpSuiteSiteWithUsers,
+  shareListViaApi,
   type TestUser
 } from '../helper/users.ts'
 import {
-  assertProblem,
-  Client,
+  assertProblemResponse,
+  extractVisibleText,
   forEachEngine,
-  IF_MATCH_ANY,
+  IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
-  type TestResponse,
-  visibleText
+  TestBrowser,
+  type TestResponse
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 const NOTE = 'n'.repeat(500)
 
 forEachEngine('the daily history quota', engine => {
-  const { site, createTestUser, getItems } = sharedSiteWithUsers(engine, { HISTORY_LIMIT_MB: '1' })
+  const { site, createTestUser, getItems } = setUpSuiteSiteWithUsers(engine, { HISTORY_LIMIT_MB: '1' })
 
   /** Adds about 65 KB of history. */
   const addMany = ({ apiClient }: TestUser, list: string, key?: string) =>
@@ -49,29 +49,29 @@ forEachEngine('the daily history quota', engine => {
 
   test('stops an undo/redo loop for 24 hours, for that account only', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(ana, await createListViaApi(ana), rui)
-    let version = parseVersionResponse(await addMany(rui, list))
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
+    let version = getChangeVersionFromResponse(await addMany(rui, list))
     const [rejected, count] = await repeatUntilRejected(async () => {
       const response = await undo(rui, list, version)
-      if (response.status === 200) version = parseVersionResponse(response)
+      if (response.status === 200) version = getChangeVersionFromResponse(response)
       return response
     }, 25)
-    assertProblem(rejected, 429, 'history_limit')
+    assertProblemResponse(rejected, 429, 'history_limit')
     assert.ok(count >= 15, `${count} changes of 65 KB`)
     assert.ok(Number(rejected.headers['retry-after']) > 23 * 3600)
-    parseVersionResponse(await addMany(ana, list))
+    getChangeVersionFromResponse(await addMany(ana, list))
     await site.database.query(`update history_usage set at = at - ${DAY_MS} where account_id = ${rui.id}`)
-    parseVersionResponse(await addMany(rui, list))
+    getChangeVersionFromResponse(await addMany(rui, list))
   })
 
   test('rejects even small additions and preserves the input, but allows a retry, a tick, one list deletion and an undo', async t => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
-    const first = parseVersionResponse(await addMany(ana, list, 'first'))
+    const first = getChangeVersionFromResponse(await addMany(ana, list, 'first'))
     const [, count] = await repeatUntilRejected(() => addMany(ana, list), 25)
     const addOne = () => ana.apiClient.post(`/lists/${list}/items`, { name: 'one', note: NOTE })
     const [rejected, smallCount] = await repeatUntilRejected(addOne, 200)
-    assertProblem(rejected, 429, 'history_limit')
+    assertProblemResponse(rejected, 429, 'history_limit')
     await ana.client.get(`/listas/${list}/`)
     const page = await ana.client.post(`/listas/${list}/`, {
       entry: `azeite ${'x'.repeat(130)}
@@ -82,32 +82,32 @@ louro
 pimenta`
     })
     assert.equal(page.status, 429)
-    assert.match(visibleText(page.text), /daqui a 24 horas/)
+    assert.match(extractVisibleText(page.text), /daqui a 24 horas/)
     assert.match(page.text, /azeite/)
     assert.equal(parseListResponse(await ana.apiClient.get(`/lists/${list}`)).open, 100 * (count + 1) + smallCount)
     const allItems = await getItems(ana.apiClient, list)
 
-    assert.equal(parseVersionResponse(await addMany(ana, list, 'first')), first)
+    assert.equal(getChangeVersionFromResponse(await addMany(ana, list, 'first')), first)
     parseItemResponse(
-      await ana.apiClient.patch(`/lists/${list}/items/${allItems[0]?.id}`, { done: true }, IF_MATCH_ANY)
+      await ana.apiClient.patch(`/lists/${list}/items/${allItems[0]?.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     )
-    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
-    parseVersionResponse(await ana.apiClient.post(`/lists/${list}/restore`))
-    assertProblem(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY), 429, 'history_limit')
-    parseVersionResponse(await undo(ana, list, first))
+    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+    getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/restore`))
+    assertProblemResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS), 429, 'history_limit')
+    getChangeVersionFromResponse(await undo(ana, list, first))
   })
 
   test('counts guests’ changes separately from the owner’s', async t => {
     const ana = await createTestUser(t)
     const list = await createListViaApi(ana)
-    const path = `/p/${await createShareLink(ana, list, { may: 'write' }, 'guest-links')}`
-    const guest = new Client(t, site.server)
+    const path = `/p/${await createShareTokenViaApi(ana, list, { may: 'write' }, 'guest-links')}`
+    const guest = new TestBrowser(t, site.server)
     await guest.get(path)
     await site.database.query(`insert into history_usage values (${ana.id}, 'used', 1, ${1024 * 1024}, ${Date.now()})`)
     let serial = 0
     const buildEntryText = () => Array.from({ length: 200 }, () => `${'x'.repeat(100)}${++serial}`).join('\n')
     const [rejected] = await repeatUntilRejected(() => guest.post(path, { entry: buildEntryText() }), 10)
     assert.equal(rejected.status, 429)
-    for (let n = 0; n < 4; n++) parseVersionResponse(await addMany(ana, list))
+    for (let n = 0; n < 4; n++) getChangeVersionFromResponse(await addMany(ana, list))
   })
 })

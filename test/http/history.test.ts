@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { createOwnerAccess } from '../../src/lists/access.ts'
-import { Client, findTags, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
 interface HistoryEntry {
   version: number
@@ -20,16 +26,16 @@ interface HistoryPage {
 }
 
 describe('the history page', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
-  const getHistory = async (client: Client, query = ''): Promise<HistoryPage> => {
+  const getHistory = async (client: TestBrowser, query = ''): Promise<HistoryPage> => {
     const response = await client.getJson(`/carrinho/historico${query}`)
     assert.equal(response.status, 200, response.text)
     return response.json() as HistoryPage
   }
-  const getTexts = async (client: Client) => (await getHistory(client)).changes.map(({ text }) => text)
-  const getItemNames = async (client: Client) => (await client.items()).map(({ tipo }) => tipo).sort()
-  const submitAction = async (client: Client, path: string) => {
+  const getTexts = async (client: TestBrowser) => (await getHistory(client)).changes.map(({ text }) => text)
+  const getItemNames = async (client: TestBrowser) => (await client.items()).map(({ tipo }) => tipo).sort()
+  const submitAction = async (client: TestBrowser, path: string) => {
     await client.get('/carrinho/historico')
     return client.post(`/carrinho/historico/${path}`, { operation: client.hidden('operation') ?? '' })
   }
@@ -49,8 +55,8 @@ describe('the history page', () => {
   }
 
   test('describes each change with its author and time, newest first, in the reader’s language', async t => {
-    const client = await signedIn(t, site.server)
-    const listRef = createOwnerAccess(await getAccountId(client))
+    const client = await createSignedInBrowser(t, site.server)
+    const listRef = createOwnerListAccess(await getAccountId(client))
     await client.addItem({ tipo: 'Laranjas', quantidade: 2, local: 'Mercado' })
     await client.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
     const ids = new Map((await client.items()).map(({ tipo, id }) => [tipo, Number(id)]))
@@ -85,7 +91,7 @@ describe('the history page', () => {
       assert.equal(change.who, client.account.name)
       assert.ok(Math.abs(Date.parse(change.at) - Date.now()) < 10 * 60_000)
     }
-    const page = visibleText((await client.get('/carrinho/historico')).text)
+    const page = extractVisibleText((await client.get('/carrinho/historico')).text)
     assert.ok(page.includes('Pôs no cesto «Pão».') && page.includes(client.account.name))
     assert.match(page, /um ano e depois apagam-se/, 'the page states the retention period')
 
@@ -105,8 +111,8 @@ describe('the history page', () => {
   })
 
   test('groups consecutive ticks into one entry with one undo, and hides no-op changes', async t => {
-    const client = await signedIn(t, site.server)
-    const listRef = createOwnerAccess(await getAccountId(client))
+    const client = await createSignedInBrowser(t, site.server)
+    const listRef = createOwnerListAccess(await getAccountId(client))
     const { itemService, createSession } = await openItemService(t)
     for (const tipo of ['Arroz', 'Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
     const ids = (await client.items()).map(({ id }) => Number(id))
@@ -117,24 +123,28 @@ describe('the history page', () => {
     const lines = splitEntries(text)
     assert.equal(lines.length, 5, 'four additions, and the ticks')
     const [ticks = ''] = lines
-    assert.match(visibleText(ticks), /4 artigos/)
-    const [link] = findTags(ticks, 'a')
+    assert.match(extractVisibleText(ticks), /4 artigos/)
+    const [link] = findHtmlTagAttributes(ticks, 'a')
     assert.equal(link?.href, '/carrinho/historico/8', 'the entry links to the list at that version')
-    const [button] = findTags(ticks, 'button')
+    const [button] = findHtmlTagAttributes(ticks, 'button')
     assert.match(button?.['aria-label'] ?? '', /^Anular: .*4 artigos/, 'the label names the change')
-    assert.doesNotMatch(visibleText(text), /altera[^ ]+ \d/i, 'no version numbers')
-    assert.equal(findTags(text, 'h2').filter(({ hidden }) => hidden === undefined).length, 1, 'one heading per day')
+    assert.doesNotMatch(extractVisibleText(text), /altera[^ ]+ \d/i, 'no version numbers')
+    assert.equal(
+      findHtmlTagAttributes(text, 'h2').filter(({ hidden }) => hidden === undefined).length,
+      1,
+      'one heading per day'
+    )
     const form = { operation: client.hidden('operation') ?? '', from: button?.value ?? '' }
     assert.equal((await client.post('/carrinho/historico/8/anular', form)).status, 303)
     const rows = (await client.items()) as unknown as { done: boolean }[]
     assert.ok(rows.every(({ done }) => !done))
     const [undo = '', undone = ''] = splitEntries((await client.get('/carrinho/historico')).text)
-    assert.match(visibleText(undo), /Anulou: .*4 artigos/)
+    assert.match(extractVisibleText(undo), /Anulou: .*4 artigos/)
     assert.match(undone, /class="undone"/)
   })
 
   test('shows the list as of any version, including version 0', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
     const [item] = (await client.items()).filter(({ tipo }) => tipo === 'dois')
     await client.post('/apagar_artigo', { id: String(item?.id) })
@@ -148,17 +158,17 @@ describe('the history page', () => {
     assert.deepEqual(await getNamesAt(3), ['dois', 'três', 'um'])
     assert.deepEqual(await getNamesAt(4), ['três', 'um'])
     const page = await client.get('/carrinho/historico/2')
-    assert.match(visibleText(page.text), /dois.*um/)
-    assert.ok(findTags(page.text, 'form').some(({ action }) => action === '/carrinho/historico/2/repor'))
+    assert.match(extractVisibleText(page.text), /dois.*um/)
+    assert.ok(findHtmlTagAttributes(page.text, 'form').some(({ action }) => action === '/carrinho/historico/2/repor'))
     const currentPage = await client.get('/carrinho/historico/4')
-    assert.ok(!findTags(currentPage.text, 'form').some(({ action }) => action?.endsWith('/repor')))
+    assert.ok(!findHtmlTagAttributes(currentPage.text, 'form').some(({ action }) => action?.endsWith('/repor')))
     for (const version of ['5', '999999999', '-1', 'x', '1.5']) {
       assert.equal((await client.get(`/carrinho/historico/${version}`)).status, 404, version)
     }
   })
 
   test('a change can be undone once, and the undo can itself be undone', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['fica', 'sai']) await client.addItem({ tipo })
     assert.equal((await submitAction(client, '2/anular')).status, 303)
     assert.deepEqual(await getItemNames(client), ['fica'])
@@ -167,7 +177,7 @@ describe('the history page', () => {
     assert.deepEqual([changes[1]?.undoneBy, changes[1]?.canUndo], [3, false])
     const secondUndo = await submitAction(client, '2/anular')
     assert.equal(secondUndo.headers.location, '/carrinho/historico')
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /já tinha sido anulada/)
+    assert.match(extractVisibleText((await client.get('/carrinho/historico')).text), /já tinha sido anulada/)
     assert.equal((await submitAction(client, '3/anular')).status, 303)
     assert.deepEqual(await getItemNames(client), ['fica', 'sai'])
     changes = (await getHistory(client)).changes
@@ -178,16 +188,16 @@ describe('the history page', () => {
   })
 
   test('undo is rejected with a reason if the item has changed since, or the change is too old', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'leite' })
     const [milk] = await client.items()
-    const listRef = createOwnerAccess(await getAccountId(client))
+    const listRef = createOwnerListAccess(await getAccountId(client))
     const { itemService, createSession } = await openItemService(t)
     await itemService.edit(createSession(), listRef, Number(milk?.id), { shop: { value: 'um' } })
     await itemService.edit(createSession(), listRef, Number(milk?.id), { shop: { value: 'dois' } })
     await submitAction(client, '2/anular')
     assert.match(
-      visibleText((await client.get('/carrinho/historico')).text),
+      extractVisibleText((await client.get('/carrinho/historico')).text),
       /Nada foi anulado: o artigo foi alterado outra vez/
     )
     const [list] = await site.database.query(`select id from lists where first_of = ${listRef.ownerId}`)
@@ -195,12 +205,12 @@ describe('the history page', () => {
     await site.database.query(`update changes set at = ${monthAgo} where list_id = ${list?.id} and version = 3`)
     assert.equal((await getHistory(client)).changes[0]?.canUndo, false)
     await submitAction(client, '3/anular')
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /mais de 30 dias/)
+    assert.match(extractVisibleText((await client.get('/carrinho/historico')).text), /mais de 30 dias/)
     assert.equal((await client.items())[0]?.local, 'dois')
   })
 
   test('restoring a version is idempotent, and can be undone', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
     const [item] = (await client.items()).filter(({ tipo }) => tipo === 'um')
     await client.post('/apagar_artigo', { id: String(item?.id) })
@@ -218,10 +228,10 @@ describe('the history page', () => {
   })
 
   test('is paginated, and names items that have since been deleted', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Sal', quantidade: 1 })
     const [salt] = await client.items()
-    const listRef = createOwnerAccess(await getAccountId(client))
+    const listRef = createOwnerListAccess(await getAccountId(client))
     const { itemService, createSession } = await openItemService(t)
     for (let n = 0; n < 60; n++) {
       await itemService.tick(
@@ -242,15 +252,15 @@ describe('the history page', () => {
   })
 
   test('another account’s changes and unknown versions can be neither seen nor undone', async t => {
-    const other = await signedIn(t, site.server)
+    const other = await createSignedInBrowser(t, site.server)
     await other.addItem({ tipo: 'segredo' })
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     assert.deepEqual((await getHistory(client)).changes, [])
     for (const path of ['1/anular', '0/anular', '99/anular', '7/repor', 'x/anular', '-1/repor']) {
       assert.equal((await submitAction(client, path)).status, 404, path)
     }
     assert.equal((await other.items()).length, 1)
-    const anonymous = new Client(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     assert.match((await anonymous.get('/carrinho/historico')).headers.location ?? '', /^\/login\?next=/)
   })
 })

@@ -5,27 +5,31 @@ import { describe, test } from 'node:test'
 import type { ParsedFile } from '../../src/lists/import-export/types.ts'
 import {
   buildMultipartForm,
-  type Client,
+  createSignedInBrowser,
+  extractVisibleText,
   REPO_ROOT,
   SESSION_COOKIE_NAME,
-  sharedSite,
-  signedIn,
+  setUpSuiteSite,
+  type TestBrowser,
   type TestResponse,
-  type UploadedFile,
-  visibleText
+  type TestUploadFile
 } from '../helper.ts'
 
 const IMPORT_PATH = '/listas/importar'
 
 interface ImportForm {
   text?: string
-  file?: Omit<UploadedFile, 'field'>
+  file?: Omit<TestUploadFile, 'field'>
   name?: string
   do?: string
 }
 
 /** Submits the import form as a browser without JavaScript does. */
-async function submitImport(client: Client, { file, ...fields }: ImportForm, headers: Record<string, string> = {}) {
+async function submitImport(
+  client: TestBrowser,
+  { file, ...fields }: ImportForm,
+  headers: Record<string, string> = {}
+) {
   await client.get(IMPORT_PATH)
   const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
   const files = [{ ...(file ?? { bytes: Buffer.alloc(0), name: '' }), field: 'file' }]
@@ -33,37 +37,37 @@ async function submitImport(client: Client, { file, ...fields }: ImportForm, hea
   return client.send('POST', IMPORT_PATH, { headers: { 'content-type': type, ...headers }, body })
 }
 
-const getListNames = async (client: Client) =>
+const getListNames = async (client: TestBrowser) =>
   ((await client.getJson('/listas/')).json() as { lists: { name: string; isFirst: boolean }[] }).lists
     .filter(({ isFirst }) => !isFirst)
     .map(({ name }) => name)
 
 describe('import and export pages', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   test('pasted text is previewed, then imported, and the import can be undone', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const text = '2 kg batatas\r\n[x] leite\r\n<b>pão</b>'
     const preview = await submitImport(client, { text })
-    assert.equal(preview.status, 200, visibleText(preview.text))
-    const previewText = visibleText(preview.text)
+    assert.equal(preview.status, 200, extractVisibleText(preview.text))
+    const previewText = extractVisibleText(preview.text)
     for (const expected of ['batatas', '2 kg', 'leite', '<b>pão</b>'])
       assert.ok(previewText.includes(expected), expected)
     assert.deepEqual(await getListNames(client), [], 'the preview creates no list')
 
     const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
-    assert.equal(imported.status, 303, visibleText(imported.text))
+    assert.equal(imported.status, 303, extractVisibleText(imported.text))
     const list = await client.get(imported.headers.location ?? '')
     assert.match(list.text, /batatas[\s\S]*leite/)
     assert.deepEqual(await getListNames(client), ['Casa'])
     const [, undo = ''] = /action="(\/listas\/importar\/\d+\/anular)"/.exec(list.text) ?? []
     const undone = await client.post(undo, { version: '1', operation: client.hidden('operation') ?? '' })
-    assert.equal(undone.status, 303, visibleText(undone.text))
+    assert.equal(undone.status, 303, extractVisibleText(undone.text))
     assert.deepEqual(await getListNames(client), [])
   })
 
   test('a text of 400 items is imported completely', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.\n  > ${'novas '.repeat(30)}`).join('\n')
     const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
     const list = await client.get(imported.headers.location ?? '')
@@ -71,18 +75,18 @@ describe('import and export pages', () => {
   })
 
   test('each sheet of a workbook becomes a list, also when imported from the preview’s text', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const bytes = readFileSync(join(REPO_ROOT, 'test/unit/formats/files/workbook.xlsx'))
     const preview = await submitImport(client, { file: { bytes, name: 'compras.xlsx' } })
     const [, text = ''] = /<textarea[^>]*name="text"[^>]*>([^<]*)</.exec(preview.text) ?? []
     assert.match(text, /Laranjas[\s\S]*Festa[\s\S]*Balões/)
     const imported = await submitImport(client, { text: text.replaceAll('&quot;', '"'), do: 'import' })
-    assert.equal(imported.status, 303, visibleText(imported.text))
+    assert.equal(imported.status, 303, extractVisibleText(imported.text))
     assert.deepEqual(await getListNames(client), ['Compras de sábado', 'Festa'])
   })
 
   test('a heading becomes a shop if the account has a shop of that name, and a note otherwise', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
     const text = 'Talho\n- frango\n\nLegumes\n- cenouras'
     const { lists } = (await submitImport(client, { text }, { accept: 'application/json' })).json() as ParsedFile
@@ -96,7 +100,7 @@ describe('import and export pages', () => {
   })
 
   test('the list is named after the file, and is created once if the form is resubmitted', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get(IMPORT_PATH)
     const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
     const csv = Buffer.from('Artigo;Quantidade;Loja\r\nOvos;12;Mercado\r\nSal;1;\r\n')
@@ -108,13 +112,13 @@ describe('import and export pages', () => {
         headers: { 'content-type': multipart.type },
         body: multipart.body
       })
-      assert.equal(response.status, 303, visibleText(response.text))
+      assert.equal(response.status, 303, extractVisibleText(response.text))
     }
     assert.deepEqual(await getListNames(client), ['Festa da Ana'])
   })
 
   test('CSV, JSON and Markdown exports can be imported again without loss', async t => {
-    const [client, other] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const [client, other] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     await client.addItem({ tipo: '=SOMA(A1)', local: 'Mercado' })
     await client.addItem({ tipo: 'Pêra', quantidade: 3, local: 'Praça' })
     for (const type of ['csv', 'json', 'md']) {
@@ -122,7 +126,7 @@ describe('import and export pages', () => {
       assert.equal(file.status, 200)
       assert.match(file.headers['content-disposition'] ?? '', new RegExp(`^attachment; filename="carrinho.${type}"`))
       const imported = await submitImport(other, { file: { bytes: file.body, name: `${type}.${type}` }, do: 'import' })
-      assert.equal(imported.status, 303, visibleText(imported.text))
+      assert.equal(imported.status, 303, extractVisibleText(imported.text))
       const reexported = await other.get(`${imported.headers.location}ficheiro.json`)
       const original = await client.get('/carrinho/ficheiro.json')
       assert.deepEqual(reexported.json(), original.json(), type)
@@ -134,25 +138,25 @@ describe('import and export pages', () => {
   })
 
   test('invalid input gets an error message, and the text is preserved', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const empty = await submitImport(client, {})
     assert.equal(empty.status, 400)
-    assert.match(visibleText(empty.text), /Cole o texto de uma lista/)
+    assert.match(extractVisibleText(empty.text), /Cole o texto de uma lista/)
     const picture = await submitImport(client, {
       file: { bytes: Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'), name: 'a.png' }
     })
-    assert.equal(picture.status, 400, visibleText(picture.text))
+    assert.equal(picture.status, 400, extractVisibleText(picture.text))
     const longName = await submitImport(client, { text: 'leite', name: 'x'.repeat(81), do: 'import' })
     assert.equal(longName.status, 400)
     assert.match(longName.text, /<textarea[^>]*>\s*leite<\/textarea>/)
     const tooLarge = await submitImport(client, { text: 'x'.repeat(11_000_000) })
     assert.equal(tooLarge.status, 413)
-    assert.match(visibleText(tooLarge.text), /cabem ficheiros até 5 MB/)
+    assert.match(extractVisibleText(tooLarge.text), /cabem ficheiros até 5 MB/)
     assert.deepEqual(await getListNames(client), [])
   })
 
   test('pasted text survives an expired form or session, and a file has to be chosen again', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const text = '2 kg batatas\n<b>pão</b>'
     const form = { csrf_token: 'old', text, do: 'look', name: '', operation: 'a-key' }
     const post = (fields: Record<string, string>, file: string) => {
@@ -168,14 +172,14 @@ describe('import and export pages', () => {
     assert.equal(getTextareaValue(expired.text), escaped)
     assert.match(expired.text, /<form method="post" action="\/listas\/importar" enctype="multipart\/form-data"/)
     const resubmitted = await post({ ...form, csrf_token: client.csrf() ?? '' }, '')
-    assert.match(visibleText(resubmitted.text), /com 2 artigos/)
+    assert.match(extractVisibleText(resubmitted.text), /com 2 artigos/)
     assert.match((await post(form, 'leite')).text, /href="\/listas\/importar\?escolher=1"/)
 
     client.cookies.delete(SESSION_COOKIE_NAME)
     const pageAfterLogin = async (response: TestResponse) => {
       assert.equal(response.status, 302)
       const next = new URL(response.headers.location ?? '', site.server.url).searchParams.get('next')
-      return (await (await signedIn(t, site.server)).get(next ?? '')).text
+      return (await (await createSignedInBrowser(t, site.server)).get(next ?? '')).text
     }
     assert.equal(getTextareaValue(await pageAfterLogin(await post(form, ''))), escaped)
     for (const [fields, file] of [
@@ -183,12 +187,12 @@ describe('import and export pages', () => {
       [{ ...form, text: 'leite\n'.repeat(1000) }, ''],
       [{ ...form, text: 'leite\n'.repeat(100_000) }, '']
     ] as const) {
-      assert.match(visibleText(await pageAfterLogin(await post(fields, file))), /Cole o texto outra vez/)
+      assert.match(extractVisibleText(await pageAfterLogin(await post(fields, file))), /Cole o texto outra vez/)
     }
   })
 
   test('a cross-site form, or one without a CSRF token, imports nothing', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const crossSite = await submitImport(client, { text: 'leite', do: 'import' }, { origin: 'https://example.org' })
     assert.equal(crossSite.status, 403)
     const { type, body } = buildMultipartForm({ text: 'leite', do: 'import' }, [])

@@ -2,11 +2,21 @@
 
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
-import { getForm } from '../../lab/workload/forms.ts'
-import { getFieldSpec, ITEM_FIELD_KEYS, type ItemFieldKey, LATER_FIELD_KEYS } from '../../src/lists/items/fields.ts'
-import { IF_MATCH_ANY, parseItemResponse } from '../helper/api-site.ts'
-import { createListViaApi, parseVersionResponse, sharedSiteWithUsers, type TestUser } from '../helper/users.ts'
-import { assertProblem, forEachEngine, visibleText } from '../helper.ts'
+import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
+import {
+  getItemFieldSpec,
+  ITEM_FIELD_KEYS,
+  type ItemFieldKey,
+  POST_V1_ITEM_FIELD_KEYS
+} from '../../src/lists/items/fields.ts'
+import { IF_MATCH_ANY_OPTIONS, parseItemResponse } from '../helper/api-site.ts'
+import {
+  createListViaApi,
+  getChangeVersionFromResponse,
+  setUpSuiteSiteWithUsers,
+  type TestUser
+} from '../helper/users.ts'
+import { assertProblemResponse, extractVisibleText, forEachEngine } from '../helper.ts'
 
 /** One value, as a Portuguese form shows it and as the API has it. */
 interface Value {
@@ -60,7 +70,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
 type ItemJson = Record<string, unknown>
 
 forEachEngine('the fields of an item', engine => {
-  const { site, createTestUser } = sharedSiteWithUsers(engine)
+  const { site, createTestUser } = setUpSuiteSiteWithUsers(engine)
   let user: TestUser
   before(async () => {
     user = await createTestUser(site.scope)
@@ -71,13 +81,13 @@ forEachEngine('the fields of an item', engine => {
 
   /** Opens a page, and submits its form with `values` in place of what it shows. */
   const submitPage = async (page: string, action: string, values: Record<string, string | undefined>) => {
-    const { path, form } = getForm((await user.client.get(page)).text, action).buildSubmission()
+    const { path, form } = getHtmlFormByAction((await user.client.get(page)).text, action).buildSubmission()
     const fields = Object.entries({ ...form, ...values }).filter(([, value]) => value !== undefined)
     return user.client.postRaw(path, fields as [string, string][])
   }
 
   for (const key of ITEM_FIELD_KEYS) {
-    const { apiName, form } = getFieldSpec(key)
+    const { apiName, form } = getItemFieldSpec(key)
     const { values, invalid, merged, isInMarkdown } = SAMPLES[key]
     const [first, second] = values
 
@@ -113,7 +123,7 @@ forEachEngine('the fields of an item', engine => {
         const list = await createListViaApi(user)
         const add = (value: Value) =>
           user.apiClient.post(`/lists/${list}/items`, toBody(value), { headers: { 'idempotency-key': `add-${key}` } })
-        const { errors } = assertProblem(await add(invalid), 400, 'invalid')
+        const { errors } = assertProblemResponse(await add(invalid), 400, 'invalid')
         assert.deepEqual(
           errors?.map(({ field }) => field),
           [apiName]
@@ -126,18 +136,21 @@ forEachEngine('the fields of an item', engine => {
 
       test('the edit page shows and changes it, and the history describes the change', async () => {
         const { list, page, editPage } = await createListWithItem()
-        const shown = getForm((await user.client.get(editPage)).text, editPage).buildSubmission().form
+        const shown = getHtmlFormByAction((await user.client.get(editPage)).text, editPage).buildSubmission().form
         assert.equal(shown[form.field], first.text)
         assert.equal((await submitPage(editPage, editPage, { [form.field]: second.text })).status, 303)
         assert.deepEqual(await readValues(list), [second.json])
-        const history = visibleText((await user.client.get(`${page}historico`)).text).replace(/[\u2068\u2069]/g, '')
+        const history = extractVisibleText((await user.client.get(`${page}historico`)).text).replace(
+          /[\u2068\u2069]/g,
+          ''
+        )
         assert.match(history, new RegExp(`${first.text} → (1 )?${second.text}`))
       })
 
       test('saving another field from a stale page keeps its newer value', async () => {
         const { list, path, editPage } = await createListWithItem()
-        const stalePage = getForm((await user.client.get(editPage)).text, editPage)
-        await user.apiClient.patch(path, { [apiName]: second.json }, IF_MATCH_ANY)
+        const stalePage = getHtmlFormByAction((await user.client.get(editPage)).text, editPage)
+        await user.apiClient.patch(path, { [apiName]: second.json }, IF_MATCH_ANY_OPTIONS)
         const { form: edit } = stalePage.buildSubmission(key === 'note' ? { local: 'Talho' } : { note: 'hoje' })
         assert.equal((await user.client.post(editPage, edit as Record<string, string>)).status, 303)
         assert.deepEqual(await readValues(list), [second.json])
@@ -145,30 +158,34 @@ forEachEngine('the fields of an item', engine => {
 
       test('PATCH changes it, the history has both values, and undo restores it', async () => {
         const { list, path } = await createListWithItem()
-        const version = parseVersionResponse(await user.apiClient.patch(path, { [apiName]: second.json }, IF_MATCH_ANY))
+        const version = getChangeVersionFromResponse(
+          await user.apiClient.patch(path, { [apiName]: second.json }, IF_MATCH_ANY_OPTIONS)
+        )
         assert.deepEqual(await readValues(list), [second.json])
         const { changes } = (await user.apiClient.get(`/lists/${list}/history`)).json() as {
           changes: { items: { before: ItemJson; after: ItemJson }[] }[]
         }
         const { before, after } = changes[0]?.items[0] ?? assert.fail('the edit is not in the history')
         assert.deepEqual([before, after], [{ [apiName]: first.json }, { [apiName]: second.json }])
-        parseVersionResponse(await user.apiClient.post(`/lists/${list}/changes/${version}/undo`))
+        getChangeVersionFromResponse(await user.apiClient.post(`/lists/${list}/changes/${version}/undo`))
         assert.deepEqual(await readValues(list), [first.json])
       })
 
       test('it survives a tick, the undo of a removal, and the restore of a deleted list', async () => {
         const { list, path } = await createListWithItem()
-        await user.apiClient.patch(path, { done: true }, IF_MATCH_ANY)
-        const version = parseVersionResponse(await user.apiClient.delete(path))
-        parseVersionResponse(await user.apiClient.post(`/lists/${list}/changes/${version}/undo`))
-        parseVersionResponse(await user.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
-        parseVersionResponse(await user.apiClient.post(`/lists/${list}/restore`))
+        await user.apiClient.patch(path, { done: true }, IF_MATCH_ANY_OPTIONS)
+        const version = getChangeVersionFromResponse(await user.apiClient.delete(path))
+        getChangeVersionFromResponse(await user.apiClient.post(`/lists/${list}/changes/${version}/undo`))
+        getChangeVersionFromResponse(await user.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+        getChangeVersionFromResponse(await user.apiClient.post(`/lists/${list}/restore`))
         assert.deepEqual(await readValues(list), [first.json])
       })
 
       test('a merge follows its rule', async () => {
         const { list } = await createListWithItem()
-        parseVersionResponse(await user.apiClient.post(`/lists/${list}/add`, { items: [toBody(second)], merge: true }))
+        getChangeVersionFromResponse(
+          await user.apiClient.post(`/lists/${list}/add`, { items: [toBody(second)], merge: true })
+        )
         assert.deepEqual(await readValues(list), merged)
       })
 
@@ -192,12 +209,12 @@ forEachEngine('the fields of an item', engine => {
               lists: [{ id: string }]
             }
             assert.deepEqual(await readValues(lists[0].id), [first.json], `${format} in ${language}`)
-            await user.apiClient.delete(`/lists/${lists[0].id}`, IF_MATCH_ANY)
+            await user.apiClient.delete(`/lists/${lists[0].id}`, IF_MATCH_ANY_OPTIONS)
           }
         }
       })
 
-      if (!LATER_FIELD_KEYS.includes(key)) return
+      if (!POST_V1_ITEM_FIELD_KEYS.includes(key)) return
 
       test('an edit from a page of an older release, which lacks the input, keeps it', async () => {
         const { list, editPage } = await createListWithItem()

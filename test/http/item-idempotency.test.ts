@@ -1,18 +1,29 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
-import { addItemForm, type Client, findInput, forEachEngine, legacyAddForm, sharedSite, signedIn } from '../helper.ts'
+import {
+  buildAddItemFormFields,
+  createSignedInBrowser,
+  findHtmlInputByName,
+  forEachEngine,
+  legacyAddForm,
+  setUpSuiteSite,
+  type TestBrowser
+} from '../helper.ts'
 
 const acceptJson = { accept: 'application/json' }
 const newOperation = () => randomBytes(16).toString('base64url')
 
-const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...addItemForm(client), ...form })
+const itemForm = (client: TestBrowser, form: Record<string, string> = {}) => ({
+  ...buildAddItemFormFields(client),
+  ...form
+})
 
 forEachEngine('idempotency of adding an item', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('a JSON client gets 201, and 200 for a retry', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const form = itemForm(client)
     const first = await client.post('/carrinho/', form, acceptJson)
     assert.equal(first.status, 201)
@@ -24,7 +35,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('concurrent submissions of the same form add the item once', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const form = legacyAddForm(client)
     const responses = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
     assert.deepEqual(
@@ -35,7 +46,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('every page has a new idempotency key, so a deleted item can be added again', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const first = client.hidden('operation')
     await client.addItem({ tipo: 'Ovos', quantidade: 6 })
     await client.get('/carrinho/')
@@ -49,7 +60,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('the legacy form and JSON clients get one row per addition, and none for a retry with the same key', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const eggs = { tipo: 'Ovos', quantidade: 6 }
     const send = async (form: Record<string, string>, headers = {}) =>
       (await client.postRaw('/carrinho/', form, headers)).status
@@ -69,13 +80,13 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('reusing a key with different content returns 409, and the form again with a new key', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const form = itemForm(client)
     assert.equal((await client.post('/carrinho/', form)).status, 303)
     const response = await client.post('/carrinho/', { ...form, product_type: 'Peras' })
     assert.equal(response.status, 409)
-    assert.equal(findInput(response.text, 'product_type')?.value, 'Peras')
-    const newKey = findInput(response.text, 'operation')?.value
+    assert.equal(findHtmlInputByName(response.text, 'product_type')?.value, 'Peras')
+    const newKey = findHtmlInputByName(response.text, 'operation')?.value
     assert.ok(newKey && newKey !== form.operation)
     const asJson = await client.post('/carrinho/', { ...form, product_type: 'Peras' }, acceptJson)
     assert.equal(asJson.status, 409)
@@ -86,7 +97,7 @@ forEachEngine('idempotency of adding an item', engine => {
 
   test('two accounts can use the same key', async t => {
     const operation = newOperation()
-    for (const client of [await signedIn(t, site.server), await signedIn(t, site.server)]) {
+    for (const client of [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]) {
       const response = await client.post('/carrinho/', itemForm(client, { operation }), acceptJson)
       assert.equal(response.status, 201)
       assert.equal((await client.items()).length, 1)
@@ -94,7 +105,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('any string is accepted as a key', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const operation of ['x'.repeat(500), '🍊', "' or 1=1", '\u0000', ' ']) {
       const response = await client.post('/carrinho/', { ...legacyAddForm(client), operation }, acceptJson)
       assert.equal(response.status, 201, operation)
@@ -102,7 +113,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('the same key with a different note returns 409', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const form = itemForm(client, { note: 'um' })
     for (const [note, status] of [
       ['um', 201],

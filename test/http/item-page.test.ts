@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { getItemRows } from '../helper/row-forms.ts'
+import { fetchListPageItems } from '../helper/row-forms.ts'
 import {
-  type Client,
-  decodeHtml,
-  findInput,
-  findTags,
+  createSignedInBrowser,
+  decodeHtmlEntities,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
   SESSION_COOKIE_NAME,
-  sharedSite,
-  signedIn,
-  visibleText
+  setUpSuiteSite,
+  type TestBrowser
 } from '../helper.ts'
 
 describe('the item edit page', () => {
-  const site = sharedSite('sqlite')
-  const openEditForm = async (client: Client, id: number | undefined) => {
+  const site = setUpSuiteSite('sqlite')
+  const openEditForm = async (client: TestBrowser, id: number | undefined) => {
     const { status, text } = await client.get(`/carrinho/artigo/${id}`)
     assert.equal(status, 200)
     return parseFormFields(text, /<form method="post" action="[^"]*\/artigo\//)
@@ -22,15 +22,15 @@ describe('the item edit page', () => {
   /** Returns the fields that the form starting with `openingTag` would submit. */
   const parseFormFields = (text: string, openingTag: RegExp) => {
     const [form = ''] = new RegExp(`${openingTag.source}[\\s\\S]*?</form>`).exec(text) ?? []
-    const inputs = findTags(form, 'input').map(({ name = '', value = '' }) => [name, value])
+    const inputs = findHtmlTagAttributes(form, 'input').map(({ name = '', value = '' }) => [name, value])
     const [, note = ''] = /<textarea[^>]*name="note"[^>]*>\n?([\s\S]*?)<\/textarea>/.exec(form) ?? []
-    return Object.fromEntries([...inputs, ['note', decodeHtml(note)]]) as Record<string, string>
+    return Object.fromEntries([...inputs, ['note', decodeHtmlEntities(note)]]) as Record<string, string>
   }
 
   test('saves only the changed fields, so edits of different fields from two devices both apply', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     assert.equal(
       (await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, quantity: '1,5', unit: 'l' })).status,
@@ -40,7 +40,7 @@ describe('the item edit page', () => {
       (await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, local: 'Lidl', note: 'fresco' })).status,
       303
     )
-    const [row] = await getItemRows(client)
+    const [row] = await fetchListPageItems(client)
     assert.deepEqual(
       { ...row, id: 0, version: 0 },
       {
@@ -58,9 +58,9 @@ describe('the item edit page', () => {
   })
 
   test('an expired form preserves the input, and resubmitting it keeps a concurrent edit', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, quantity: '4' })).status, 303)
     const input = { note: 'fresco,\nmeio-gordo', unit: 'l', local: '' }
@@ -71,14 +71,14 @@ describe('the item edit page', () => {
       new RegExp(`<form method="post" action="/carrinho/artigo/${id}"`)
     )
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, returnedForm)).status, 303)
-    const [row] = await getItemRows(client)
+    const [row] = await fetchListPageItems(client)
     assert.deepEqual([row?.thousandths, row?.unit, row?.note, row?.local], [4000, 'l', input.note, ''])
   })
 
   test('after a login, returns to the edit page with the input preserved', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, quantity: '4' })).status, 303)
     client.cookies.delete(SESSION_COOKIE_NAME)
@@ -94,80 +94,83 @@ describe('the item edit page', () => {
       ['fresco & frio', 'l', '2', '2']
     )
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, returnedForm)).status, 303)
-    const [row] = await getItemRows(client)
+    const [row] = await fetchListPageItems(client)
     assert.deepEqual([row?.thousandths, row?.unit, row?.note], [4000, 'l', 'fresco & frio'])
   })
 
   test('resubmitting after a validation error does not revert a concurrent edit', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, quantity: '4' })).status, 303)
     const rejected = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, note: 'fresco', unit: '!' })
     assert.equal(rejected.status, 400)
     const returnedForm = parseFormFields(rejected.text, /<form method="post" action="[^"]*\/artigo\//)
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...returnedForm, unit: 'l' })).status, 303)
-    const [row] = await getItemRows(client)
+    const [row] = await fetchListPageItems(client)
     assert.deepEqual([row?.thousandths, row?.unit, row?.note], [4000, 'l', 'fresco'])
   })
 
   test('a conflict on one field shows both values, and saves the chosen one', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, local: 'Lidl' })
     const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, local: 'Aldi', quantity: '7' })
     assert.equal(conflict.status, 409)
-    const pageText = visibleText(conflict.text)
+    const pageText = extractVisibleText(conflict.text)
     assert.ok(pageText.includes('Agora está: Lidl') && pageText.includes('O que escreveu: Aldi'), pageText)
-    assert.deepEqual([(await getItemRows(client))[0]?.local, (await getItemRows(client))[0]?.quantidade], ['Lidl', 7])
+    assert.deepEqual(
+      [(await fetchListPageItems(client))[0]?.local, (await fetchListPageItems(client))[0]?.quantidade],
+      ['Lidl', 7]
+    )
     const form = {
       ...secondForm,
-      operation: findInput(conflict.text, 'operation')?.value ?? '',
-      seen_local: findInput(conflict.text, 'seen_local')?.value ?? '',
-      seen_quantity: findInput(conflict.text, 'seen_quantity')?.value ?? '',
+      operation: findHtmlInputByName(conflict.text, 'operation')?.value ?? '',
+      seen_local: findHtmlInputByName(conflict.text, 'seen_local')?.value ?? '',
+      seen_quantity: findHtmlInputByName(conflict.text, 'seen_quantity')?.value ?? '',
       quantity: '7',
       local: 'Aldi'
     }
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...form, pick_local: 'theirs' })).status, 303)
-    assert.equal((await getItemRows(client))[0]?.local, 'Lidl')
+    assert.equal((await fetchListPageItems(client))[0]?.local, 'Lidl')
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...form, pick_local: 'yours' })).status, 303)
-    assert.equal((await getItemRows(client))[0]?.local, 'Aldi')
+    assert.equal((await fetchListPageItems(client))[0]?.local, 'Aldi')
   })
 
   test('resolving a conflict keeps the concurrent edit of an untouched field', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, local: 'Lidl', note: 'sem lactose' })
     const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, local: 'Aldi', quantity: '7' })
     assert.equal(conflict.status, 409)
     const returnedForm = parseFormFields(conflict.text, /<form method="post" action="[^"]*\/artigo\//)
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...returnedForm, pick_local: 'yours' })).status, 303)
-    const [row] = await getItemRows(client)
+    const [row] = await fetchListPageItems(client)
     assert.deepEqual([row?.local, row?.quantidade, row?.note], ['Aldi', 7, 'sem lactose'])
   })
 
   test('invalid input gets a field error, and a deleted item redirects to the list with a notice', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite' })
-    const id = (await getItemRows(client))[0]?.id
+    const id = (await fetchListPageItems(client))[0]?.id
     const form = await openEditForm(client, id)
     for (const quantity of ['0', '-1', '10000', '1,2,3', '1e3', '1.2345', 'x']) {
       const { status, text } = await client.postRaw(`/carrinho/artigo/${id}`, { ...form, quantity })
       assert.equal(status, 400, quantity)
-      assert.equal(findInput(text, 'quantity')?.value, quantity)
-      assert.equal(findInput(text, 'quantity')?.['aria-invalid'], 'true')
+      assert.equal(findHtmlInputByName(text, 'quantity')?.value, quantity)
+      assert.equal(findHtmlInputByName(text, 'quantity')?.['aria-invalid'], 'true')
     }
     const { text } = await client.postRaw(`/carrinho/artigo/${id}`, { ...form, unit: 'uma unidade comprida' })
-    assert.equal(findInput(text, 'unit')?.['aria-invalid'], 'true')
+    assert.equal(findHtmlInputByName(text, 'unit')?.['aria-invalid'], 'true')
     await client.postJson('/apagar_artigo', { id })
     const afterDeletion = await client.postRaw(`/carrinho/artigo/${id}`, { ...form, quantity: '3' })
     assert.equal(afterDeletion.status, 303)
-    assert.match(visibleText((await client.get('/carrinho/')).text), /já não está na lista/)
+    assert.match(extractVisibleText((await client.get('/carrinho/')).text), /já não está na lista/)
     assert.equal(
       (await client.get(`/carrinho/artigo/${id}`)).status,
       303,

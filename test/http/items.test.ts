@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import {
-  addItemForm,
-  Client,
-  findInput,
-  findTags,
+  buildAddItemFormFields,
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
   forEachEngine,
-  newAccount,
-  sharedSite,
-  signedIn,
-  visibleText
+  generateAccountDetails,
+  setUpSuiteSite,
+  TestBrowser
 } from '../helper.ts'
 
 interface Deletion {
@@ -18,17 +18,20 @@ interface Deletion {
 
 const acceptJson = { accept: 'application/json' }
 
-const itemForm = (client: Client, form: Record<string, string> = {}) => ({ ...addItemForm(client), ...form })
+const itemForm = (client: TestBrowser, form: Record<string, string> = {}) => ({
+  ...buildAddItemFormFields(client),
+  ...form
+})
 
 forEachEngine('adding, listing and deleting items', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('an added item appears on the list page and in its JSON', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const response = await client.addItem({ tipo: 'Maçãs', quantidade: 12, local: 'Mercado do Bolhão' })
     assert.equal(response.status, 303)
     assert.equal(response.headers.location, '/carrinho/')
-    const page = visibleText((await client.get('/carrinho/')).text)
+    const page = extractVisibleText((await client.get('/carrinho/')).text)
     for (const text of ['Maçãs', '12', 'Mercado do Bolhão']) assert.ok(page.includes(text), text)
     const body = (await client.getJson('/carrinho/')).json() as Record<string, unknown>
     const [item, ...rest] = body.items as Record<string, unknown>[]
@@ -43,11 +46,11 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an item can be deleted with the legacy form and with JSON', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Uvas' })
     await client.addItem({ tipo: 'Figos' })
     const page = await client.get('/carrinho/')
-    const buttons = findTags(page.text, 'button').filter(button => button.name === 'artigo')
+    const buttons = findHtmlTagAttributes(page.text, 'button').filter(button => button.name === 'artigo')
     assert.equal(buttons.length, 2)
     const response = await client.post('/apagar_artigo', { id: buttons[0]?.value ?? '' })
     assert.equal(response.status, 303)
@@ -63,10 +66,10 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('deleting another account’s item gets the same response as an unknown id, and deletes nothing', async t => {
-    const owner = await signedIn(t, site.server)
+    const owner = await createSignedInBrowser(t, site.server)
     await owner.addItem()
     const [item] = await owner.items()
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Gone' })
     const [deleted] = await client.items()
     await client.get('/carrinho/')
@@ -84,7 +87,7 @@ forEachEngine('adding, listing and deleting items', engine => {
     for (const id of ids) {
       const response = await client.post('/apagar_artigo', { id: String(id) })
       const page = await client.get('/carrinho/')
-      results.push([response.status, response.headers.location, visibleText(page.text)])
+      results.push([response.status, response.headers.location, extractVisibleText(page.text)])
     }
     for (const [index, result] of results.entries()) assert.deepEqual(result, results[0], `id ${ids[index]}`)
     for (const id of [null, [item?.id], { id: item?.id }, true, undefined]) {
@@ -96,14 +99,14 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an account sees only its own items', async t => {
-    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     await ana.addItem({ tipo: 'Segredo da Ana' })
     assert.deepEqual(await rui.items(), [])
     assert.ok(!(await rui.get('/carrinho/')).text.includes('Segredo da Ana'))
   })
 
   test('a long list has pages of 500, newest first, and is complete as JSON', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const [customer] = await site.database.query(
       `select id_cliente as id from clientes where email = '${client.account.email}'`
     )
@@ -116,9 +119,13 @@ forEachEngine('adding, listing and deleting items', engine => {
       const { status, text } = await client.get(path)
       assert.equal(status, 200)
       pages.push(
-        [...visibleText(text).matchAll(/artigo \d+;/g)].map(String).filter((name, n, all) => all.indexOf(name) === n)
+        [...extractVisibleText(text).matchAll(/artigo \d+;/g)]
+          .map(String)
+          .filter((name, n, all) => all.indexOf(name) === n)
       )
-      const nextLink = findTags(text, 'a').find(link => link.rel === 'next' && /[?&]pagina=\d+/.test(link.href ?? ''))
+      const nextLink = findHtmlTagAttributes(text, 'a').find(
+        link => link.rel === 'next' && /[?&]pagina=\d+/.test(link.href ?? '')
+      )
       path = nextLink?.href
     }
     assert.deepEqual(
@@ -132,7 +139,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('invalid pagination parameters show a page, not an error', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
     for (const before of ['', '-1', '0', 'abc', '1e99', "1' or '1'='1", '9'.repeat(30)]) {
       const { status } = await client.get(
@@ -145,7 +152,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('text with markup or special characters is stored and shown literally', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const texts = [
       '<script>alert(1)</script>',
       '<img src=x onerror=alert(1)>',
@@ -173,12 +180,12 @@ forEachEngine('adding, listing and deleting items', engine => {
     assert.ok(!html.includes('<img src=x'))
     const cells = [...html.matchAll(/<span class="i">([\s\S]*?)<\/span>/g)].map(([, cell = '']) => cell)
     // A comma separates shop names, so some items are listed under two shops.
-    const shown = new Set(cells.map(cell => visibleText(cell).trim()))
+    const shown = new Set(cells.map(cell => extractVisibleText(cell).trim()))
     assert.deepEqual([...shown].sort(), texts.map(text => text.replace(/\s+/g, ' ')).sort())
   })
 
   test('an optional note is stored, and shown escaped under the name', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const notes = ['Do mais maduro', 'uma linha\nou <b>duas</b> & "aspas"', '🍊'.repeat(500)]
     for (const [n, note] of notes.entries()) {
       const sent = note.replaceAll('\n', '\r\n')
@@ -208,7 +215,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an overlong note or one with control characters gets a field error, and a rejected form preserves the note', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const note of ['ã'.repeat(501), 'a\u0007b']) {
       const form = itemForm(client, { note })
       const response = await client.post('/carrinho/', form)
@@ -233,19 +240,19 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an account name with markup is escaped on every page', async t => {
-    const client = new Client(t, site.server)
-    await client.signup({ ...newAccount(), name: '<b>Ana</b> "🧺"' })
+    const client = new TestBrowser(t, site.server)
+    await client.signup({ ...generateAccountDetails(), name: '<b>Ana</b> "🧺"' })
     for (const path of ['/', '/carrinho/', '/conta']) {
       const { text } = await client.get(path)
       assert.ok(!text.includes('<b>Ana'), path)
     }
-    assert.ok(visibleText((await client.get('/conta')).text).includes('<b>Ana</b> "🧺"'))
+    assert.ok(extractVisibleText((await client.get('/conta')).text).includes('<b>Ana</b> "🧺"'))
   })
 
   const valid = { product_type: 'Peras rocha', quantity: '3', local: 'Praça' }
-  let client: Client
+  let client: TestBrowser
   before(async () => {
-    client = await signedIn(site.scope, site.server)
+    client = await createSignedInBrowser(site.scope, site.server)
   })
 
   const cases: [keyof typeof valid, string][] = [
@@ -280,15 +287,15 @@ forEachEngine('adding, listing and deleting items', engine => {
       const form = itemForm(client, { ...valid, [field]: value })
       const response = await client.post('/carrinho/', form)
       assert.equal(response.status, 400)
-      const input = findInput(response.text, field)
+      const input = findHtmlInputByName(response.text, field)
       assert.equal(input?.['aria-invalid'], 'true')
       const describedBy = (input?.['aria-describedby'] ?? '').split(' ').at(-1)
       const message = new RegExp(`id="${describedBy}"[^>]*>\\s*[^<\\s]`)
       assert.match(response.text, message, 'the field has an error message')
       for (const other of Object.keys(valid) as (keyof typeof valid)[]) {
         if (other === field) continue
-        assert.equal(findInput(response.text, other)?.value, valid[other])
-        assert.equal(findInput(response.text, other)?.['aria-invalid'], undefined)
+        assert.equal(findHtmlInputByName(response.text, other)?.value, valid[other])
+        assert.equal(findHtmlInputByName(response.text, other)?.['aria-invalid'], undefined)
       }
       if (/^[ -~]+$/.test(value) && value.trim())
         assert.equal(input?.value, value, 'the invalid value is preserved too')
@@ -303,7 +310,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   }
 
   test('all invalid fields are reported at once', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const response = await client.post(
       '/carrinho/',
       itemForm(client, { product_type: '', quantity: '0', local: 'x'.repeat(141) }),
@@ -314,21 +321,21 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an empty form gets a field error', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const response = await client.post('/carrinho/', {})
     assert.equal(response.status, 400)
-    assert.equal(findInput(response.text, 'product_type')?.['aria-invalid'], 'true')
+    assert.equal(findHtmlInputByName(response.text, 'product_type')?.['aria-invalid'], 'true')
   })
 
   test('a rejected form can be corrected and resubmitted', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     assert.equal((await client.post('/carrinho/', itemForm(client, { quantity: '0' }))).status, 400)
     assert.equal((await client.post('/carrinho/', itemForm(client))).status, 303)
     assert.equal((await client.items()).length, 1)
   })
 
   test('texts of 140 characters and quantities of 1 and 9999 are accepted', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const [text, quantity] of [
       ['x'.repeat(140), '1'],
       ['ã'.repeat(140), '9999'],

@@ -1,26 +1,26 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { visibleText } from '../helper/html.ts'
-import { acceptInvitation, createInvitationLink, joinList } from '../helper/invitations.ts'
-import { sharedSite, signedIn } from '../helper.ts'
+import { extractVisibleText } from '../helper/html.ts'
+import { acceptInvitationViaForm, createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
+import { createSignedInBrowser, setUpSuiteSite } from '../helper.ts'
 
-const site = sharedSite('sqlite')
+const site = setUpSuiteSite('sqlite')
 const translate = getTranslatorForLanguage('pt')
 
 test('“back to the list” links lead to the joined list, not to the member’s own empty list', async t => {
-  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-  await rui.get(`${await joinList(ana, rui)}/`)
+  const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+  await rui.get(`${await shareFirstListViaForms(ana, rui)}/`)
   for (const path of ['/', '/logout']) {
     assert.match((await rui.get(path)).text, /<a class="button[^"]*" href="\/listas\/ultima"/, path)
   }
 })
 
 test('a viewer sees no prompt to add items and no row buttons', async t => {
-  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-  const list = `${await joinList(ana, rui, { role: 'reader' })}/`
+  const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+  const list = `${await shareFirstListViaForms(ana, rui, { role: 'reader' })}/`
   const { text: empty } = await rui.get(list)
-  assert.ok(!visibleText(empty).includes(translate('list.empty.text')))
+  assert.ok(!extractVisibleText(empty).includes(translate('list.empty.text')))
   assert.match(empty, /class="skip" href="#main"/)
 
   await ana.addItem({ tipo: 'Leite' })
@@ -32,17 +32,17 @@ test('a viewer sees no prompt to add items and no row buttons', async t => {
 })
 
 test('only the owner is offered to unarchive a list', async t => {
-  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+  const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
   const base = String((await ana.post('/listas/', { name: 'Festa' })).headers.location).slice(0, -1)
-  await acceptInvitation(rui, await createInvitationLink(ana, {}, base))
+  await acceptInvitationViaForm(rui, await createInvitationLinkViaForm(ana, {}, base))
   await ana.post(`${base}/guardar`)
   assert.match((await ana.get('/listas/')).text, /\/repor"/)
   assert.doesNotMatch((await rui.get('/listas/')).text, /\/repor"/)
 })
 
 test('a viewer who fills the list from another list gets 403', async t => {
-  const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-  const to = (await joinList(ana, rui, { role: 'reader' })).replace('/listas/', '')
+  const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+  const to = (await shareFirstListViaForms(ana, rui, { role: 'reader' })).replace('/listas/', '')
   await rui.addItem()
   assert.equal((await rui.post('/listas/encher', { from: 'first', to })).status, 403)
 })

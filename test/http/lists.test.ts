@@ -2,19 +2,26 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   createListViaForm,
-  getAccountId,
-  getAllLists,
-  getItemIds,
+  fetchItemIds,
+  fetchListsOverviewJson,
   queryItemNames,
+  queryTestBrowserAccountId,
   submitForm
 } from '../helper/list-pages.ts'
-import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
+  forEachEngine,
+  setUpSuiteSite
+} from '../helper.ts'
 
 forEachEngine('lists', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('a quantity of 1 without a unit is hidden on every page', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Batatas', quantidade: 3, local: '' })
     await client.addItem({ tipo: 'Sumo', quantidade: 1, local: '' })
@@ -27,17 +34,17 @@ forEachEngine('lists', engine => {
       '/procurar?q=Batatas',
       '/procurar?q=Sumo'
     ]) {
-      const pageText = visibleText((await client.get(path)).text)
+      const pageText = extractVisibleText((await client.get(path)).text)
       assert.match(pageText, /Batatas \(?3|Sumo/, path)
       assert.doesNotMatch(pageText, /Sumo \(?1/, path)
     }
   })
 
   test('a list can be created, renamed, archived, unarchived, deleted and restored with its items', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'Festa da Ana')
     await client.addItem({ tipo: 'Pão' })
-    const [bread = ''] = await getItemIds(client)
+    const [bread = ''] = await fetchItemIds(client)
     const moved = await submitForm(
       client,
       '/carrinho/mover',
@@ -49,22 +56,22 @@ forEachEngine('lists', engine => {
 
     assert.equal((await submitForm(client, `/listas/${id}/nome`, { name: 'Festa do Zé' })).status, 303)
     assert.deepEqual(
-      (await getAllLists(client)).lists.map(({ name, open }) => [name, open]),
+      (await fetchListsOverviewJson(client)).lists.map(({ name, open }) => [name, open]),
       [
         ['', 0],
         ['Festa do Zé', 1]
       ]
     )
     assert.equal((await submitForm(client, `/listas/${id}/guardar`)).status, 303)
-    let overview = await getAllLists(client)
+    let overview = await fetchListsOverviewJson(client)
     assert.deepEqual([overview.lists.length, overview.away.map(({ name }) => name)], [1, ['Festa do Zé']])
     assert.equal((await submitForm(client, `/listas/${id}/repor`)).status, 303)
-    assert.equal((await getAllLists(client)).lists.length, 2)
+    assert.equal((await fetchListsOverviewJson(client)).lists.length, 2)
 
     const removed = await submitForm(client, `/listas/${id}/apagar-lista`)
     assert.equal(removed.headers.location, '/listas/')
     assert.deepEqual(await queryItemNames(site, client, id), [])
-    overview = await getAllLists(client)
+    overview = await fetchListsOverviewJson(client)
     assert.deepEqual([overview.lists.length, overview.removed.map(({ id }) => id)], [1, [id]])
     for (const stale of [
       await client.get(`/listas/${id}/`),
@@ -73,11 +80,11 @@ forEachEngine('lists', engine => {
     ]) {
       assert.equal(stale.status, 404)
       assert.match(
-        visibleText(stale.text),
+        extractVisibleText(stale.text),
         /já não está aqui.*30 dias.*recuperá-la/s,
         'a stale tab gets an explanation'
       )
-      assert.ok(findTags(stale.text, 'a').some(({ href }) => href === '/listas/'))
+      assert.ok(findHtmlTagAttributes(stale.text, 'a').some(({ href }) => href === '/listas/'))
     }
     const page = await client.get('/listas/')
     assert.ok(page.text.includes(`action="/listas/${id}/recuperar"`), 'the overview offers to restore the list')
@@ -88,25 +95,25 @@ forEachEngine('lists', engine => {
   })
 
   test('a double click on restore still names the list in the message', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     await submitForm(client, `/listas/${id}/apagar-lista`)
     for (let click = 0; click < 2; click++) await client.post(`/listas/${id}/recuperar`, { operation: 'restore' })
-    assert.match(visibleText((await client.get(`/listas/${id}/`)).text), /«Festa»/)
+    assert.match(extractVisibleText((await client.get(`/listas/${id}/`)).text), /«Festa»/)
   })
 
   test('a double click on delete redirects to the overview, not to an error', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     for (let click = 0; click < 2; click++) {
       const response = await client.post(`/listas/${id}/apagar-lista`, { operation: 'delete' })
       assert.equal(response.headers.location, '/listas/')
     }
-    assert.match(visibleText((await client.get('/listas/')).text), /«Festa»/)
+    assert.match(extractVisibleText((await client.get('/listas/')).text), /«Festa»/)
   })
 
   test('a resubmitted form creates one list, and reusing its key for another name returns 409', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get('/listas/')
     const operation = client.hidden('operation') ?? ''
     const responses = [
@@ -119,13 +126,13 @@ forEachEngine('lists', engine => {
     )
     const other = await client.post('/listas/', { name: 'Outra', operation })
     assert.equal(other.status, 409)
-    assert.equal(findInput(other.text, 'name')?.value, 'Outra', 'the input is preserved')
-    assert.notEqual(findInput(other.text, 'operation')?.value, operation)
-    assert.equal((await getAllLists(client)).lists.length, 2)
+    assert.equal(findHtmlInputByName(other.text, 'name')?.value, 'Outra', 'the input is preserved')
+    assert.notEqual(findHtmlInputByName(other.text, 'operation')?.value, operation)
+    assert.equal((await fetchListsOverviewJson(client)).lists.length, 2)
   })
 
   test('a blank, overlong or invisible name gets a field error', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'x'.repeat(80))
     for (const name of ['', '   ', 'x'.repeat(81), 'a\u0000b', '\u200b']) {
       for (const [path, page] of [
@@ -135,51 +142,51 @@ forEachEngine('lists', engine => {
       ] as const) {
         const response = await submitForm(client, path, { name }, page)
         assert.equal(response.status, 400, `${path} ${JSON.stringify(name)}`)
-        assert.equal(findInput(response.text, 'name')?.['aria-invalid'], 'true')
+        assert.equal(findHtmlInputByName(response.text, 'name')?.['aria-invalid'], 'true')
       }
     }
-    assert.equal((await getAllLists(client)).lists.length, 2)
+    assert.equal((await fetchListsOverviewJson(client)).lists.length, 2)
   })
 
   test('an account can have at most 200 lists', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
-    const owner = await getAccountId(site, client)
+    const owner = await queryTestBrowserAccountId(site, client)
     const rows = Array.from({ length: 199 }, (_, n) => `(${owner}, 'lista ${n}', 1, 1)`)
     await site.database.query(`insert into lists (owner_id, name, version, created_at) values ${rows.join(', ')}`)
     const response = await submitForm(client, '/listas/', { name: 'Mais uma' })
     assert.equal(response.status, 409)
-    assert.equal(findInput(response.text, 'name')?.['aria-invalid'], 'true')
-    assert.equal(findInput(response.text, 'name')?.value, 'Mais uma')
+    assert.equal(findHtmlInputByName(response.text, 'name')?.['aria-invalid'], 'true')
+    assert.equal(findHtmlInputByName(response.text, 'name')?.value, 'Mais uma')
   })
 
   test('the first list can be renamed, but not archived or deleted', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
     for (const path of ['guardar', 'apagar-lista']) {
       const response = await submitForm(client, `/carrinho/${path}`)
       assert.equal(response.status, 303)
       assert.equal(response.headers.location, '/carrinho/opcoes')
       assert.match(
-        visibleText((await client.get('/carrinho/opcoes')).text),
+        extractVisibleText((await client.get('/carrinho/opcoes')).text),
         /primeira lista não se pode arquivar nem apagar/
       )
     }
     assert.equal((await submitForm(client, '/carrinho/nome', { name: 'Semana' })).status, 303)
-    const [first] = (await getAllLists(client)).lists
+    const [first] = (await fetchListsOverviewJson(client)).lists
     assert.deepEqual([first?.name, first?.open, first?.isFirst], ['Semana', 1, true])
     // Also when addressed by its id.
     assert.equal((await submitForm(client, `/listas/${first?.id}/nome`, { name: 'Mês' })).status, 303)
-    assert.equal((await getAllLists(client)).lists[0]?.name, 'Mês')
+    assert.equal((await fetchListsOverviewJson(client)).lists[0]?.name, 'Mês')
   })
 
   test('the navigation links to the last opened list, and sets aria-current only for the current page', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     const getNavLinks = async (path: string) => {
       const { text } = await client.get(path)
       const nav = text.slice(text.indexOf('<nav'), text.indexOf('</nav>'))
-      return findTags(nav, 'a').map(({ href, 'aria-current': current }) => [href, current])
+      return findHtmlTagAttributes(nav, 'a').map(({ href, 'aria-current': current }) => [href, current])
     }
     assert.deepEqual(await getNavLinks(`/listas/${id}/`), [
       [`/listas/${id}/`, 'page'],
@@ -197,9 +204,9 @@ forEachEngine('lists', engine => {
   })
 
   test('login redirects to the list that was last opened in this browser', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'Última')
-    const owner = await getAccountId(site, client)
+    const owner = await queryTestBrowserAccountId(site, client)
     await client.get('/carrinho/')
     assert.equal(client.cookies.get('carrinho_list'), undefined, 'the first list sets no cookie')
     await client.get(`/listas/${id}/`)
@@ -213,8 +220,8 @@ forEachEngine('lists', engine => {
     await submitForm(client, `/listas/${id}/apagar-lista`)
     assert.equal((await client.get('/listas/ultima')).headers.location, '/carrinho/')
     // The cookie is ignored if it names another account's list, or was set for another account.
-    const other = await signedIn(t, site.server)
-    other.cookies.set('carrinho_list', `${await getAccountId(site, other)}.${id}`)
+    const other = await createSignedInBrowser(t, site.server)
+    other.cookies.set('carrinho_list', `${await queryTestBrowserAccountId(site, other)}.${id}`)
     assert.equal((await other.get('/listas/ultima')).headers.location, '/carrinho/')
     other.cookies.set('carrinho_list', `${owner}.${id}`)
     await other.logout()
@@ -222,7 +229,7 @@ forEachEngine('lists', engine => {
   })
 
   test('the print and text views group by shop, and omit ticked items', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Pão <b>', quantidade: 2, local: 'Padaria' })
     await client.addItem({ tipo: 'Leite', quantidade: 1, local: 'Mercado' })
     await client.addItem({ tipo: 'Comprado', quantidade: 1, local: 'Mercado' })
@@ -230,7 +237,7 @@ forEachEngine('lists', engine => {
     await site.database.query(`update compras set done_at = ${Date.now()} where id_compras = ${done?.id}`)
     await client.get('/carrinho/')
     const page = await client.get('/carrinho/imprimir')
-    const text = visibleText(page.text)
+    const text = extractVisibleText(page.text)
     assert.match(text, /Mercado.*Leite.*Padaria.*Pão <b> 2/)
     assert.ok(!text.includes('Comprado'))
     const plain = await client.get('/carrinho/texto', { accept: 'text/plain' })
@@ -243,10 +250,10 @@ forEachEngine('lists', engine => {
 })
 
 forEachEngine('access to other accounts’ lists', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('every route returns the same 404 as for an unknown list, and changes nothing', async t => {
-    const owner = await signedIn(t, site.server)
+    const owner = await createSignedInBrowser(t, site.server)
     const foreignList = await createListViaForm(owner, 'Segredo')
     await owner.addItem({ tipo: 'segredo' })
     const [item] = (await owner.items()).map(({ id }) => String(id))
@@ -258,7 +265,7 @@ forEachEngine('access to other accounts’ lists', engine => {
     await owner.post(`/listas/${deletedList}/apagar-lista`)
     const [copied] = await site.database.query(`select id_compras from compras where list_id = ${foreignList}`)
 
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'meu' })
     const [ownItem = ''] = (await client.items()).map(({ id }) => String(id))
     const ownList = await createListViaForm(client, 'Minha')
@@ -277,7 +284,7 @@ forEachEngine('access to other accounts’ lists', engine => {
       ]
       assert.equal(foreign.status, 404, path)
       assert.ok(!foreign.text.includes('egredo'), path)
-      const normalise = (text: string) => visibleText(text.replace(/<footer.*/s, '')).replace(/Pedido \S+/, '')
+      const normalise = (text: string) => extractVisibleText(text.replace(/<footer.*/s, '')).replace(/Pedido \S+/, '')
       assert.equal(normalise(foreign.text), normalise(missing.text), path)
     }
 
@@ -333,7 +340,7 @@ forEachEngine('access to other accounts’ lists', engine => {
   })
 
   test('a malformed list id returns 404', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const list of ['0', '-1', '1.5', 'abc', '99999999999999', '%00', '1%20or%201']) {
       for (const path of ['opcoes', 'historico', 'imprimir', 'texto', 'mover']) {
         assert.equal((await client.get(`/listas/${list}/${path}`)).status, 404, `${list}/${path}`)

@@ -1,15 +1,19 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { joinList } from '../helper/invitations.ts'
-import { MAIL_PUBLIC_URL, sharedSiteWithMail } from '../helper/mailbox.ts'
-import { Client, newAccount, signedIn } from '../helper.ts'
+import { shareFirstListViaForms } from '../helper/invitations.ts'
+import { SITE_URL_IN_TEST_MAILS, setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
+import { createSignedInBrowser, generateAccountDetails, TestBrowser } from '../helper.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
 describe('notification mails', () => {
-  const site = sharedSiteWithMail('sqlite')
+  const site = setUpSuiteSiteWithMail('sqlite')
 
-  const changeIdentity = async (client: Client, form: Record<string, string>, headers: Record<string, string> = {}) => {
+  const changeIdentity = async (
+    client: TestBrowser,
+    form: Record<string, string>,
+    headers: Record<string, string> = {}
+  ) => {
     await client.get('/conta')
     const shown = ['name', 'email', 'was_name', 'was_email'].map(name => [name, client.hidden(name) ?? ''])
     const response = await client.post('/conta/identidade', { ...Object.fromEntries(shown), ...form }, headers)
@@ -22,7 +26,7 @@ describe('notification mails', () => {
       ['en', 'Your password has been changed'],
       ['es', 'Tu contraseña se ha cambiado']
     ] as const) {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       const { email, password } = client.account
       await client.get('/conta')
       const form = { password, new_password: NEW_PASSWORD, new_password_again: NEW_PASSWORD }
@@ -30,19 +34,19 @@ describe('notification mails', () => {
       const [mail] = await site.mailbox.waitForMails(email)
       assert.equal(mail?.headers.get('subject'), subject)
       assert.equal(mail?.headers.get('auto-submitted'), 'auto-generated')
-      assert.ok(mail?.text.includes(`\n${MAIL_PUBLIC_URL}/recuperar\n`))
-      assert.ok(mail?.html.includes(`href="${MAIL_PUBLIC_URL}/recuperar"`))
+      assert.ok(mail?.text.includes(`\n${SITE_URL_IN_TEST_MAILS}/recuperar\n`))
+      assert.ok(mail?.html.includes(`href="${SITE_URL_IN_TEST_MAILS}/recuperar"`))
     }
   })
 
   test('an e-mail change notifies both addresses, and invalidates reset links sent to the old one', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const { email: oldEmail, password } = client.account
-    const anonymous = new Client(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     await anonymous.get('/recuperar')
     await anonymous.post('/recuperar', { email: oldEmail })
     const link = await site.mailbox.waitForResetLink(oldEmail)
-    const email = newAccount().email
+    const email = generateAccountDetails().email
     await changeIdentity(client, { email, password })
     const [toNewAddress] = await site.mailbox.waitForMails(email)
     assert.equal(toNewAddress?.headers.get('subject'), 'Este é agora o e-mail da sua conta')
@@ -53,7 +57,7 @@ describe('notification mails', () => {
   })
 
   test('no mail is sent for a new name, or for the same e-mail address in a different case', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const { email, password } = client.account
     await changeIdentity(client, { name: 'Rui', email: email.toUpperCase(), password })
     assert.deepEqual(await site.database.query("select kind from mails where kind <> 'reset'"), [])
@@ -62,8 +66,8 @@ describe('notification mails', () => {
 
   test('a name with special characters is escaped in the To header and the HTML body', async t => {
     const name = 'Ana "Rui" <b>, Sousa; ção'
-    const client = new Client(t, site.server)
-    const { email } = await client.signup({ ...newAccount(), name })
+    const client = new TestBrowser(t, site.server)
+    const { email } = await client.signup({ ...generateAccountDetails(), name })
     await client.get('/recuperar')
     await client.post('/recuperar', { email })
     const [mail] = await site.mailbox.waitForMails(email)
@@ -73,8 +77,8 @@ describe('notification mails', () => {
   })
 
   test('a reset mail goes only to its account, not to the list member who requested it', async t => {
-    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-    await joinList(ana, rui)
+    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    await shareFirstListViaForms(ana, rui)
     await rui.post('/recuperar', { email: ana.account.email })
     await site.mailbox.waitForResetLink(ana.account.email)
     assert.ok(!site.mailbox.mails.some(({ to }) => to === rui.account.email))

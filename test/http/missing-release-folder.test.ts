@@ -3,16 +3,16 @@ import { rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import {
-  Client,
   createFakeRelease,
   createTempFolder,
   createTestDatabase,
-  findTags,
+  extractVisibleText,
+  findHtmlTagAttributes,
   forEachEngine,
+  generateAccountDetails,
   needsOwnProcess,
-  newAccount,
-  startServer,
-  visibleText
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
 
 /** Limits the crawl, as the pages of items and changes are all alike. */
@@ -21,9 +21,9 @@ const MAX_CRAWLED_PATHS = 150
 /** Returns the local URLs that a page links to or loads. */
 function findLocalUrls(html: string): string[] {
   const urls = [
-    ...findTags(html, 'a').map(tag => tag.href),
-    ...findTags(html, 'link').map(tag => tag.href),
-    ...findTags(html, 'script').map(tag => tag.src)
+    ...findHtmlTagAttributes(html, 'a').map(tag => tag.href),
+    ...findHtmlTagAttributes(html, 'link').map(tag => tag.href),
+    ...findHtmlTagAttributes(html, 'script').map(tag => tag.src)
   ]
   return urls
     .filter((path): path is string => path?.startsWith('/') ?? false)
@@ -39,12 +39,12 @@ forEachEngine(
       const folder = dirname(dirname(cliPath))
       const { env: database } = await createTestDatabase(t, engine)
       const env = { ...database, FILES_DIR: await createTempFolder(t) }
-      const server = await startServer(t, env, { cli: cliPath })
+      const server = await startTestServerProcess(t, env, { cli: cliPath })
       for (const part of ['dist', 'views', 'resources', 'migrations', 'package.json']) {
         await rm(join(folder, part), { recursive: true })
       }
 
-      const client = new Client(t, server)
+      const client = new TestBrowser(t, server)
       await client.get('/signup')
       const rejected = await client.post('/signup', { name: 'Ana', email: 'ana@example.org', password: 'password1234' })
       assert.equal(rejected.status, 400, 'the list of common passwords is still available')
@@ -53,12 +53,12 @@ forEachEngine(
       for (const path of publicPaths) signedOut.add(path)
       await crawl(client, signedOut)
 
-      await client.signup(newAccount())
+      await client.signup(generateAccountDetails())
       await client.get('/carrinho/')
       assert.equal((await client.addItem()).status, 303)
       const invalid = await client.addItem({ tipo: '' })
       assert.equal(invalid.status, 400)
-      assert.match(visibleText(invalid.text), /Artigo/)
+      assert.match(extractVisibleText(invalid.text), /Artigo/)
       const [item] = await client.items()
       const visited = new Set([
         '/',
@@ -81,10 +81,10 @@ forEachEngine(
       await client.logout()
     })
 
-    async function crawl(client: Client, visited: Set<string>): Promise<void> {
+    async function crawl(client: TestBrowser, visited: Set<string>): Promise<void> {
       for (const path of visited) {
         const response = await client.get(path)
-        assert.ok(response.status < 500, `${path}: ${response.status} ${visibleText(response.text)}`)
+        assert.ok(response.status < 500, `${path}: ${response.status} ${extractVisibleText(response.text)}`)
         if (path.startsWith('/static/')) assert.equal(response.status, 200, path)
         if (!response.headers['content-type']?.includes('text/html')) continue
         for (const target of findLocalUrls(response.text)) if (visited.size < MAX_CRAWLED_PATHS) visited.add(target)

@@ -2,32 +2,39 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   createListViaForm,
-  getAccountId,
-  getAllLists,
-  getItemIds,
+  fetchItemIds,
+  fetchListsOverviewJson,
   queryItemNames,
+  queryTestBrowserAccountId,
   submitForm
 } from '../helper/list-pages.ts'
 import { needsManyRows } from '../helper/quick-run.ts'
-import { findInput, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
+  forEachEngine,
+  setUpSuiteSite
+} from '../helper.ts'
 
 forEachEngine('moving, copying and filling items', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('the undo button in the message reverts a move, copy or fill', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Pão' })
-    const [id = ''] = await getItemIds(client)
+    const [id = ''] = await fetchItemIds(client)
     const countItems = async () => [(await client.items()).length, (await queryItemNames(site, client, party)).length]
     const undo = async () => {
       const [form = ''] =
         /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec((await client.get('/carrinho/')).text) ?? []
       const [, action = ''] = /action="([^"]*)"/.exec(form) ?? []
-      const fields = [...findTags(form, 'input'), ...findTags(form, 'button')]
+      const fields = [...findHtmlTagAttributes(form, 'input'), ...findHtmlTagAttributes(form, 'button')]
       const sent = fields.map(({ name = '', value = '' }): [string, string] => [name, value])
       const response = await client.postRaw(action, sent)
-      assert.equal(response.status, 303, visibleText(response.text))
+      assert.equal(response.status, 303, extractVisibleText(response.text))
     }
     const cases: [string, Record<string, string>, number[]][] = [
       ['/carrinho/mover', { id, to: String(party), do: 'mover' }, [0, 1]],
@@ -44,25 +51,27 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('an item links to the move page, where select all and select none work without JavaScript', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
-    const [id = ''] = await getItemIds(client)
+    const [id = ''] = await fetchItemIds(client)
     const getSelectedIds = (page: string) =>
-      findTags(page, 'input').flatMap(box => (box.type === 'checkbox' && box.checked !== undefined ? [box.value] : []))
+      findHtmlTagAttributes(page, 'input').flatMap(box =>
+        box.type === 'checkbox' && box.checked !== undefined ? [box.value] : []
+      )
     const itemPage = (await client.get(`/carrinho/artigo/${id}`)).text
-    const link = findTags(itemPage, 'a').find(({ href }) => href?.includes('/mover'))?.href ?? ''
+    const link = findHtmlTagAttributes(itemPage, 'a').find(({ href }) => href?.includes('/mover'))?.href ?? ''
     const page = (await client.get(link)).text
     assert.deepEqual(getSelectedIds(page), [String(id)])
     const form = (...extraFields: [string, string][]): [string, string][] => [
       ['csrf_token', client.csrf() ?? ''],
-      ['operation', findInput(page, 'operation')?.value ?? ''],
+      ['operation', findHtmlInputByName(page, 'operation')?.value ?? ''],
       ['to', String(party)],
       ...extraFields
     ]
     const selectAll = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'todos']))
     assert.equal(selectAll.status, 200)
-    assert.deepEqual(getSelectedIds(selectAll.text).sort(), (await getItemIds(client)).map(String).sort())
+    assert.deepEqual(getSelectedIds(selectAll.text).sort(), (await fetchItemIds(client)).map(String).sort())
     assert.match(selectAll.text, new RegExp(`<option value="${party}" selected`), 'the destination stays selected')
     const selectNone = await client.postRaw('/carrinho/mover', form(['id', String(id)], ['do', 'nenhum']))
     assert.deepEqual(getSelectedIds(selectNone.text), [])
@@ -73,15 +82,18 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('an expired move form preserves the selection', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
-    const ids = (await getItemIds(client)).map((id): [string, string] => ['id', id])
+    const ids = (await fetchItemIds(client)).map((id): [string, string] => ['id', id])
     const form = Object.entries({ csrf_token: 'old', to: String(party), do: 'mover' })
     const expired = await client.postRaw('/carrinho/mover', [...form, ...ids])
     assert.equal(expired.status, 403)
     const [resubmitForm = ''] = /<send-again.*<\/send-again>/s.exec(expired.text) ?? []
-    const fields = findTags(resubmitForm, 'input').map(({ name = '', value = '' }): [string, string] => [name, value])
+    const fields = findHtmlTagAttributes(resubmitForm, 'input').map(({ name = '', value = '' }): [string, string] => [
+      name,
+      value
+    ])
     assert.equal((await client.postRaw('/carrinho/mover', fields)).status, 303)
     assert.deepEqual(await queryItemNames(site, client, party), ['Leite', 'Pão'])
   })
@@ -90,32 +102,32 @@ forEachEngine('moving, copying and filling items', engine => {
     'a full list is moved one page at a time, and an item’s link opens the page that contains it',
     needsManyRows,
     async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       const party = await createListViaForm(client, 'Festa')
-      const owner = await getAccountId(site, client)
+      const owner = await queryTestBrowserAccountId(site, client)
       const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
       await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
       const send = (action: string) => {
         const [form = ''] = /<form class="sheet".*?<\/form>/s.exec(client.page) ?? []
-        const fields = findTags(form, 'input')
+        const fields = findHtmlTagAttributes(form, 'input')
           .filter(({ type, checked }) => type === 'hidden' || checked !== undefined)
           .map(({ name = '', value = '' }): [string, string] => [name, value])
         return client.postRaw('/carrinho/mover', [...fields, ['to', String(party)], ['do', action]])
       }
-      const { text } = await client.get(`/carrinho/mover?artigo=${(await getItemIds(client)).at(-1)}`)
+      const { text } = await client.get(`/carrinho/mover?artigo=${(await fetchItemIds(client)).at(-1)}`)
       await send('todos')
       assert.equal((await send('mover')).status, 303)
       const moved = await queryItemNames(site, client, party)
       assert.deepEqual([moved.length, moved[0]], [1000, 'artigo 0'])
-      assert.equal(findTags(text, 'a').find(({ rel }) => rel === 'prev')?.href, '/carrinho/mover?pagina=9')
+      assert.equal(findHtmlTagAttributes(text, 'a').find(({ rel }) => rel === 'prev')?.href, '/carrinho/mover?pagina=9')
     }
   )
 
   test('a template fills a list, and merges quantities into existing items', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const template = await createListViaForm(client, 'O costume', { template: '1' })
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo, quantidade: 2 })
-    const ids = await getItemIds(client)
+    const ids = await fetchItemIds(client)
     await client.get('/carrinho/mover')
     const fields: [string, string][] = [
       ['csrf_token', client.csrf() ?? ''],
@@ -128,7 +140,7 @@ forEachEngine('moving, copying and filling items', engine => {
     assert.deepEqual(await queryItemNames(site, client, template), ['Leite', 'Pão'])
     assert.equal((await client.items()).length, 2, 'copied, not moved')
 
-    const overview = await getAllLists(client)
+    const overview = await fetchListsOverviewJson(client)
     assert.deepEqual([overview.lists.length, overview.templates.map(({ name }) => name)], [1, ['O costume']])
     const options = await client.get('/carrinho/opcoes')
     assert.ok(options.text.includes('action="/listas/encher"'), 'the list options offer to fill the list')
@@ -143,14 +155,14 @@ forEachEngine('moving, copying and filling items', engine => {
       ['Pão', 4]
     ])
     assert.equal((await submitForm(client, `/listas/${template}/modelo`, { template: '0' })).status, 303)
-    assert.equal((await getAllLists(client)).templates.length, 0)
+    assert.equal((await fetchListsOverviewJson(client)).templates.length, 0)
   })
 
   test('filling from an empty template or copying an unknown item records no change', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const template = await createListViaForm(client, 'O costume')
     await client.addItem({ tipo: 'Sal' })
-    const [salt = ''] = await getItemIds(client)
+    const [salt = ''] = await fetchItemIds(client)
     const getHistory = async (base: string) => (await client.getJson(`${base}/historico`)).text
     const before = await Promise.all(['/carrinho', `/listas/${template}`].map(getHistory))
     for (const operation of ['a', 'a', 'b']) {
@@ -162,7 +174,7 @@ forEachEngine('moving, copying and filling items', engine => {
       const filled = await client.post('/listas/encher', fields)
       assert.equal(filled.status, 303)
       const page = await client.get('/carrinho/')
-      assert.match(visibleText(page.text), /0 artigos adicionados à lista/)
+      assert.match(extractVisibleText(page.text), /0 artigos adicionados à lista/)
       assert.doesNotMatch(page.text, /action="\/carrinho\/anular"/)
       const unknownItemForm = { id: '999999', to: String(template), do: 'copiar', operation: `c${operation}` }
       await client.get(`/carrinho/mover?artigo=${salt}`)
@@ -173,16 +185,20 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('a resubmitted move is applied once, and a rejected form preserves the selection', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const id = await createListViaForm(client, 'Outra')
     await client.addItem({ tipo: 'Sal' })
-    const [salt = ''] = await getItemIds(client)
+    const [salt = ''] = await fetchItemIds(client)
     const page = await client.get(`/carrinho/mover?artigo=${salt}`)
-    assert.equal(findTags(page.text, 'input').find(({ name }) => name === 'id')?.checked, '', 'preselected')
+    assert.equal(
+      findHtmlTagAttributes(page.text, 'input').find(({ name }) => name === 'id')?.checked,
+      '',
+      'preselected'
+    )
     const operation = client.hidden('operation') ?? ''
     const noTarget = await client.post('/carrinho/mover', { id: salt, to: '', do: 'mover', operation })
     assert.equal(noTarget.status, 400)
-    assert.equal(findTags(noTarget.text, 'input').find(({ name }) => name === 'id')?.checked, '')
+    assert.equal(findHtmlTagAttributes(noTarget.text, 'input').find(({ name }) => name === 'id')?.checked, '')
     assert.equal((await client.post('/carrinho/mover', { to: String(id), do: 'mover', operation })).status, 400)
     assert.equal((await client.post('/carrinho/mover', { id: salt, to: 'first', do: 'mover', operation })).status, 409)
     assert.equal(

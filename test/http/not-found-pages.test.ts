@@ -1,32 +1,37 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage, type MessageKey } from '../../src/i18n/index.ts'
-import { acceptInvitation, createInvitationLink } from '../helper/invitations.ts'
+import { acceptInvitationViaForm, createInvitationLinkViaForm } from '../helper/invitations.ts'
 import { createListViaForm, submitForm } from '../helper/list-pages.ts'
 import {
   buildMultipartForm,
-  type Client,
-  createPhoto,
-  sharedSite,
-  signedIn,
-  type TestResponse,
-  visibleText
+  createSignedInBrowser,
+  extractVisibleText,
+  generateTestJpeg,
+  setUpSuiteSite,
+  type TestBrowser,
+  type TestResponse
 } from '../helper.ts'
 
 const translate = getTranslatorForLanguage('pt')
 
 describe('404 pages under a list’s URL', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   const assertNotFound = (response: TestResponse, key: MessageKey, label: string) => {
     assert.equal(response.status, 404, label)
-    assert.ok(visibleText(response.text).includes(translate(key)), `${label}: ${visibleText(response.text)}`)
+    assert.ok(
+      extractVisibleText(response.text).includes(translate(key)),
+      `${label}: ${extractVisibleText(response.text)}`
+    )
   }
   /** Requests every route of an item that does not exist. */
-  const assertItemRoutesNotFound = async (client: Client, base: string, key: MessageKey) => {
+  const assertItemRoutesNotFound = async (client: TestBrowser, base: string, key: MessageKey) => {
     await client.get('/carrinho/')
     const csrf_token = client.csrf() ?? ''
-    const { type, body } = buildMultipartForm({ csrf_token }, [{ bytes: await createPhoto({ width: 16, height: 16 }) }])
+    const { type, body } = buildMultipartForm({ csrf_token }, [
+      { bytes: await generateTestJpeg({ width: 16, height: 16 }) }
+    ])
     for (const item of [`${base}/artigo/999999`, `${base}/artigo/x`]) {
       for (const path of [item, `${item}/fotografias`]) assertNotFound(await client.get(path), key, path)
       const upload = await client.send('POST', `${item}/fotografias`, { headers: { 'content-type': type }, body })
@@ -39,11 +44,11 @@ describe('404 pages under a list’s URL', () => {
   }
 
   test('refer to the item or page while the list is accessible, and to the list otherwise', async t => {
-    const [owner, member] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const [owner, member] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     const base = `/listas/${await createListViaForm(owner, 'Festa')}`
     await assertItemRoutesNotFound(member, base, 'listClosed.text')
 
-    await acceptInvitation(member, await createInvitationLink(owner, { role: 'writer' }, base))
+    await acceptInvitationViaForm(member, await createInvitationLinkViaForm(owner, { role: 'writer' }, base))
     await assertItemRoutesNotFound(owner, '/carrinho', 'itemGone.title')
     for (const client of [owner, member]) {
       await assertItemRoutesNotFound(client, base, 'itemGone.title')

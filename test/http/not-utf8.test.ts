@@ -1,13 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Client, findInput, forEachEngine, sharedSite, signedIn, type TestResponse } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  findHtmlInputByName,
+  forEachEngine,
+  setUpSuiteSite,
+  TestBrowser,
+  type TestResponse
+} from '../helper.ts'
 
 const FORM_TYPE = 'application/x-www-form-urlencoded'
 const JSON_TYPE = 'application/json'
 const latin1 = (text: string) => Buffer.from(text, 'latin1')
 
 forEachEngine('character encoding of requests', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   function assertRejected(response: TestResponse, label: string): void {
     assert.equal(response.status, 400, label)
@@ -17,7 +24,7 @@ forEachEngine('character encoding of requests', engine => {
   }
 
   test('invalid UTF-8 in a form is rejected, percent-encoded or raw, and nothing is stored', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const otherFields = () => `&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
     for (const bytes of [
       'product_type=Caf%E9',
@@ -49,7 +56,7 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('invalid UTF-8 and lone surrogates in JSON are rejected', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const body of [
       latin1('{"product_type": "Caf\xe9", "quantity": 1, "local": "x"}'),
       latin1('{"product_type": "a", "quantity": 1, "local": "x", "caf\xe9": 1}'),
@@ -66,7 +73,7 @@ forEachEngine('character encoding of requests', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  const send = (client: Client, type: string, charset: string, name: string) => {
+  const send = (client: TestBrowser, type: string, charset: string, name: string) => {
     const fields = { product_type: name, quantity: '1', local: 'x' }
     const body = type === FORM_TYPE ? String(new URLSearchParams(fields)) : JSON.stringify(fields)
     const csrf = { 'x-csrf-token': client.csrf() ?? '' }
@@ -78,7 +85,7 @@ forEachEngine('character encoding of requests', engine => {
   const ASCII_COMPATIBLE = ['iso-8859-1', 'ISO-8859-1', 'ISO8859-15', '"windows-1252"', 'cp1252', 'latin1']
 
   test('another declared charset is rejected if the body would decode differently', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const type of [FORM_TYPE, JSON_TYPE]) {
       for (const charset of ASCII_COMPATIBLE)
         assertRejected(await send(client, type, charset, 'Café'), `${type} ${charset}`)
@@ -90,7 +97,7 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('an ASCII-compatible charset is accepted for an ASCII body', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const type of [FORM_TYPE, JSON_TYPE]) {
       for (const charset of ASCII_COMPATIBLE) {
         assert.equal((await send(client, type, charset, `${type} 100% ${charset}`)).status, 201, `${type} ${charset}`)
@@ -103,8 +110,8 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('invalid UTF-8 in a query string is rejected on every page', async t => {
-    const client = await signedIn(t, site.server)
-    const anonymous = new Client(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     for (const query of ['product_type=Caf%E9', 'next=%FF', '%E9=1', 'before=1&x=%C3%28']) {
       for (const path of ['/', '/carrinho/', '/login', '/signup', '/servidor', '/conta', '/nowhere']) {
         assertRejected(await client.get(`${path}?${query}`), `${path}?${query}`)
@@ -114,7 +121,7 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('valid UTF-8 arrives unchanged', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const texts = [
       '🥖 baguete',
       'Pão de ló',
@@ -153,6 +160,6 @@ forEachEngine('character encoding of requests', engine => {
     assert.equal(items.find(item => item.local === 'cru')?.tipo, 'Pão 100% caseiro 5%é')
     const query = new URLSearchParams({ product_type: '🥖 100% + é', local: 'x' })
     await client.get(`/carrinho/?${query}`)
-    assert.equal(findInput(client.page, 'product_type')?.value, '🥖 100% + é')
+    assert.equal(findHtmlInputByName(client.page, 'product_type')?.value, '🥖 100% + é')
   })
 })

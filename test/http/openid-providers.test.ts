@@ -1,26 +1,30 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, describe, type TestContext, test } from 'node:test'
-import { createOpenIdProvider } from '../../src/accounts/openid/provider.ts'
+import { createOpenIdClient } from '../../src/accounts/openid/provider.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { createInvitationLink } from '../helper/invitations.ts'
-import { createMailbox, type Mailbox } from '../helper/mailbox.ts'
-import { type Claims, type MockProvider, startMockProvider } from '../helper/mock-openid.ts'
+import { createInvitationLinkViaForm } from '../helper/invitations.ts'
+import { createTestSmtpServer, type TestSmtpServer } from '../helper/mailbox.ts'
 import {
-  Client,
-  type Engine,
-  type Env,
+  type MockOpenIdClaims,
+  type NonConformingOpenIdMock,
+  startNonConformingOpenIdMock
+} from '../helper/mock-openid.ts'
+import {
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   eventually,
-  findTags,
+  extractVisibleText,
+  findHtmlTagAttributes,
   forEachEngine,
+  generateAccountDetails,
   insertLegacyAccount,
-  newAccount,
-  type Site,
-  sharedSite,
-  signedIn,
-  suiteScope,
+  setUpSuiteSite,
+  TestBrowser,
+  type TestDatabaseEngine,
+  type TestEnvVariables,
   type TestResponse,
-  visibleText
+  type TestSite
 } from '../helper.ts'
 
 const translate = getTranslatorForLanguage('pt')
@@ -29,54 +33,54 @@ const EMAIL_PAGE = '/login/openid/email'
 const password = 'uma frase nova e comprida'
 const passwordForm = { new_password: password, new_password_again: password }
 
-interface MockSite extends Site {
-  provider: MockProvider
-  mailbox: Mailbox
+interface MockSite extends TestSite {
+  provider: NonConformingOpenIdMock
+  mailbox: TestSmtpServer
 }
 
-function mockSite(engine: Engine, { hasMail = true, env = {} as Env } = {}): MockSite {
-  const scope = suiteScope()
+function mockSite(engine: TestDatabaseEngine, { hasMail = true, env = {} as TestEnvVariables } = {}): MockSite {
+  const scope = createSuiteCleanupScope()
   const services = {} as Pick<MockSite, 'provider' | 'mailbox'>
   before(async () => {
-    services.provider = await startMockProvider(scope)
+    services.provider = await startNonConformingOpenIdMock(scope)
     Object.assign(env, services.provider.env)
     if (!hasMail) return
-    services.mailbox = await createMailbox()
+    services.mailbox = await createTestSmtpServer()
     await services.mailbox.open(scope)
     Object.assign(env, services.mailbox.env)
   })
-  const site = sharedSite(engine, env) as MockSite
+  const site = setUpSuiteSite(engine, env) as MockSite
   before(() => void Object.assign(site, services))
   return site
 }
 
-const newUser = () => ({ sub: randomUUID(), email: newAccount().email, email_verified: true, name: 'Ana' })
+const newUser = () => ({ sub: randomUUID(), email: generateAccountDetails().email, email_verified: true, name: 'Ana' })
 
 /** Signs in through the mock provider, and returns the callback's response. */
 async function signInAt(
   { provider }: MockSite,
-  client: Client,
-  claims: Claims,
+  client: TestBrowser,
+  claims: MockOpenIdClaims,
   from = '/login/openid'
 ): Promise<TestResponse> {
   return client.get(provider.authorize((await client.get(from)).headers.location, claims))
 }
 
-async function readPage(client: Client, { headers }: TestResponse): Promise<string> {
-  return visibleText((await client.get(String(headers.location))).text)
+async function readPage(client: TestBrowser, { headers }: TestResponse): Promise<string> {
+  return extractVisibleText((await client.get(String(headers.location))).text)
 }
 
 function assertContains(text: string, part: string): void {
   assert.ok(text.includes(part), `"${part}" is not in: ${text}`)
 }
 
-const waitForLog = ({ server }: Site, ...parts: string[]) =>
+const waitForLog = ({ server }: TestSite, ...parts: string[]) =>
   eventually(async () => assert.ok(server.logs.some(line => parts.every(part => line.includes(part)))))
 
 /** Signs in through the provider client alone, with these settings. */
-async function signInDirectly(mock: MockProvider, clientSecret = String(mock.env.OIDC_CLIENT_SECRET)) {
+async function signInDirectly(mock: NonConformingOpenIdMock, clientSecret = String(mock.env.OIDC_CLIENT_SECRET)) {
   const config = { issuer: mock.issuer, clientId: String(mock.env.OIDC_CLIENT_ID), clientSecret, name, siteUrl: '' }
-  const provider = createOpenIdProvider(config, 'https://lista.example/login/openid/callback')
+  const provider = createOpenIdClient(config, 'https://lista.example/login/openid/callback')
   const { url, checks } = await provider.startAuthorization(false)
   return provider.completeAuthorization(mock.authorize(url.href, { sub: 'ana' }).split('?')[1] ?? '', checks)
 }
@@ -86,7 +90,7 @@ describe('with a mock provider', () => {
 
   describe('OpenID client authentication', () => {
     test('a provider that does not decode Basic credentials accepts an id and a secret with - . _ ~', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       assert.equal((await signInAt(site, client, newUser())).headers.location, '/carrinho/')
     })
 
@@ -100,8 +104,8 @@ describe('with a mock provider', () => {
     const siteWithoutMail = mockSite('sqlite', { hasMail: false })
 
     /** Signs up, then signs in again from the account page, and opens the page that this leads to. */
-    async function reauthenticate(t: TestContext, targetSite: MockSite, claims: Claims = {}) {
-      const [client, user] = [new Client(t, targetSite.server), newUser()]
+    async function reauthenticate(t: TestContext, targetSite: MockSite, claims: MockOpenIdClaims = {}) {
+      const [client, user] = [new TestBrowser(t, targetSite.server), newUser()]
       await signInAt(targetSite, client, user)
       const text = await readPage(
         client,
@@ -117,14 +121,14 @@ describe('with a mock provider', () => {
       test(`cannot be set after a token ${title}, and a reset link is offered`, async t => {
         const { client, user, text } = await reauthenticate(t, site, claims)
         await client.post('/conta/openid/palavra-passe', passwordForm)
-        assert.equal((await new Client(t, site.server).tryLogin({ ...user, password })).status, 401)
+        assert.equal((await new TestBrowser(t, site.server).tryLogin({ ...user, password })).status, 401)
         assertContains(text, translate('openid.choose.byLink', { name }))
       })
     }
 
     test('is set by the mailed link, after which the password reconnects the provider', async t => {
       const { client, user } = await reauthenticate(t, site)
-      assert.ok(findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
+      assert.ok(findHtmlTagAttributes(client.page, 'form').some(({ action }) => action === '/recuperar'))
       await client.post('/recuperar', { email: String(client.hidden('email')) })
       const link = await site.mailbox.waitForResetLink(user.email)
       await client.get(link)
@@ -136,12 +140,12 @@ describe('with a mock provider', () => {
     test('needs a link from the operator where the site sends no mail', async t => {
       const { client, text } = await reauthenticate(t, siteWithoutMail)
       assertContains(text, translate('forgotten.ask'))
-      assert.ok(!findTags(client.page, 'form').some(({ action }) => action === '/recuperar'))
+      assert.ok(!findHtmlTagAttributes(client.page, 'form').some(({ action }) => action === '/recuperar'))
     })
   })
 
   describe('OpenID sign-ins in several tabs', () => {
-    const start = async (client: Client, next: string) =>
+    const start = async (client: TestBrowser, next: string) =>
       (await client.get(`/login/openid?next=${encodeURIComponent(next)}`)).headers.location
 
     for (const [title, order] of [
@@ -149,7 +153,7 @@ describe('with a mock provider', () => {
       ['in reverse order', [1, 0]]
     ] as const) {
       test(`both succeed when they finish ${title}, each at its own page`, async t => {
-        const [client, user] = [new Client(t, site.server), newUser()]
+        const [client, user] = [new TestBrowser(t, site.server), newUser()]
         const pages = ['/listas/', '/conta']
         const urls = await Promise.all(pages.map(page => start(client, page)))
         for (const tab of order) {
@@ -163,7 +167,7 @@ describe('with a mock provider', () => {
     }
 
     test('the second leaves the forms of the first tab valid', async t => {
-      const [client, user] = [new Client(t, site.server), newUser()]
+      const [client, user] = [new TestBrowser(t, site.server), newUser()]
       const [first, second] = [await start(client, '/carrinho/'), await start(client, '/carrinho/')]
       await readPage(client, await client.get(site.provider.authorize(first, user)))
       await client.get(site.provider.authorize(second, user))
@@ -171,14 +175,14 @@ describe('with a mock provider', () => {
     })
 
     test('a callback with an unknown state does not end a sign-in in progress', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       const url = await start(client, '/listas/')
       await client.get('/login/openid/callback?state=unknown&code=unknown')
       assert.equal((await client.get(site.provider.authorize(url, newUser()))).headers.location, '/listas/')
     })
 
     test('abandoned sign-ins are evicted before their cookies exceed the 8 KB that proxies accept', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       const urls = []
       for (let count = 0; count < 40; count++) urls.push(await start(client, '/listas/'))
       assert.ok([...client.cookies].join().length < 6000)
@@ -199,8 +203,8 @@ describe('with a mock provider', () => {
     }
 
     test('sets no persistent cookie for a new or a known user, or with a first password', async t => {
-      const [client, user] = [new Client(t, site.server), newUser()]
-      assertShared(await signInAt(site, new Client(t, site.server), user, from))
+      const [client, user] = [new TestBrowser(t, site.server), newUser()]
+      assertShared(await signInAt(site, new TestBrowser(t, site.server), user, from))
       assertShared(await signInAt(site, client, user, from))
       await readPage(
         client,
@@ -210,12 +214,12 @@ describe('with a mock provider', () => {
     })
 
     test('keeps the choice through the pages for an e-mail address and for a password', async t => {
-      const { account } = await signedIn(t, site.server)
+      const { account } = await createSignedInBrowser(t, site.server)
       for (const [claims, form] of [
-        [{ sub: randomUUID() }, { email: newAccount().email }],
+        [{ sub: randomUUID() }, { email: generateAccountDetails().email }],
         [{ ...newUser(), email: account.email }, { password: account.password }]
       ] as const) {
-        const client = new Client(t, site.server)
+        const client = new TestBrowser(t, site.server)
         const response = await signInAt(site, client, claims, from)
         assert.doesNotMatch(String(response.headers['set-cookie']), /Max-Age=[1-9]/)
         await readPage(client, response)
@@ -224,7 +228,7 @@ describe('with a mock provider', () => {
     })
 
     test('keeps the choice when the user connects the provider from the account page', async t => {
-      const [client, account] = [new Client(t, site.server), newAccount()]
+      const [client, account] = [new TestBrowser(t, site.server), generateAccountDetails()]
       await client.get('/signup')
       await client.post('/signup', { ...account, shared: '1' })
       await readPage(client, await signInAt(site, client, newUser(), '/conta/openid/entrar'))
@@ -232,14 +236,14 @@ describe('with a mock provider', () => {
     })
 
     test('replaces a persistent session that another tab has started', async t => {
-      const [client, user] = [new Client(t, site.server), newUser()]
+      const [client, user] = [new TestBrowser(t, site.server), newUser()]
       const { headers } = await client.get(from)
       await signInAt(site, client, user)
       assertShared(await client.get(site.provider.authorize(headers.location, user)))
     })
 
     test('returns to a login page with the box ticked if it fails', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       await readPage(client, await signInAt(site, client, { ...newUser(), aud: 'another client' }, from))
       assert.match(client.page, /name="shared"[^>]* checked/)
     })
@@ -252,13 +256,13 @@ describe('an OpenID issuer mismatch', () => {
 
   test('in the discovery document is logged with both URLs', async t => {
     site.provider.metadata = { issuer: other }
-    await new Client(t, site.server).get('/login/openid')
+    await new TestBrowser(t, site.server).get('/login/openid')
     site.provider.metadata = {}
     await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}/, got ${other}`)
   })
 
   test('in the callback is logged with both URLs', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const callback = site.provider.authorize((await client.get('/login/openid')).headers.location, newUser())
     await client.get(`${callback}&iss=${other}-callback`)
     await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-callback`)
@@ -266,7 +270,7 @@ describe('an OpenID issuer mismatch', () => {
 
   test('in the ID token is logged with both URLs, and without other claims', async t => {
     const user = newUser()
-    await signInAt(site, new Client(t, site.server), { ...user, iss: `${other}-token` })
+    await signInAt(site, new TestBrowser(t, site.server), { ...user, iss: `${other}-token` })
     await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-token`)
     assert.ok(!site.server.logs.join().includes(user.email))
   })
@@ -275,8 +279,8 @@ describe('an OpenID issuer mismatch', () => {
 forEachEngine('an OpenID user without an email claim', engine => {
   const site = mockSite(engine, { hasMail: false })
 
-  async function openEmailPage(t: TestContext, sub: string = randomUUID()): Promise<Client> {
-    const client = new Client(t, site.server)
+  async function openEmailPage(t: TestContext, sub: string = randomUUID()): Promise<TestBrowser> {
+    const client = new TestBrowser(t, site.server)
     const response = await signInAt(
       site,
       client,
@@ -289,23 +293,23 @@ forEachEngine('an OpenID user without an email claim', engine => {
   }
 
   test('enters an e-mail address once and gets an account, and the missing claim is logged', async t => {
-    const [sub, { email }] = [randomUUID(), newAccount()]
+    const [sub, { email }] = [randomUUID(), generateAccountDetails()]
     const client = await openEmailPage(t, sub)
     assertContains(await readPage(client, await client.post(EMAIL_PAGE, { email })), `Rui · ${email}`)
     await waitForLog(site, '"claim":"email"')
-    const phone = new Client(t, site.server)
+    const phone = new TestBrowser(t, site.server)
     assertContains(await readPage(phone, await signInAt(site, phone, { sub }, '/login/openid?next=/conta')), email)
   })
 
   test('is never linked to an existing account through the entered e-mail address', async t => {
-    const { account } = await signedIn(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
     const openIdUser = newUser()
-    await signInAt(site, new Client(t, site.server), openIdUser)
+    await signInAt(site, new TestBrowser(t, site.server), openIdUser)
     const client = await openEmailPage(t)
     for (const email of [account.email.toUpperCase(), openIdUser.email]) {
       const response = await client.post(EMAIL_PAGE, { email })
       assert.equal(response.status, 400)
-      assertContains(visibleText(response.text), translate('openid.email.taken', { name }))
+      assertContains(extractVisibleText(response.text), translate('openid.email.taken', { name }))
     }
     await client.post('/login/openid/join', { password: account.password })
     assert.equal(await client.isSignedIn(), false)
@@ -319,7 +323,7 @@ forEachEngine('an OpenID user without an email claim', engine => {
     ] as const) {
       const response = await client.post(EMAIL_PAGE, { email, ask: '1' })
       assert.equal(response.status, 400)
-      assertContains(visibleText(response.text), error)
+      assertContains(extractVisibleText(response.text), error)
       assert.equal(client.hidden('email'), email)
     }
     const response = await client.post(EMAIL_PAGE, { email: 'rui@gmial.com', sure: 'rui@gmail.com' })
@@ -329,16 +333,16 @@ forEachEngine('an OpenID user without an email claim', engine => {
   test('cannot sign in, or create a second account, with a copy of the cookie of that step', async t => {
     const client = await openEmailPage(t)
     const copy = new Map(client.cookies)
-    const [{ email }, other] = [newAccount(), newAccount()]
+    const [{ email }, other] = [generateAccountDetails(), generateAccountDetails()]
     await client.post(EMAIL_PAGE, { email })
     for (const enteredEmail of [email, other.email]) {
-      const thief = new Client(t, site.server)
+      const thief = new TestBrowser(t, site.server)
       for (const [cookie, value] of copy) thief.cookies.set(cookie, value)
       await thief.get(EMAIL_PAGE)
       await thief.post(EMAIL_PAGE, { email: enteredEmail })
       assert.equal(await thief.isSignedIn(), false)
     }
-    await new Client(t, site.server).signup(other)
+    await new TestBrowser(t, site.server).signup(other)
   })
 })
 
@@ -346,23 +350,23 @@ describe('with SIGNUP=closed, an OpenID user without an email claim', () => {
   const site = mockSite('sqlite', { hasMail: false, env: { SIGNUP: 'closed' } })
 
   test('is prompted for an e-mail address only with an invitation that is still valid', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     assertContains(await readPage(client, await signInAt(site, client, { sub: 'rui' })), translate('openid.closed'))
 
-    const owner = new Client(t, site.server)
+    const owner = new TestBrowser(t, site.server)
     await owner.login(await insertLegacyAccount(site.database))
-    const from = `/login/openid?next=${await createInvitationLink(owner)}`
+    const from = `/login/openid?next=${await createInvitationLinkViaForm(owner)}`
     assert.equal((await signInAt(site, client, { sub: 'rui' }, from)).headers.location, EMAIL_PAGE)
     await client.get(EMAIL_PAGE)
     await site.database.query('delete from invitations')
-    const response = await client.post(EMAIL_PAGE, { email: newAccount().email })
+    const response = await client.post(EMAIL_PAGE, { email: generateAccountDetails().email })
     assertContains(await readPage(client, response), translate('openid.closed'))
   })
 })
 
 describe('an OpenID provider without a UserInfo endpoint', () => {
   test('signs in a user whose ID token has no email claim', async t => {
-    const mock = await startMockProvider(t)
+    const mock = await startNonConformingOpenIdMock(t)
     mock.metadata = { userinfo_endpoint: undefined }
     assert.equal((await signInDirectly(mock)).subject, 'ana')
   })

@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  Client,
-  findTags,
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlTagAttributes,
   forEachEngine,
   needsOwnProcess,
-  request,
-  sharedSite,
-  signedIn,
-  startServer,
-  visibleText
+  sendTestRequest,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
 
 forEachEngine('health, metrics and server identity', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('every response has X-Served-By and a unique X-Request-Id', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const requestIds = new Set<string>()
     for (const path of [
       '/',
@@ -39,7 +39,7 @@ forEachEngine('health, metrics and server identity', engine => {
   })
 
   test('responses that read the database have X-Database-Node and Server-Timing', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const response of [
       await client.get('/carrinho/'),
       await client.getJson('/carrinho/'),
@@ -54,21 +54,21 @@ forEachEngine('health, metrics and server identity', engine => {
 
   test('an incoming X-Request-Id is kept only from a trusted proxy', needsOwnProcess, async t => {
     const headers = { 'x-request-id': 'balancer-42' }
-    const trusted = await request(site.server.url, { headers })
+    const trusted = await sendTestRequest(site.server.url, { headers })
     assert.equal(trusted.headers['x-request-id'], 'balancer-42')
-    const untrusting = await startServer(t, { ...site.database.env, TRUST_PROXY: '' })
-    const other = await request(untrusting.url, { headers })
+    const untrusting = await startTestServerProcess(t, { ...site.database.env, TRUST_PROXY: '' })
+    const other = await sendTestRequest(untrusting.url, { headers })
     assert.ok(other.headers['x-request-id'])
     assert.notEqual(other.headers['x-request-id'], 'balancer-42')
   })
 
   test('an X-Request-Id with markup is not echoed', async () => {
-    const response = await request(site.server.url, { headers: { 'x-request-id': '<b>1</b>' } })
+    const response = await sendTestRequest(site.server.url, { headers: { 'x-request-id': '<b>1</b>' } })
     assert.ok(!String(response.headers['x-request-id']).includes('<'))
   })
 
   test('/whoami reports the server, client IP address, time, version and database', async () => {
-    const response = await request(`${site.server.url}/whoami`)
+    const response = await sendTestRequest(`${site.server.url}/whoami`)
     assert.equal(response.status, 200)
     const whoami = response.json() as Record<string, unknown>
     assert.equal(whoami.server, site.server.name)
@@ -85,9 +85,9 @@ forEachEngine('health, metrics and server identity', engine => {
   })
 
   test('/servidor shows the server name, client IP address and time as a page', async () => {
-    const response = await request(`${site.server.url}/servidor`, { headers: { accept: 'text/html' } })
+    const response = await sendTestRequest(`${site.server.url}/servidor`, { headers: { accept: 'text/html' } })
     assert.equal(response.status, 200)
-    const text = visibleText(response.text)
+    const text = extractVisibleText(response.text)
     assert.ok(text.includes(site.server.name))
     assert.ok(text.includes('127.0.0.1'))
     assert.match(text, /\d\d:\d\d/)
@@ -95,7 +95,7 @@ forEachEngine('health, metrics and server identity', engine => {
 
   test('/health/live, /health/ready and /health return 200 with a JSON status', async () => {
     for (const path of ['/health/live', '/health/ready', '/health']) {
-      const response = await request(`${site.server.url}${path}`)
+      const response = await sendTestRequest(`${site.server.url}${path}`)
       assert.equal(response.status, 200, path)
       assert.match(response.headers['content-type'] ?? '', /application\/json/)
       assert.ok((response.json() as { status: string }).status, path)
@@ -103,10 +103,10 @@ forEachEngine('health, metrics and server identity', engine => {
   })
 
   test('/metrics is in Prometheus format, and contains no user data', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Batatas' })
     await client.get('/carrinho/?before=12345')
-    const response = await request(`${site.server.url}/metrics`)
+    const response = await sendTestRequest(`${site.server.url}/metrics`)
     assert.equal(response.status, 200)
     assert.match(response.headers['content-type'] ?? '', /text\/plain/)
     assert.match(response.text, /^# TYPE \w+ (counter|gauge|histogram)/m)
@@ -118,9 +118,11 @@ forEachEngine('health, metrics and server identity', engine => {
 
   test('with METRICS_TOKEN, /metrics requires that bearer token', needsOwnProcess, async t => {
     const token = 'a-token-of-many-letters'
-    const server = await startServer(t, { ...site.database.env, METRICS_TOKEN: token })
+    const server = await startTestServerProcess(t, { ...site.database.env, METRICS_TOKEN: token })
     const get = (authorization?: string) =>
-      request(`${server.url}/metrics?token=${token}`, { headers: authorization === undefined ? {} : { authorization } })
+      sendTestRequest(`${server.url}/metrics?token=${token}`, {
+        headers: authorization === undefined ? {} : { authorization }
+      })
     for (const invalid of [
       undefined,
       '',
@@ -145,12 +147,12 @@ forEachEngine('health, metrics and server identity', engine => {
       assert.match(response.text, /^carrinho_ready/m)
       assert.equal(response.headers['cache-control'], 'no-store')
     }
-    assert.equal((await request(`${server.url}/health/ready`)).status, 200, 'health checks need no token')
+    assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200, 'health checks need no token')
     assert.ok(!server.logs.join('\n').includes(token))
   })
 
   test('the log contains no password and no cookie value', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.tryLogin({ email: client.account.email, password: 'a very secret guess' })
     const log = site.server.logs.join('\n')
     assert.ok(!log.includes(client.account.password))
@@ -162,7 +164,7 @@ forEachEngine('health, metrics and server identity', engine => {
 forEachEngine(
   'pages',
   engine => {
-    const site = sharedSite(engine)
+    const site = setUpSuiteSite(engine)
     const pages = [
       '/',
       '/login',
@@ -177,11 +179,11 @@ forEachEngine(
     ]
 
     test('pages reference no other host, have no inline code, and send a strict CSP', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       for (const path of pages) {
         const { text, headers } = await client.get(path)
         for (const tag of ['script', 'link', 'img', 'form', 'a', 'iframe', 'use']) {
-          for (const { src, href, action } of findTags(text, tag)) {
+          for (const { src, href, action } of findHtmlTagAttributes(text, tag)) {
             for (const url of [src, href, action]) assert.doesNotMatch(url ?? '', /^(\w+:)?\/\//, `${path}: ${url}`)
           }
         }
@@ -199,15 +201,15 @@ forEachEngine(
     })
 
     test('pages are not cached, and styles and scripts are immutable for a year', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       for (const path of pages) {
         const { status, headers } = await client.get(path)
         if (status !== 302) assert.match(String(headers['cache-control']), /no-store|no-cache/, path)
       }
       const { text } = await client.get('/carrinho/')
       const files = [
-        ...findTags(text, 'link').map(link => link.href),
-        ...findTags(text, 'script').map(script => script.src)
+        ...findHtmlTagAttributes(text, 'link').map(link => link.href),
+        ...findHtmlTagAttributes(text, 'script').map(script => script.src)
       ]
       const assets = files.filter(file => /\.(css|js)$/.test(file ?? ''))
       assert.ok(assets.length >= 2, `found ${files}`)
@@ -220,14 +222,14 @@ forEachEngine(
     })
 
     test('a first visit transfers less than 60 KB compressed', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       for (const encoding of ['gzip', 'br']) {
         const page = await client.get('/carrinho/', { 'accept-encoding': encoding })
         const plain = (await client.get('/carrinho/')).text
         const files = new Set(
           [
-            ...findTags(plain, 'link').map(link => link.href),
-            ...findTags(plain, 'script').map(script => script.src)
+            ...findHtmlTagAttributes(plain, 'link').map(link => link.href),
+            ...findHtmlTagAttributes(plain, 'script').map(script => script.src)
           ].filter(file => file?.startsWith('/'))
         )
         let bytes = page.bytes
@@ -242,7 +244,7 @@ forEachEngine(
     })
 
     test('the language follows Accept-Language until the user chooses one', async t => {
-      const getLang = (html: string) => findTags(html, 'html')[0]?.lang ?? ''
+      const getLang = (html: string) => findHtmlTagAttributes(html, 'html')[0]?.lang ?? ''
       for (const [accept, expected] of [
         ['pt-PT,pt;q=0.9', /^pt/],
         ['en-US,en;q=0.5', /^en/],
@@ -250,11 +252,11 @@ forEachEngine(
         ['de,es;q=0.8,en;q=0.5', /^es/],
         ['ja', /^pt|^en/]
       ] as const) {
-        const client = new Client(t, site.server)
+        const client = new TestBrowser(t, site.server)
         const { text } = await client.get('/login', { 'accept-language': accept })
         assert.match(getLang(text), expected, accept)
       }
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       await client.get('/login', { 'accept-language': 'pt' })
       const response = await client.post('/idioma', { lang: 'en', next: '/login' })
       assert.equal(response.status, 303)
@@ -263,7 +265,7 @@ forEachEngine(
     })
 
     test('POST /idioma never redirects to another site, and tolerates unknown languages', async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       for (const [lang, next] of [
         ['en', 'https://evil.example/'],
         ['en', '//evil.example'],
@@ -285,7 +287,7 @@ forEachEngine(
     })
 
     test('a flash message is shown once, after the redirect', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       await client.addItem({ tipo: 'Alfarroba' })
       const flashPattern = /class="note/
       assert.match((await client.get('/carrinho/')).text, flashPattern)
@@ -293,7 +295,7 @@ forEachEngine(
     })
 
     test('HEAD returns a page’s headers without a body', async () => {
-      const response = await request(site.server.url, { method: 'HEAD' })
+      const response = await sendTestRequest(site.server.url, { method: 'HEAD' })
       assert.equal(response.status, 200)
       assert.equal(response.bytes, 0)
       assert.equal(response.headers['x-served-by'], site.server.name)

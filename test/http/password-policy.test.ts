@@ -2,9 +2,18 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import argon2 from 'argon2'
 import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
-import { Client, findInput, needsOwnProcess, newAccount, runCli, sharedSite, signedIn, visibleText } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlInputByName,
+  generateAccountDetails,
+  needsOwnProcess,
+  runCliInChildProcess,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
-/** Weak passwords for an account created by `newAccount`, each with the message key of its error. */
+/** Weak passwords for an account created by `generateAccountDetails`, each with the message key of its error. */
 const weakPasswords: [password: string, key: MessageKey][] = [
   ['password123', 'field.passwordCommon'],
   ['PASSWORD123', 'field.passwordCommon'],
@@ -15,22 +24,22 @@ const weakPasswords: [password: string, key: MessageKey][] = [
 ]
 
 describe('a weak password', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   for (const language of SUPPORTED_LANGUAGES) {
     test(`gets a field error at sign-up, in ${language}`, async t => {
-      const account = newAccount()
+      const account = generateAccountDetails()
       for (const [password, key] of [...weakPasswords, [account.email, 'field.passwordOwn'] as const]) {
         const client = await createClient(t, language)
         await client.get('/signup')
         const response = await client.post('/signup', { ...account, password })
         assertRejected(response, 'password', password, getTranslatorForLanguage(language)(key))
-        assert.equal(findInput(response.text, 'email')?.value, account.email, 'the e-mail input is preserved')
+        assert.equal(findHtmlInputByName(response.text, 'email')?.value, account.email, 'the e-mail input is preserved')
       }
     })
 
     test(`gets a field error at a password change, in ${language}`, async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       client.cookies.set('carrinho_lang', language)
       for (const [password, key] of weakPasswords) {
         await client.get('/conta')
@@ -38,12 +47,12 @@ describe('a weak password', () => {
         const response = await client.post('/conta/password', form)
         assertRejected(response, 'new_password', password, getTranslatorForLanguage(language)(key))
       }
-      await new Client(t, site.server).login(client.account)
+      await new TestBrowser(t, site.server).login(client.account)
     })
   }
 
-  const createClient = async (t: Parameters<typeof signedIn>[0], language: Language) => {
-    const client = new Client(t, site.server)
+  const createClient = async (t: Parameters<typeof createSignedInBrowser>[0], language: Language) => {
+    const client = new TestBrowser(t, site.server)
     client.cookies.set('carrinho_lang', language)
     return client
   }
@@ -55,37 +64,37 @@ describe('a weak password', () => {
     message: string
   ): void {
     assert.equal(response.status, 400, password)
-    const input = findInput(response.text, field)
+    const input = findHtmlInputByName(response.text, field)
     assert.equal(input?.['aria-invalid'], 'true', password)
     assert.equal(input?.value, '', 'the password is not echoed')
-    assert.ok(visibleText(response.text).includes(message), `${message} for ${password}`)
+    assert.ok(extractVisibleText(response.text).includes(message), `${message} for ${password}`)
   }
 
   test('is rejected with the reason by carrinho user add and user passwd', needsOwnProcess, async t => {
-    const account = newAccount()
+    const account = generateAccountDetails()
     const addArgs = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
     for (const [password, key] of [...weakPasswords, [account.email, 'field.passwordOwn'] as const]) {
-      const added = await runCli(addArgs, site.database.env, `${password}\n`)
+      const added = await runCliInChildProcess(addArgs, site.database.env, `${password}\n`)
       assert.equal(added.code, 2, password)
       assert.equal(added.stderr.trim(), `password: ${getTranslatorForLanguage('en')(key)}`)
       assert.equal(added.stdout, '')
     }
-    assert.equal((await runCli(addArgs, site.database.env, account.password)).code, 0)
+    assert.equal((await runCliInChildProcess(addArgs, site.database.env, account.password)).code, 0)
     const passwdArgs = ['user', 'passwd', account.email, '--password-stdin']
     for (const [password, key] of weakPasswords) {
-      const result = await runCli(passwdArgs, site.database.env, `${password}\n`)
+      const result = await runCliInChildProcess(passwdArgs, site.database.env, `${password}\n`)
       assert.equal(result.code, 2, password)
       assert.equal(result.stderr.trim(), `password: ${getTranslatorForLanguage('en')(key)}`, 'the name is looked up')
     }
-    await new Client(t, site.server).login(account)
+    await new TestBrowser(t, site.server).login(account)
   })
 
   test('that is already stored still logs in, and can be changed', async t => {
     for (const password of ['password123', 'anasousa', 'x']) {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       const hash = await argon2.hash(password, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
       await site.database.query(`update clientes set password = '${hash}' where email = '${client.account.email}'`)
-      const browser = new Client(t, site.server)
+      const browser = new TestBrowser(t, site.server)
       await browser.login({ ...client.account, password })
       await browser.get('/conta')
       const newPassword = 'uma frase nova e comprida'

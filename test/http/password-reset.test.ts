@@ -1,27 +1,39 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { sharedSiteWithMail } from '../helper/mailbox.ts'
-import { Client, forEachEngine, newAccount, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  forEachEngine,
+  generateAccountDetails,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
 forEachEngine('password reset', engine => {
-  const site = sharedSiteWithMail(engine)
+  const site = setUpSuiteSiteWithMail(engine)
 
   /** Requests a reset link on the page that the login page links to. */
-  const requestReset = async (client: Client, email: string, headers: Record<string, string> = {}) => {
+  const requestReset = async (client: TestBrowser, email: string, headers: Record<string, string> = {}) => {
     await client.get('/recuperar', headers)
     return client.post('/recuperar', { email }, headers)
   }
-  const submitPassword = async (client: Client, link: string, password = NEW_PASSWORD, confirmation = password) => {
+  const submitPassword = async (
+    client: TestBrowser,
+    link: string,
+    password = NEW_PASSWORD,
+    confirmation = password
+  ) => {
     await client.get(link)
     return client.post(link, { new_password: password, new_password_again: confirmation })
   }
 
   test('a mailed link sets a new password, ends all sessions and triggers a notification', async t => {
-    const owner = await signedIn(t, site.server)
+    const owner = await createSignedInBrowser(t, site.server)
     const { email, password } = owner.account
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/login')
     assert.match(client.page, /href="\/recuperar"/)
     const response = await requestReset(client, ` ${email.toUpperCase()}`)
@@ -32,10 +44,10 @@ forEachEngine('password reset', engine => {
     assert.equal(page.status, 200)
     assert.equal(page.headers['referrer-policy'], 'same-origin')
     assert.match(page.headers['cache-control'] ?? '', /no-store/)
-    assert.match(visibleText(page.text), new RegExp(email))
+    assert.match(extractVisibleText(page.text), new RegExp(email))
     const saved = await submitPassword(client, link)
     assert.equal(saved.headers.location, '/login')
-    assert.match(visibleText((await client.get('/login')).text), /A palavra-passe foi mudada/)
+    assert.match(extractVisibleText((await client.get('/login')).text), /A palavra-passe foi mudada/)
 
     assert.equal(await owner.isSignedIn(), false)
     assert.equal((await client.tryLogin({ email, password })).status, 401)
@@ -45,8 +57,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('a link works once, and using it invalidates the account’s other links', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const client = new Client(t, site.server)
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const client = new TestBrowser(t, site.server)
     await requestReset(client, email)
     const first = await site.mailbox.waitForResetLink(email)
     await requestReset(client, email)
@@ -56,15 +68,15 @@ forEachEngine('password reset', engine => {
     for (const link of [first, second]) {
       const response = await submitPassword(client, link, 'outra frase nova e comprida')
       assert.equal(response.status, 410)
-      assert.match(visibleText(response.text), /Já foi usada, ou a palavra-passe mudou entretanto/)
+      assert.match(extractVisibleText(response.text), /Já foi usada, ou a palavra-passe mudou entretanto/)
       assert.match(response.text, /href="\/recuperar"/)
     }
     await client.login({ email, password: NEW_PASSWORD })
   })
 
   test('only one of two concurrent submissions succeeds', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const [client, otherClient] = [new Client(t, site.server), new Client(t, site.server)]
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const [client, otherClient] = [new TestBrowser(t, site.server), new TestBrowser(t, site.server)]
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     const responses = await Promise.all([
@@ -75,22 +87,22 @@ forEachEngine('password reset', engine => {
   })
 
   test('an expired link returns 410, and a truncated one 404', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const client = new Client(t, site.server)
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const client = new TestBrowser(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     await site.database.query(`update password_resets set expires_at = ${Date.now() - 1} where closed_at is null`)
     const expired = await submitPassword(client, link)
     assert.equal(expired.status, 410)
-    assert.match(visibleText(expired.text), /Passou do prazo/)
+    assert.match(extractVisibleText(expired.text), /Passou do prazo/)
     const truncated = await client.get(`${link.slice(0, -1)}`)
     assert.equal(truncated.status, 404)
-    assert.match(visibleText(truncated.text), /Não está completa/)
+    assert.match(extractVisibleText(truncated.text), /Não está completa/)
   })
 
   test('the password policy applies, and a rejected password does not consume the link', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const client = new Client(t, site.server)
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const client = new TestBrowser(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     for (const [password, confirmation, message] of [
@@ -101,25 +113,25 @@ forEachEngine('password reset', engine => {
     ] as const) {
       const response = await submitPassword(client, link, password, confirmation)
       assert.equal(response.status, 400)
-      assert.match(visibleText(response.text), message)
+      assert.match(extractVisibleText(response.text), message)
       assert.ok(!response.text.includes(`value="${password}"`) || password === email)
     }
     assert.equal((await submitPassword(client, link)).status, 303)
   })
 
   test('an unknown e-mail address gets the same response as a known one, and no mail', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const unknownEmail = newAccount().email
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const unknownEmail = generateAccountDetails().email
     const results = []
     for (const address of [email, unknownEmail]) {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       const startedAt = performance.now()
       const { status, headers } = await requestReset(client, address)
       assert.ok(performance.now() - startedAt >= 300)
       results.push({
         status,
         location: headers.location,
-        text: visibleText((await client.get(headers.location ?? '')).text)
+        text: extractVisibleText((await client.get(headers.location ?? '')).text)
       })
     }
     assert.deepEqual(results[0], results[1])
@@ -128,21 +140,21 @@ forEachEngine('password reset', engine => {
   })
 
   test('the sixth request for an e-mail address returns 429, from any client and whether or not the account exists', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    for (const address of [email, newAccount().email]) {
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    for (const address of [email, generateAccountDetails().email]) {
       for (let attempt = 1; attempt <= 5; attempt++)
-        assert.equal((await requestReset(new Client(t, site.server), address)).status, 303)
-      const response = await requestReset(new Client(t, site.server), address)
+        assert.equal((await requestReset(new TestBrowser(t, site.server), address)).status, 303)
+      const response = await requestReset(new TestBrowser(t, site.server), address)
       assert.equal(response.status, 429)
       assert.ok(Number(response.headers['retry-after']) > 0)
-      assert.match(visibleText(response.text), /Foram pedidas demasiadas ligações/)
+      assert.match(extractVisibleText(response.text), /Foram pedidas demasiadas ligações/)
     }
     await site.mailbox.waitForMails(email, 5)
   })
 
   test('a reset lifts the account’s login throttle', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const client = new Client(t, site.server)
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const client = new TestBrowser(t, site.server)
     for (let attempt = 1; attempt <= 6; attempt++) await client.tryLogin({ email, password: 'a wrong guess' })
     await requestReset(client, email)
     assert.equal((await client.tryLogin({ email, password: 'a wrong guess' })).status, 429)
@@ -151,8 +163,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('each step is logged, and the token appears neither in the log nor in the database', async t => {
-    const { email } = (await signedIn(t, site.server)).account
-    const client = new Client(t, site.server)
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const client = new TestBrowser(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     const token = link.split('/').at(-1) ?? ''
@@ -171,28 +183,28 @@ forEachEngine('password reset', engine => {
 })
 
 describe('password reset: limit per network', () => {
-  const site = sharedSiteWithMail('sqlite', { LOGIN_LIMIT: '3' })
+  const site = setUpSuiteSiteWithMail('sqlite', { LOGIN_LIMIT: '3' })
 
   test('too many requests from one network return 429, and other networks are unaffected', async t => {
-    const requestReset = async (client: Client) => {
+    const requestReset = async (client: TestBrowser) => {
       await client.get('/recuperar')
-      return (await client.post('/recuperar', { email: newAccount().email })).status
+      return (await client.post('/recuperar', { email: generateAccountDetails().email })).status
     }
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const statuses = []
     for (let attempt = 1; attempt <= 4; attempt++) statuses.push(await requestReset(client))
     assert.deepEqual(statuses, [303, 303, 303, 429])
-    assert.equal(await requestReset(new Client(t, site.server)), 303)
+    assert.equal(await requestReset(new TestBrowser(t, site.server)), 303)
   })
 })
 
 describe('password reset: mail not configured', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   test('the pages refer the user to the operator, and POST returns 405', async t => {
-    const client = new Client(t, site.server)
-    assert.match(visibleText((await client.get('/login')).text), /Peça uma nova a quem gere este site/)
-    assert.match(visibleText((await client.get('/recuperar')).text), /Peça a quem gere este site uma ligação/)
-    assert.equal((await client.post('/recuperar', { email: newAccount().email })).status, 405)
+    const client = new TestBrowser(t, site.server)
+    assert.match(extractVisibleText((await client.get('/login')).text), /Peça uma nova a quem gere este site/)
+    assert.match(extractVisibleText((await client.get('/recuperar')).text), /Peça a quem gere este site uma ligação/)
+    assert.equal((await client.post('/recuperar', { email: generateAccountDetails().email })).status, 405)
   })
 })

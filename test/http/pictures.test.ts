@@ -7,35 +7,35 @@ import sharp from 'sharp'
 import {
   addPictureViaForm,
   buildMultipartForm,
-  Client,
-  createPhoto,
-  findPicturePaths,
+  createSignedInBrowser,
+  extractVisibleText,
+  findPictureLinksInHtml,
   forEachEngine,
-  hashPicture,
-  listPictureFiles,
-  newAccount,
-  PHONE_PHOTO_SIZE,
-  type Scope,
-  sharedSiteWithFiles,
-  signedIn,
-  signedInWithItem,
+  generateAccountDetails,
+  generateTestJpeg,
+  hashTestPicture,
+  listPictureFileNames,
+  PHONE_PHOTO_DIMENSIONS,
+  setUpSuiteSiteWithPictures,
+  signUpUserForPictureTest,
   submitPictureForm,
-  visibleText
+  TestBrowser,
+  type TestCleanupScope
 } from '../helper.ts'
 
 forEachEngine('item pictures', engine => {
-  const { site, folder } = sharedSiteWithFiles(engine)
+  const { site, folder } = setUpSuiteSiteWithPictures(engine)
 
   test('an upload is rotated, resized and stripped of metadata, and shown on the item, list and pictures pages', async t => {
-    const { client, id, page } = await signedInWithItem(t, site.server)
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
     assert.doesNotMatch((await client.get('/carrinho/')).text, /class="ph"/)
-    const sent = await createPhoto(PHONE_PHOTO_SIZE)
+    const sent = await generateTestJpeg(PHONE_PHOTO_DIMENSIONS)
     const before = await sharp(sent).metadata()
     assert.equal(before.orientation, 6)
     assert.ok(before.exif?.includes('Telefone'))
     await addPictureViaForm(client, id, sent)
 
-    const [path] = findPicturePaths((await client.get(page)).text)
+    const [path] = findPictureLinksInHtml((await client.get(page)).text)
     assert.ok(path)
     const large = await client.get(path)
     assert.equal(large.status, 200)
@@ -52,58 +52,64 @@ forEachEngine('item pictures', engine => {
     assert.match((await client.get('/carrinho/')).text, /class="ph"/)
     // The file's name is the hash of its content.
     const hash = path.slice(-64)
-    assert.equal(hashPicture(large.body), hash)
-    assert.equal(hashPicture(await readFile(join(folder, hash.slice(0, 2), hash))), hash)
+    assert.equal(hashTestPicture(large.body), hash)
+    assert.equal(hashTestPicture(await readFile(join(folder, hash.slice(0, 2), hash))), hash)
   })
 
   test('the history describes the undo and redo of an upload as picture changes', async t => {
-    const { client, id } = await signedInWithItem(t, site.server)
-    await addPictureViaForm(client, id, await createPhoto())
+    const { client, id } = await signUpUserForPictureTest(t, site.server)
+    await addPictureViaForm(client, id, await generateTestJpeg())
     for (const version of ['2', '3']) await client.post('/carrinho/anular', { version })
-    const history = visibleText((await client.get('/carrinho/historico')).text)
+    const history = extractVisibleText((await client.get('/carrinho/historico')).text)
     assert.equal(history.match(/Adicionou uma fotografia a «iogurte»/g)?.length, 3, history)
   })
 
   test('uploading a picture that the item already has is reported as a duplicate in JSON', async t => {
-    const { client, id } = await signedInWithItem(t, site.server)
-    const file = await createPhoto()
+    const { client, id } = await signUpUserForPictureTest(t, site.server)
+    const file = await generateTestJpeg()
     await addPictureViaForm(client, id, file)
     const duplicate = await submitPictureForm(client, id, file, { headers: { accept: 'application/json' } })
     assert.equal((duplicate.json() as { message: string }).message, 'Essa fotografia já lá estava.')
   })
 
   test('adding and deleting a picture are changes that appear in the history and can be undone', async t => {
-    const { client, id, page } = await signedInWithItem(t, site.server)
-    await addPictureViaForm(client, id, await createPhoto())
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+    await addPictureViaForm(client, id, await generateTestJpeg())
     await client.get('/carrinho/')
-    await addPictureViaForm(client, id, await createPhoto())
-    const paths = findPicturePaths((await client.get(page)).text)
+    await addPictureViaForm(client, id, await generateTestJpeg())
+    const paths = findPictureLinksInHtml((await client.get(page)).text)
     assert.equal(paths.length, 2)
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Adicionou uma fotografia a «iogurte»/)
+    assert.match(
+      extractVisibleText((await client.get('/carrinho/historico')).text),
+      /Adicionou uma fotografia a «iogurte»/
+    )
     assert.equal((await client.post('/carrinho/anular', { version: '3' })).status, 303)
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), paths.slice(0, 1))
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), paths.slice(0, 1))
 
     const hash = paths[0]?.slice(-64) ?? ''
     const removed = await client.post(`${page}/apagar`, { hash, operation: client.hidden('operation') ?? '' })
     assert.equal(removed.status, 303)
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), [])
-    assert.match(visibleText((await client.get('/carrinho/historico')).text), /Apagou uma fotografia de «iogurte»/)
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [])
+    assert.match(
+      extractVisibleText((await client.get('/carrinho/historico')).text),
+      /Apagou uma fotografia de «iogurte»/
+    )
     await client.post('/carrinho/anular', { version: '5' })
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), paths.slice(0, 1))
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), paths.slice(0, 1))
 
     // Pictures disappear with their item, and return when its deletion is undone.
     await client.get('/carrinho/')
     await client.post('/apagar_artigo', { id: String(id) })
     assert.equal((await client.get(page)).status, 404)
     await client.post('/carrinho/anular', { version: '7' })
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), paths.slice(0, 1))
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), paths.slice(0, 1))
   })
 
   test('a past version shows thumbnails, also of a deleted item, and notes pictures that are no longer stored', async t => {
-    const { client, id, page } = await signedInWithItem(t, site.server)
-    await addPictureViaForm(client, id, await createPhoto())
-    await addPictureViaForm(client, id, await createPhoto())
-    const paths = findPicturePaths((await client.get(page)).text)
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+    await addPictureViaForm(client, id, await generateTestJpeg())
+    await addPictureViaForm(client, id, await generateTestJpeg())
+    const paths = findPictureLinksInHtml((await client.get(page)).text)
     const hashes = paths.map(path => path.slice(-64))
     await client.get(page)
     await client.post(`${page}/apagar`, { hash: hashes[0] ?? '', operation: client.hidden('operation') ?? '' })
@@ -111,7 +117,10 @@ forEachEngine('item pictures', engine => {
     const getPicturesAt = async (version: number) => {
       const { status, text } = await client.get(`/carrinho/historico/${version}`)
       assert.equal(status, 200)
-      return { photos: findPicturePaths(text), lost: /fotografias? que tinha/.exec(visibleText(text))?.[0] }
+      return {
+        photos: findPictureLinksInHtml(text),
+        lost: /fotografias? que tinha/.exec(extractVisibleText(text))?.[0]
+      }
     }
     assert.deepEqual(await getPicturesAt(1), { photos: [], lost: undefined })
     assert.deepEqual(await getPicturesAt(2), { photos: paths.slice(0, 1), lost: undefined })
@@ -126,15 +135,15 @@ forEachEngine('item pictures', engine => {
     await site.database.query(`delete from pictures where hash = '${hashes[1]}'`)
     assert.deepEqual(await getPicturesAt(3), { photos: [], lost: 'fotografias que tinha' })
     assert.match(
-      visibleText((await client.get('/carrinho/historico/3')).text),
+      extractVisibleText((await client.get('/carrinho/historico/3')).text),
       /2 fotografias que tinha já não estão guardadas/
     )
   })
 
   test('copying an item merges its pictures into those of the matching item, up to three', async t => {
-    const { client, id, page } = await signedInWithItem(t, site.server)
-    await addPictureViaForm(client, id, await createPhoto())
-    await addPictureViaForm(client, id, await createPhoto())
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+    await addPictureViaForm(client, id, await generateTestJpeg())
+    await addPictureViaForm(client, id, await generateTestJpeg())
     await client.get('/listas/')
     await client.post('/listas/', { name: 'Outra', operation: client.hidden('operation') ?? '' })
     const other = /\/listas\/(\d+)\//.exec((await client.get('/listas/')).text)?.[1] ?? ''
@@ -143,7 +152,8 @@ forEachEngine('item pictures', engine => {
       const operation = client.hidden('operation') ?? ''
       return client.post('/carrinho/mover', { id: String(id), to: other, do: 'copiar', operation })
     }
-    const getHashes = async (path: string) => findPicturePaths((await client.get(path)).text).map(url => url.slice(-64))
+    const getHashes = async (path: string) =>
+      findPictureLinksInHtml((await client.get(path)).text).map(url => url.slice(-64))
     const hashes = await getHashes(page)
     assert.equal((await copyItem()).status, 303)
     const copiedId = /\/artigo\/(\d+)/.exec((await client.get(`/listas/${other}/`)).text)?.[1] ?? ''
@@ -154,19 +164,19 @@ forEachEngine('item pictures', engine => {
     await client.post(`${copiedPage}/apagar`, { hash: hashes[0] ?? '', operation: client.hidden('operation') ?? '' })
     await client.get(page)
     await client.post(`${page}/apagar`, { hash: hashes[1] ?? '', operation: client.hidden('operation') ?? '' })
-    await addPictureViaForm(client, id, await createPhoto())
+    await addPictureViaForm(client, id, await generateTestJpeg())
     const [first = '', third = ''] = await getHashes(page)
     assert.equal(first, hashes[0])
     assert.equal((await copyItem()).status, 303)
     assert.deepEqual(await getHashes(copiedPage), [hashes[1], first, third])
-    for (const path of findPicturePaths((await client.get(copiedPage)).text)) {
+    for (const path of findPictureLinksInHtml((await client.get(copiedPage)).text)) {
       assert.equal((await client.get(path)).status, 200)
     }
   })
 
   test('uploads are deduplicated by idempotency key and by content', async t => {
-    const { client, id, page } = await signedInWithItem(t, site.server)
-    const picture = await createPhoto()
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+    const picture = await generateTestJpeg()
     await client.get(page)
     const fields = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
     const send = (bytes: Buffer) => {
@@ -176,44 +186,44 @@ forEachEngine('item pictures', engine => {
     const [first, second] = await Promise.all([send(picture), send(picture)])
     assert.deepEqual([first.status, second.status], [200, 200], first.text + second.text)
     assert.equal((first.json() as { version: number }).version, (second.json() as { version: number }).version)
-    assert.equal((await send(await createPhoto())).status, 409, 'the key was used for another picture')
-    const count = (await listPictureFiles(folder)).length
+    assert.equal((await send(await generateTestJpeg())).status, 409, 'the key was used for another picture')
+    const count = (await listPictureFileNames(folder)).length
     await addPictureViaForm(client, id, picture)
-    assert.equal(findPicturePaths((await client.get(page)).text).length, 1)
+    assert.equal(findPictureLinksInHtml((await client.get(page)).text).length, 1)
     // Another account's upload of the same picture shares the files.
-    const other = await signedInWithItem(t, site.server)
+    const other = await signUpUserForPictureTest(t, site.server)
     await addPictureViaForm(other.client, other.id, picture)
-    assert.equal((await listPictureFiles(folder)).length, count)
+    assert.equal((await listPictureFileNames(folder)).length, count)
     const [row] = await site.database.query(
-      `select count(*) as n from pictures where hash = '${findPicturePaths((await client.get(page)).text)[0]?.slice(-64)}'`
+      `select count(*) as n from pictures where hash = '${findPictureLinksInHtml((await client.get(page)).text)[0]?.slice(-64)}'`
     )
     assert.equal(Number(row?.n), 2)
   })
 
   test('picture routes reject other accounts, anonymous clients, forged forms and invalid hashes', async t => {
-    const { client, id, page } = await signedInWithItem(t, site.server)
-    await addPictureViaForm(client, id, await createPhoto())
-    const [path = ''] = findPicturePaths((await client.get(page)).text)
-    const otherUser = await signedInWithItem(t, site.server)
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+    await addPictureViaForm(client, id, await generateTestJpeg())
+    const [path = ''] = findPictureLinksInHtml((await client.get(page)).text)
+    const otherUser = await signUpUserForPictureTest(t, site.server)
     // The other account has its own list and pictures.
-    await addPictureViaForm(otherUser.client, otherUser.id, await createPhoto())
+    await addPictureViaForm(otherUser.client, otherUser.id, await generateTestJpeg())
     for (const url of [path, `${path}/pequena`, page, path.replace('/carrinho', '/listas/1')]) {
       assert.equal((await otherUser.client.get(url)).status, 404, url)
     }
-    assert.equal((await submitPictureForm(otherUser.client, id, await createPhoto())).status, 404)
+    assert.equal((await submitPictureForm(otherUser.client, id, await generateTestJpeg())).status, 404)
     const removal = await otherUser.client.post(`${page}/apagar`, { hash: path.slice(-64) })
     assert.equal(removal.status, 404)
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), [path])
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [path])
 
-    const anonymous = new Client(t, site.server)
+    const anonymous = new TestBrowser(t, site.server)
     assert.equal((await anonymous.get(path)).status, 302)
-    const { type, body } = buildMultipartForm({}, [{ bytes: await createPhoto() }])
+    const { type, body } = buildMultipartForm({}, [{ bytes: await generateTestJpeg() }])
     const signedOut = await anonymous.send('POST', page, { headers: { 'content-type': type }, body })
     assert.equal(signedOut.status, 302)
     // Without a CSRF token, or cross-site.
     assert.equal((await client.send('POST', page, { headers: { 'content-type': type }, body })).status, 403)
     await client.get(page)
-    const forged = buildMultipartForm({ csrf_token: client.csrf() ?? '' }, [{ bytes: await createPhoto() }])
+    const forged = buildMultipartForm({ csrf_token: client.csrf() ?? '' }, [{ bytes: await generateTestJpeg() }])
     for (const [name, value] of [
       ['origin', 'https://example.org'],
       ['sec-fetch-site', 'cross-site']
@@ -224,7 +234,7 @@ forEachEngine('item pictures', engine => {
       })
       assert.equal(response.status, 403)
     }
-    assert.deepEqual(findPicturePaths((await client.get(page)).text), [path])
+    assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [path])
     for (const invalidHash of [
       '../../etc/passwd',
       '%2e%2e%2f%2e%2e%2fetc%2fpasswd',
@@ -237,10 +247,10 @@ forEachEngine('item pictures', engine => {
   })
 
   /** Uploads a picture, and returns its path and the response to a plain GET. */
-  async function addAndGetPicture(t: Scope) {
-    const { client, id, page } = await signedInWithItem(t, site.server)
-    await addPictureViaForm(client, id, await createPhoto())
-    const [path = ''] = findPicturePaths((await client.get(page)).text)
+  async function addAndGetPicture(t: TestCleanupScope) {
+    const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+    await addPictureViaForm(client, id, await generateTestJpeg())
+    const [path = ''] = findPictureLinksInHtml((await client.get(page)).text)
     const full = await client.get(path)
     return { client, path, full, tag: full.headers.etag ?? '' }
   }
@@ -283,12 +293,12 @@ forEachEngine('item pictures', engine => {
   })
 
   test('pictures are included in the data export, and deleted with the account', async t => {
-    const account = newAccount()
-    const client = new Client(t, site.server)
+    const account = generateAccountDetails()
+    const client = new TestBrowser(t, site.server)
     await client.signup(account)
     await client.addItem({ tipo: 'iogurte' })
     const [item] = await client.items()
-    await addPictureViaForm(client, Number(item?.id), await createPhoto())
+    await addPictureViaForm(client, Number(item?.id), await generateTestJpeg())
     const exported = JSON.parse((await client.get('/conta/copia.json')).text)
     assert.equal(exported.pictures.length, 1)
     assert.equal(exported.items[0].pictures, exported.pictures[0].hash)
@@ -298,8 +308,8 @@ forEachEngine('item pictures', engine => {
     const archive = await client.get('/conta/fotografias.zip')
     assert.equal(archive.headers['content-type'], 'application/zip')
     const stored = (await client.get(`/carrinho/fotografia/${hash}`)).body
-    assert.deepEqual(readZipEntries(archive.body), [{ name: `${hash}.jpg`, hash: hashPicture(stored) }])
-    const otherUser = await signedIn(t, site.server)
+    assert.deepEqual(readZipEntries(archive.body), [{ name: `${hash}.jpg`, hash: hashTestPicture(stored) }])
+    const otherUser = await createSignedInBrowser(t, site.server)
     assert.deepEqual(readZipEntries((await otherUser.get('/conta/fotografias.zip')).body), [])
     assert.equal((await client.get(`/carrinho/fotografia/${hash}`)).status, 200)
     await client.get('/conta/apagar')
@@ -323,7 +333,7 @@ function readZipEntries(archive: Buffer): { name: string; hash: string }[] {
     const start = local + 30 + archive.readUInt16LE(local + 26)
     const content = inflateRawSync(archive.subarray(start, start + archive.readUInt32LE(offset + 20)))
     assert.equal(crc32(content), archive.readUInt32LE(offset + 16))
-    entries.push({ name, hash: hashPicture(content) })
+    entries.push({ name, hash: hashTestPicture(content) })
     offset += 46 + nameLength
   }
   assert.equal(offset, end)

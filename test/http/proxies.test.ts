@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  Client,
+  createSignedInBrowser,
   eventually,
+  extractVisibleText,
   forEachEngine,
+  generateAccountDetails,
   needsOwnProcess,
-  newAccount,
-  request,
-  sharedSite,
-  signedIn,
+  sendTestRequest,
+  setUpSuiteSite,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
-  visibleText
+  startTestHaproxy,
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
 
 const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
@@ -31,10 +31,10 @@ interface HaproxyCase {
 forEachEngine(
   'behind a proxy',
   engine => {
-    const site = sharedSite(engine, { TRUST_PROXY: '127.0.0.1, 10.9.0.0/16' })
+    const site = setUpSuiteSite(engine, { TRUST_PROXY: '127.0.0.1, 10.9.0.0/16' })
 
     test('a same-origin form is accepted, however the proxy rewrites the host', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       for (const headers of [
         // The browser's Sec-Fetch-Site decides.
         { host: 'shop.example', origin: 'https://shop.example:8443', 'sec-fetch-site': 'same-origin' },
@@ -82,7 +82,7 @@ forEachEngine(
     })
 
     test('a cross-site form is rejected', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       for (const headers of [
         { host: 'shop.example', origin: 'https://shop.example', 'sec-fetch-site': 'cross-site' },
         { host: 'shop.example', origin: 'https://shop.example', 'sec-fetch-site': 'same-site' },
@@ -106,8 +106,8 @@ forEachEngine(
       'a cross-site rejection is logged once per origin and host, and the log is throttled',
       needsOwnProcess,
       async t => {
-        const server = await startServer(t, site.database.env)
-        const client = await signedIn(t, server)
+        const server = await startTestServerProcess(t, site.database.env)
+        const client = await createSignedInBrowser(t, server)
         const getWarnings = () =>
           server.logs.filter(line => line.includes('rejected cross-site form')).map(line => JSON.parse(line))
         for (let round = 0; round < 5; round++)
@@ -131,7 +131,7 @@ forEachEngine(
       'the scheme is taken from X-Forwarded-Proto or Forwarded, following the chain only through trusted proxies',
       needsOwnProcess,
       async t => {
-        const untrusted = await startServer(t, { ...site.database.env, TRUST_PROXY: '10.9.0.0/16' })
+        const untrusted = await startTestServerProcess(t, { ...site.database.env, TRUST_PROXY: '10.9.0.0/16' })
         for (const [headers, isTls] of [
           [{ 'x-forwarded-proto': 'https' }, true],
           [{ 'x-forwarded-proto': 'HTTPS' }, true],
@@ -161,11 +161,11 @@ forEachEngine(
           [{ forwarded: 'proto=https', 'x-forwarded-proto': 'http' }, false]
         ] as [Headers, boolean][]) {
           const label = JSON.stringify(headers)
-          const response = await request(`${site.server.url}/login`, { headers })
+          const response = await sendTestRequest(`${site.server.url}/login`, { headers })
           assert.equal(response.status, 200, label)
           assert.equal(response.headers['strict-transport-security'] !== undefined, isTls, label)
           assert.equal(/Secure/.test(String(response.headers['set-cookie'])), isTls, label)
-          const ignored = await request(`${untrusted.url}/login`, { headers })
+          const ignored = await sendTestRequest(`${untrusted.url}/login`, { headers })
           assert.equal(ignored.headers['strict-transport-security'], undefined, `not trusted: ${label}`)
         }
       }
@@ -184,16 +184,16 @@ forEachEngine(
         [{ forwarded: 'for="[2001:db8::7]:51234";proto=https' }, '2001:db8::7'],
         [{ forwarded: 'for=203.0.113.1', 'x-forwarded-for': '192.0.2.7' }, '192.0.2.7']
       ] as [Headers, string][]) {
-        const { account } = await signedIn(t, site.server)
-        const client = new Client(t, site.server)
+        const { account } = await createSignedInBrowser(t, site.server)
+        const client = new TestBrowser(t, site.server)
         await client.login(account)
-        const other = new Client(t, site.server)
+        const other = new TestBrowser(t, site.server)
         await other.send('GET', '/login', { headers: { 'x-forwarded-for': '', ...headers } })
         await other.send('POST', '/login', {
           headers: { 'x-forwarded-for': '', ...headers, 'content-type': 'application/x-www-form-urlencoded' },
           body: new URLSearchParams({ ...account, csrf_token: other.csrf() ?? '' }).toString()
         })
-        const pageText = visibleText((await client.get('/conta')).text)
+        const pageText = extractVisibleText((await client.get('/conta')).text)
         assert.ok(pageText.includes(` ${address} `), `${JSON.stringify(headers)}: ${pageText}`)
       }
     })
@@ -242,7 +242,7 @@ forEachEngine(
       ] as HaproxyCase[]) {
         const label = rules.join('; ') || 'no rules'
         const addsForwardedFor = !label.includes('Forwarded for')
-        const haproxy = await startHaproxy(
+        const haproxy = await startTestHaproxy(
           t,
           ({ port }) => `
 defaults
@@ -259,13 +259,13 @@ backend web
   server web01 127.0.0.1:${site.server.port}
 `
         )
-        const client = new Client(t, haproxy)
+        const client = new TestBrowser(t, haproxy)
         // Only HAProxy adds the scheme and host forwarding headers; the client sends none.
         const headers = { host, origin, 'x-forwarded-for': '192.0.2.7' }
         const page = await client.get('/signup', { host })
         assert.equal(page.headers['strict-transport-security'] !== undefined, isTls, label)
         assert.equal(/__Host-/.test(String(page.headers['set-cookie'])), isTls, label)
-        const response = await client.post('/signup', { ...newAccount() }, headers)
+        const response = await client.post('/signup', { ...generateAccountDetails() }, headers)
         assert.equal(response.status, expected, label)
         if (expected !== 303) continue
         assert.equal((await client.get('/carrinho/', { host })).status, 200, label)
@@ -273,7 +273,7 @@ backend web
     })
 
     /** Posts the add form of the client's last page, with the headers that a proxy would forward. */
-    const postViaProxy = (client: Client, headers: Headers) =>
+    const postViaProxy = (client: TestBrowser, headers: Headers) =>
       client.send('POST', '/carrinho/', {
         headers: {
           'x-forwarded-for': '',

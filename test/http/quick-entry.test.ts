@@ -1,21 +1,37 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { findItemRow, getItemRows, submitFollowUp, submitUndo } from '../helper/row-forms.ts'
-import { type Client, eventually, legacyAddForm, quickEntryForm, sharedSite, signedIn, visibleText } from '../helper.ts'
+import {
+  fetchListPageItemByName,
+  fetchListPageItems,
+  submitFollowUpButton,
+  submitUndoForm
+} from '../helper/row-forms.ts'
+import {
+  buildQuickEntryFormFields,
+  createSignedInBrowser,
+  eventually,
+  extractVisibleText,
+  legacyAddForm,
+  setUpSuiteSite,
+  type TestBrowser
+} from '../helper.ts'
 
-const getListText = async (client: Client) => visibleText((await client.get('/carrinho/')).text)
+const getListText = async (client: TestBrowser) => extractVisibleText((await client.get('/carrinho/')).text)
 
 describe('quick entry', () => {
-  const site = sharedSite('sqlite')
-  const submitEntry = async (client: Client, entry: string, operation?: string) => {
+  const site = setUpSuiteSite('sqlite')
+  const submitEntry = async (client: TestBrowser, entry: string, operation?: string) => {
     await client.get('/carrinho/')
-    return client.postRaw('/carrinho/', { ...quickEntryForm(client, entry), ...(operation ? { operation } : {}) })
+    return client.postRaw('/carrinho/', {
+      ...buildQuickEntryFormFields(client, entry),
+      ...(operation ? { operation } : {})
+    })
   }
 
   test('parses quantity, unit and shop from a line, and adds several lines atomically', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     assert.equal((await submitEntry(client, '1,5 kg laranjas @Pingo Doce')).status, 303)
-    const [oranges] = await getItemRows(client)
+    const [oranges] = await fetchListPageItems(client)
     assert.deepEqual(
       { tipo: oranges?.tipo, thousandths: oranges?.thousandths, unit: oranges?.unit, local: oranges?.local },
       { tipo: 'laranjas', thousandths: 1500, unit: 'kg', local: 'Pingo Doce' }
@@ -23,7 +39,7 @@ describe('quick entry', () => {
     assert.equal(oranges?.quantidade, 2, 'the legacy quantity column is filled')
     assert.ok((await getListText(client)).includes('Adicionado: laranjas, 1,5 kg, Pingo Doce.'))
     assert.equal((await submitEntry(client, '7up\nleite 0%\n3x ovos @Mercado')).status, 303)
-    assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), [
+    assert.deepEqual((await fetchListPageItems(client)).map(({ tipo }) => tipo).sort(), [
       '7up',
       'laranjas',
       'leite 0%',
@@ -31,25 +47,25 @@ describe('quick entry', () => {
     ])
     const rejected = await submitEntry(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
     assert.equal(rejected.status, 400)
-    assert.match(visibleText(rejected.text), /Linha 2/)
+    assert.match(extractVisibleText(rejected.text), /Linha 2/)
     assert.ok(rejected.text.includes('manteiga\n@Lidl'), 'the input is preserved')
-    assert.equal((await getItemRows(client)).length, 4)
+    assert.equal((await fetchListPageItems(client)).length, 4)
   })
 
   test('a “Shop:” heading applies to the lines below it, and is rejected without items', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'leite\nLidl:', 'Lidl:\nAldi:\nleite']) {
       const rejected = await submitEntry(client, entry)
       assert.equal(rejected.status, 400, entry)
-      assert.match(visibleText(rejected.text), /Falta o artigo/)
+      assert.match(extractVisibleText(rejected.text), /Falta o artigo/)
       assert.ok(rejected.text.includes(`${entry}</textarea>`), 'the input is preserved')
       const jsonResponse = await client.postJson('/carrinho/', { entry })
       assert.match(String((jsonResponse.json() as { fields: Record<string, string> }).fields.entry), /Falta o artigo/)
     }
-    assert.equal((await getItemRows(client)).length, 0)
+    assert.equal((await fetchListPageItems(client)).length, 0)
     assert.equal((await submitEntry(client, 'Lidl:\n leite\n\u200b1.000 g farinha\u200b')).status, 303)
     assert.deepEqual(
-      (await getItemRows(client))
+      (await fetchListPageItems(client))
         .map(({ tipo, thousandths, unit, local }) => `${thousandths} ${unit} ${tipo} ${local}`)
         .sort(),
       ['1000  leite Lidl', '1000000 g farinha Lidl']
@@ -57,7 +73,7 @@ describe('quick entry', () => {
   })
 
   test('the message lists the text that became no item', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'pão:\nleite @Lidl')
     assert.match(await getListText(client), /Adicionado: leite, Lidl. Ficou de fora: pão./)
     await submitEntry(client, '# Festa de anos\n## Lidl\nvelas\nbolo')
@@ -73,7 +89,7 @@ describe('quick entry', () => {
       await getListText(client),
       /Adicionado: arroz, 2 kg, Pingo Doce. Ficou de fora: Artigo Qtd Unidade Loja./
     )
-    assert.deepEqual((await getItemRows(client)).map(({ tipo }) => tipo).sort(), [
+    assert.deepEqual((await fetchListPageItems(client)).map(({ tipo }) => tipo).sort(), [
       'arroz',
       'batatas',
       'bolo',
@@ -84,20 +100,20 @@ describe('quick entry', () => {
   })
 
   test('a leading number is part of the name if that name is on the list or in the suggestions', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const summarise = async () =>
-      (await getItemRows(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
+      (await fetchListPageItems(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
     await submitEntry(client, '19 Crimes')
     assert.deepEqual(await summarise(), ['Crimes 19'], 'the name is not known yet')
-    await client.postJson('/apagar_artigo', { id: (await getItemRows(client))[0]?.id })
+    await client.postJson('/apagar_artigo', { id: (await fetchListPageItems(client))[0]?.id })
     await submitEntry(client, '"19 Crimes"')
     await submitEntry(client, '19 crimes')
     assert.match(await getListText(client), /«19 Crimes» já está na lista/)
-    await submitFollowUp(client, 'Mais um')
+    await submitFollowUpButton(client, 'Mais um')
     assert.match(await getListText(client), /«19 Crimes» já estava na lista: agora são 2/)
     await client.postJson('/carrinho/', { entry: '3x pão\n2 19 Crimes @Lidl\n19 Crimes x2\n19 Crimes, 2' })
     assert.deepEqual(await summarise(), ['19 Crimes 8', 'pão 3'])
-    for (const { id } of await getItemRows(client)) await client.postJson('/apagar_artigo', { id })
+    for (const { id } of await fetchListPageItems(client)) await client.postJson('/apagar_artigo', { id })
     await eventually(async () => {
       const { suggestions } = (await client.getJson('/sugestoes?q=19')).json() as { suggestions: unknown[] }
       assert.equal(suggestions.length, 1)
@@ -109,84 +125,88 @@ describe('quick entry', () => {
   })
 
   test('a duplicate is reported with a button to change its quantity, and a ticked duplicate is unticked', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const summarise = async () =>
-      (await getItemRows(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
+      (await fetchListPageItems(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
     await submitEntry(client, '2 kg laranjas')
     await submitEntry(client, '3 kg Laranjas')
     assert.match(await getListText(client), /«laranjas» já está na lista: 2 kg\./)
     assert.deepEqual(await summarise(), ['2 laranjas'])
-    await submitFollowUp(client, 'Passar a 3 kg')
+    await submitFollowUpButton(client, 'Passar a 3 kg')
     assert.deepEqual(await summarise(), ['3 laranjas'])
-    assert.match(await submitUndo(client), /Anulado/)
+    assert.match(await submitUndoForm(client), /Anulado/)
     assert.deepEqual(await summarise(), ['2 laranjas'])
     await submitEntry(client, 'leite')
     await submitEntry(client, 'LEITE\npão\n½ kg laranjas')
     assert.match(await getListText(client), /Adicionado: pão. Já estão na lista: leite · laranjas./)
     assert.deepEqual(await summarise(), ['1 leite', '1 pão', '2 laranjas'])
-    await submitFollowUp(client, 'Mais de cada')
+    await submitFollowUpButton(client, 'Mais de cada')
     assert.deepEqual(await summarise(), ['1 pão', '2 leite', '2.5 laranjas'])
-    assert.match(await submitUndo(client), /Anulado/)
+    assert.match(await submitUndoForm(client), /Anulado/)
     await client.addItem({ tipo: 'pão', quantidade: 2, local: 'Lidl' })
     assert.match(await getListText(client), /«pão» já está na lista: 1. Não tinha loja; agora compra-se em Lidl./)
-    await submitFollowUp(client, 'Passar a 2')
-    assert.equal((await findItemRow(client, 'pão'))?.thousandths, 2000)
+    await submitFollowUpButton(client, 'Passar a 2')
+    assert.equal((await fetchListPageItemByName(client, 'pão'))?.thousandths, 2000)
     await submitEntry(client, '2 pão')
     await getListText(client)
-    await submitFollowUp(client, 'Mais 2')
+    await submitFollowUpButton(client, 'Mais 2')
     assert.match(await getListText(client), /agora são 4/)
     for (const type of ['leite', 'pão']) {
-      await client.postJson('/carrinho/apagar', { id: (await findItemRow(client, type))?.id })
+      await client.postJson('/carrinho/apagar', { id: (await fetchListPageItemByName(client, type))?.id })
     }
-    await client.postJson('/carrinho/marcar', { done: [(await getItemRows(client))[0]?.id], open: [] })
+    await client.postJson('/carrinho/marcar', { done: [(await fetchListPageItems(client))[0]?.id], open: [] })
     await submitEntry(client, '4 kg laranjas')
-    const [row] = await getItemRows(client)
+    const [row] = await fetchListPageItems(client)
     assert.deepEqual([row?.done, row?.thousandths], [false, 4000])
   })
 
   test('a duplicate from a JSON client increases the quantity', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'leite')
     for (const body of [{ entry: 'leite' }, { product_type: 'leite', quantity: '1', local: 'Lidl', merge: '1' }]) {
       const response = await client.postJson('/carrinho/', body)
       assert.deepEqual([response.status, (response.json() as { status: string }).status], [201, 'added'])
     }
-    assert.equal((await findItemRow(client, 'leite'))?.thousandths, 3000)
+    assert.equal((await fetchListPageItemByName(client, 'leite'))?.thousandths, 3000)
   })
 
   test('a duplicate from the page’s script is reported as JSON, with the action button', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'leite')
     await client.get('/carrinho/')
-    const response = await client.postRaw('/carrinho/', quickEntryForm(client, '2 leite'), {
+    const response = await client.postRaw('/carrinho/', buildQuickEntryFormFields(client, '2 leite'), {
       accept: 'application/json'
     })
     const { status, message, version, action } = response.json() as Record<string, unknown>
     assert.deepEqual([response.status, status, version], [200, 'again', undefined])
     assert.equal(message, '«leite» já está na lista: 1.')
-    const value = `${(await findItemRow(client, 'leite'))?.id}=2000`
+    const value = `${(await fetchListPageItemByName(client, 'leite'))?.id}=2000`
     assert.deepEqual(action, { text: 'Passar a 2', path: '/carrinho/quantidade', name: 'step', value })
     const result = (await client.postJson('/carrinho/quantidade', { step: value })).json() as Record<string, unknown>
     assert.deepEqual([result.thousandths, result.message], [2000, 'leite: 2.'])
     for (const step of [value, value.replace('2000', '0')]) await client.postJson('/carrinho/quantidade', { step })
-    assert.equal((await findItemRow(client, 'leite'))?.thousandths, 2000)
+    assert.equal((await fetchListPageItemByName(client, 'leite'))?.thousandths, 2000)
   })
 
   test('an ambiguous line becomes one item or several, with a button for the other interpretation', async t => {
-    const client = await signedIn(t, site.server)
-    const summarise = async () => (await getItemRows(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
+    const client = await createSignedInBrowser(t, site.server)
+    const summarise = async () =>
+      (await fetchListPageItems(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
     await submitEntry(client, '@Lidl: leite, pão e ovos')
     assert.match(await getListText(client), /3 artigos adicionados/)
     assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
-    await submitFollowUp(client, 'É um só artigo')
+    await submitFollowUpButton(client, 'É um só artigo')
     assert.deepEqual(await summarise(), ['leite, pão e ovos Lidl'])
-    assert.match(await submitUndo(client), /Anulado. 3 artigos voltaram à lista. «leite, pão e ovos» saiu da lista./)
+    assert.match(
+      await submitUndoForm(client),
+      /Anulado. 3 artigos voltaram à lista. «leite, pão e ovos» saiu da lista./
+    )
     assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pão Lidl'])
     await submitEntry(client, 'sal e pimenta')
     await getListText(client)
-    await submitFollowUp(client, 'São 2 artigos')
+    await submitFollowUpButton(client, 'São 2 artigos')
     assert.deepEqual(await summarise(), ['leite Lidl', 'ovos Lidl', 'pimenta', 'pão Lidl', 'sal'])
-    const history = visibleText((await client.get('/carrinho/historico')).text)
+    const history = extractVisibleText((await client.get('/carrinho/historico')).text)
     assert.match(history, /Adicionou 2 artigos: sal, pimenta. Apagou «sal e pimenta»./)
     await client.get('/carrinho/')
     await client.post('/carrinho/anular', { version: '5' })
@@ -194,24 +214,24 @@ describe('quick entry', () => {
   })
 
   test('items entered together keep their order, above the existing ones', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'sal')
     for (const entry of ['pão, ovos, 2 leites', 'mel\nchá\nsal\narroz']) await submitEntry(client, entry)
-    const order = (await getItemRows(client)).map(({ tipo }) => tipo)
+    const order = (await fetchListPageItems(client)).map(({ tipo }) => tipo)
     assert.deepEqual(order, ['mel', 'chá', 'arroz', 'pão', 'ovos', 'leites', 'sal'])
     await submitEntry(client, 'azeite, vinagre')
-    assert.match(await submitUndo(client), /Anulado. 2 artigos saíram da lista./)
+    assert.match(await submitUndoForm(client), /Anulado. 2 artigos saíram da lista./)
   })
 
   test('a long comma-separated line becomes separate items, each with its own shop', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'pão @Continente')
     await submitEntry(
       client,
       'ovos, 2 kg laranjas @Mercado, iogurtes, queijo @Mercado, Continente, detergente no Continente, sal'
     )
     assert.match(await getListText(client), /6 artigos adicionados/)
-    assert.deepEqual((await getItemRows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
+    assert.deepEqual((await fetchListPageItems(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
       'detergente|Continente',
       'iogurtes|',
       'laranjas|Mercado',
@@ -223,20 +243,23 @@ describe('quick entry', () => {
   })
 
   test('with a shop filter, items get that shop unless they name another', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'leite @Lidl')
     await client.get('/carrinho/?loja=Lidl')
     const loja = client.hidden('loja') ?? ''
-    const response = await client.postRaw('/carrinho/', { ...quickEntryForm(client, 'pão\novos @Aldi'), loja })
+    const response = await client.postRaw('/carrinho/', {
+      ...buildQuickEntryFormFields(client, 'pão\novos @Aldi'),
+      loja
+    })
     assert.equal(response.headers.location, '/carrinho/?loja=Lidl')
     assert.deepEqual(
-      [(await findItemRow(client, 'pão'))?.local, (await findItemRow(client, 'ovos'))?.local],
+      [(await fetchListPageItemByName(client, 'pão'))?.local, (await fetchListPageItemByName(client, 'ovos'))?.local],
       ['Lidl', 'Aldi']
     )
   })
 
   test('an item gets the shop where it was last bought, until “any shop” is chosen', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const waitForSuggestedShop = (shop: string) =>
       eventually(async () => {
         const { suggestions } = (await client.getJson('/sugestoes?q=peras')).json() as {
@@ -245,7 +268,7 @@ describe('quick entry', () => {
         assert.equal(suggestions[0]?.shop, shop)
       })
     const buy = async () => {
-      const id = (await findItemRow(client, 'peras'))?.id
+      const id = (await fetchListPageItemByName(client, 'peras'))?.id
       await client.postJson('/carrinho/marcar', { done: [id], open: [] })
       await client.postJson('/carrinho/apagar', { id })
     }
@@ -255,27 +278,27 @@ describe('quick entry', () => {
     await submitEntry(client, 'Peras')
     await submitEntry(client, '2 caixas de peras')
     assert.deepEqual(
-      (await getItemRows(client)).map(({ local }) => local),
+      (await fetchListPageItems(client)).map(({ local }) => local),
       ['Lidl', 'Lidl']
     )
-    await client.postJson('/carrinho/apagar', { id: (await getItemRows(client))[0]?.id })
-    await client.postJson('/carrinho/apagar', { id: (await getItemRows(client))[0]?.id })
+    await client.postJson('/carrinho/apagar', { id: (await fetchListPageItems(client))[0]?.id })
+    await client.postJson('/carrinho/apagar', { id: (await fetchListPageItems(client))[0]?.id })
     await submitEntry(client, 'Peras')
     assert.match(await getListText(client), /Adicionado: Peras, Lidl/)
-    await submitFollowUp(client, 'Em qualquer loja')
+    await submitFollowUpButton(client, 'Em qualquer loja')
     assert.deepEqual(
-      (await getItemRows(client)).map(({ tipo, local }) => [tipo, local]),
+      (await fetchListPageItems(client)).map(({ tipo, local }) => [tipo, local]),
       [['Peras', '']]
     )
     await waitForSuggestedShop('')
   })
 
   test('a shop that the account already uses is recognised without @', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'pão no Continente')
     await submitEntry(client, 'leite @Continente')
     await submitEntry(client, 'detergente da loiça no continente')
-    assert.deepEqual((await getItemRows(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
+    assert.deepEqual((await fetchListPageItems(client)).map(({ tipo, local }) => `${tipo}|${local}`).sort(), [
       'detergente da loiça|Continente',
       'leite|Continente',
       'pão no Continente|'
@@ -283,9 +306,9 @@ describe('quick entry', () => {
   })
 
   test('pasted lines with a check mark are added as ticked, and the message reports it', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, '- [x] leite\n- [ ] pão\n☑ 2 ovos')
-    const summarise = async () => (await getItemRows(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
+    const summarise = async () => (await fetchListPageItems(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
     assert.deepEqual(await summarise(), ['leite true', 'ovos true', 'pão false'])
     const text = await getListText(client)
     assert.match(text, /3 artigos adicionados. 2 já vinham marcados e estão no cesto./)
@@ -297,14 +320,14 @@ describe('quick entry', () => {
       'the existing unticked item stays unticked'
     )
     await submitEntry(client, 'leite')
-    assert.match(await submitUndo(client), /Anulado/)
+    assert.match(await submitUndoForm(client), /Anulado/)
     assert.deepEqual(await summarise(), ['leite true', 'ovos true', 'pão false', 'pão true'])
   })
 
   test('an existing item without a shop gets the entered one, and a different shop creates a new item, for every input method', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const summarise = async (type: string) =>
-      (await getItemRows(client))
+      (await fetchListPageItems(client))
         .filter(({ tipo }) => tipo === type)
         .map(row => `${row.quantidade} ${row.local}`.trim())
         .sort()
@@ -338,7 +361,7 @@ describe('quick entry', () => {
     }
     await submitEntry(client, 'mel')
     await submitEntry(client, 'mel @Lidl')
-    assert.match(await submitUndo(client), /Anulado/)
+    assert.match(await submitUndoForm(client), /Anulado/)
     assert.deepEqual(await summarise('mel'), ['1'])
     await submitEntry(client, 'sal\nmel @Lidl')
     assert.match(
@@ -348,7 +371,7 @@ describe('quick entry', () => {
   })
 
   test('a duplicate entered without a shop is reported with the existing item’s shop', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
     await submitEntry(client, 'leite')
     assert.match(await getListText(client), /«leite» já está na lista. Continua a comprar-se em Lidl./)
@@ -361,12 +384,15 @@ describe('quick entry', () => {
       result.message.replace(/[\u2068\u2069]/g, ''),
       /^«mel» já estava na lista: agora são 2. Continua a comprar-se em Aldi, Lidl.$/
     )
-    await client.postJson('/carrinho/marcar', { done: [(await findItemRow(client, 'leite'))?.id], open: [] })
+    await client.postJson('/carrinho/marcar', {
+      done: [(await fetchListPageItemByName(client, 'leite'))?.id],
+      open: []
+    })
     await submitEntry(client, 'leite')
     assert.match(await getListText(client), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
     const paste = (await client.postJson('/carrinho/', { entry: 'pão\nleite\nsal\nsal' })).json() as { message: string }
     assert.match(paste.message, /2 já lá estavam: somaram-se. 2 continuam a comprar-se em: Lidl · Aldi./)
-    await client.postJson('/carrinho/marcar', { done: [(await findItemRow(client, 'sal'))?.id], open: [] })
+    await client.postJson('/carrinho/marcar', { done: [(await fetchListPageItemByName(client, 'sal'))?.id], open: [] })
     await submitEntry(client, '✓ sal')
     assert.match(await getListText(client), /«sal» já vinha marcado e está no cesto: 4. Continua a comprar-se em Aldi./)
     // If another line of the paste assigns a shop, the message does not claim that the shop is unchanged.
@@ -375,27 +401,27 @@ describe('quick entry', () => {
   })
 
   test('singular and plural forms of a unit are merged, and inflected in the item and the message', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const summarise = async () =>
-      (await getItemRows(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
+      (await fetchListPageItems(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
     await submitEntry(client, '1 caixa ovos')
     await submitEntry(client, '2 caixas ovos')
     assert.match(await getListText(client), /«ovos» já está na lista: 1 caixa\./)
-    await submitFollowUp(client, 'Passar a 2 caixas')
+    await submitFollowUpButton(client, 'Passar a 2 caixas')
     assert.match(await getListText(client), /ovos: 2 caixas\./)
     await submitEntry(client, '2 caixas de ovos')
     await getListText(client)
-    await submitFollowUp(client, 'Mais 2 caixas')
+    await submitFollowUpButton(client, 'Mais 2 caixas')
     assert.deepEqual(await summarise(), ['4 caixas ovos'])
-    assert.match(await submitUndo(client), /Anulado. ovos: 2 caixas./)
+    assert.match(await submitUndoForm(client), /Anulado. ovos: 2 caixas./)
     await submitEntry(client, '2 caixas de ovos')
     await getListText(client)
-    await submitFollowUp(client, 'Mais 2 caixas')
+    await submitFollowUpButton(client, 'Mais 2 caixas')
     assert.match(await getListText(client), /«ovos» já estava na lista: agora são 4 caixas./)
   })
 
   test('right-to-left names are isolated in messages, and bidi control characters are stripped from input', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, '2 kg תפוזים @חנות')
     const { text } = await client.get('/carrinho/')
     assert.ok(text.includes('Adicionado: \u2068תפוזים\u2069, 2 kg, \u2068חנות\u2069.'), text)
@@ -403,7 +429,7 @@ describe('quick entry', () => {
     await client.get('/carrinho/')
     await client.addItem({ tipo: '\u202eSal', quantidade: 1, local: 'Al\u2069di' }, { note: 'fi\u202bno\u202c' })
     assert.deepEqual(
-      (await getItemRows(client)).map(({ tipo, local }) => `${tipo} ${local}`),
+      (await fetchListPageItems(client)).map(({ tipo, local }) => `${tipo} ${local}`),
       ['Sal Aldi', 'pão Lidl', 'תפוזים חנות']
     )
     await client.post('/listas/', { name: 'Festa \u202eana' })
@@ -411,34 +437,34 @@ describe('quick entry', () => {
   })
 
   test('the form with separate fields detects duplicates too, but the legacy form always adds a row', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const bread = { tipo: 'Pão', local: 'Lidl' }
     for (let attempt = 0; attempt < 2; attempt++)
       assert.equal((await client.addItem({ ...bread, quantidade: 2 })).status, 303)
     assert.deepEqual(
-      (await getItemRows(client)).map(({ quantidade }) => quantidade),
+      (await fetchListPageItems(client)).map(({ quantidade }) => quantidade),
       [2]
     )
     await client.get('/carrinho/')
     await client.postRaw('/carrinho/', legacyAddForm(client, { ...bread, quantidade: 1 }))
     assert.deepEqual(
-      (await getItemRows(client)).map(({ quantidade }) => quantidade),
+      (await fetchListPageItems(client)).map(({ quantidade }) => quantidade),
       [1, 2]
     )
   })
 
   test('a retry adds nothing, even after its items were deleted', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await submitEntry(client, 'pão\nleite', 'one-paste')
-    const added = await getItemRows(client)
+    const added = await fetchListPageItems(client)
     assert.equal(added.length, 2)
     for (const { id } of added) await client.postJson('/carrinho/apagar', { id })
     assert.equal((await submitEntry(client, 'pão\nleite', 'one-paste')).status, 303)
-    assert.deepEqual(await getItemRows(client), [])
+    assert.deepEqual(await fetchListPageItems(client), [])
   })
 
   test('the text is preserved through an expired form and a login redirect', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const expired = await client.postRaw('/carrinho/', { entry: 'pão\nleite', csrf_token: 'old' })
     assert.equal(expired.status, 403)
     assert.ok(expired.text.includes('pão\nleite</textarea>'))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import net from 'node:net'
 import { describe, test } from 'node:test'
-import { eventually, sharedSite, TIMEOUTS } from '../helper.ts'
+import { eventually, setUpSuiteSite, TIMEOUTS } from '../helper.ts'
 
 interface RawResponse {
   status: number
@@ -28,7 +28,7 @@ function sendRaw(port: number, bytes: string): Promise<RawResponse> {
 }
 
 describe('malformed request targets', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
   const send = (line: string, ...headers: string[]) =>
     sendRaw(
       site.server.port,

@@ -2,24 +2,24 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, test } from 'node:test'
 import type { FastifyInstance, RouteOptions } from 'fastify'
-import { createSchemaSampler, type OpenApiRequestDocument } from '../helper/api-bodies.ts'
-import { startInProcessSite } from '../helper/in-process.ts'
-import { createMailbox } from '../helper/mailbox.ts'
-import { startOpenIdProvider } from '../helper/openid.ts'
+import { createSampleBodyGenerator, type OpenApiSpecForRequests } from '../helper/api-bodies.ts'
+import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
+import { createTestSmtpServer } from '../helper/mailbox.ts'
+import { startTestOpenIdProvider } from '../helper/openid.ts'
 import {
-  type Account,
   ApiClient,
   buildMultipartForm,
-  Client,
-  createApiToken,
-  createPhoto,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTempFolder,
+  createTestApiToken,
   forEachEngine,
-  parseAddedPicture,
-  request,
+  generateTestJpeg,
+  parsePictureUploadResponse,
   SESSION_COOKIE_NAME,
-  signedIn,
-  suiteScope,
+  sendTestRequest,
+  type TestAccountDetails,
+  TestBrowser,
   type TestResponse,
   uploadPictureViaApi
 } from '../helper.ts'
@@ -201,7 +201,7 @@ type Role = (typeof ROLES)[number]
 const SECRET = 'Xarope de bordo'
 
 interface User {
-  client: Client & { account: Account }
+  client: TestBrowser & { account: TestAccountDetails }
   apiClient: ApiClient
 }
 interface SharedList {
@@ -215,27 +215,27 @@ interface SharedList {
 }
 
 forEachEngine('authorisation of every route', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   const registered: RouteOptions[] = []
-  let site: Awaited<ReturnType<typeof startInProcessSite>>
-  let document: OpenApiRequestDocument
+  let site: Awaited<ReturnType<typeof startInProcessServerWithNewDb>>
+  let document: OpenApiSpecForRequests
 
   before(async () => {
     // Neither is ever contacted. They are configured so that all routes get registered.
-    const [provider, mailbox] = [await startOpenIdProvider(scope), await createMailbox()]
+    const [provider, mailbox] = [await startTestOpenIdProvider(scope), await createTestSmtpServer()]
     const recordRoutes = (app: FastifyInstance) => app.addHook('onRoute', route => void registered.push(route))
-    site = await startInProcessSite(
+    site = await startInProcessServerWithNewDb(
       scope,
       recordRoutes,
       { ...provider.env, ...mailbox.env, FILES_DIR: await createTempFolder(scope) },
       engine
     )
-    document = (await request(`${site.url}/api/v1/openapi.json`)).json() as OpenApiRequestDocument
+    document = (await sendTestRequest(`${site.url}/api/v1/openapi.json`)).json() as OpenApiSpecForRequests
   })
 
   const createUser = async (): Promise<User> => {
-    const client = await signedIn(scope, site)
-    return { client, apiClient: new ApiClient(site, await createApiToken(site, client.account.email, 'write')) }
+    const client = await createSignedInBrowser(scope, site)
+    return { client, apiClient: new ApiClient(site, await createTestApiToken(site, client.account.email, 'write')) }
   }
 
   /** Creates a list with one item and its picture, and adds these members. */
@@ -244,8 +244,8 @@ forEachEngine('authorisation of every route', engine => {
     const { id: list } = (await apiClient.post('/lists', { name: `Com ${SECRET}` })).json() as { id: string }
     const added = await apiClient.post(`/lists/${list}/items`, { name: SECRET })
     const { id: item } = added.json() as { id: string }
-    const { id: picture } = parseAddedPicture(
-      await uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await createPhoto())
+    const { id: picture } = parsePictureUploadResponse(
+      await uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
     )
     for (const [user, role] of invitees) {
       const { url } = (await apiClient.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
@@ -266,7 +266,7 @@ forEachEngine('authorisation of every route', engine => {
     const operations = document.paths[url.replace(/:(\w+)/g, '{$1}')]
     const schema = operations?.[method.toLowerCase()]?.requestBody?.content['application/json']?.schema
     if (!schema) return undefined
-    const body = createSchemaSampler(document).sample(schema) as Record<string, unknown>
+    const body = createSampleBodyGenerator(document).sample(schema) as Record<string, unknown>
     if (typeof body !== 'object') return JSON.stringify(body)
     const hasItemIds = Array.isArray(body.items) && typeof body.items[0] === 'string'
     return JSON.stringify({
@@ -298,7 +298,7 @@ forEachEngine('authorisation of every route', engine => {
 
   /** Sends a valid request to the route. `user` is undefined for an anonymous client. */
   const callRoute = async (
-    client: Client,
+    client: TestBrowser,
     user: User | undefined,
     route: Route,
     shared: SharedList
@@ -309,7 +309,8 @@ forEachEngine('authorisation of every route', engine => {
     const values: Record<string, string> = { list, item, picture, hash: picture, member, version: '2', type: 'json' }
     const path = url.replace(/:(\w+)/g, (_, name) => values[name] ?? 'nada').replace('*', 'main.css')
     if (isApiRoute(route)) {
-      const body = method === 'POST' && path.endsWith('/pictures') ? await createPhoto() : buildApiBody(route, shared)
+      const body =
+        method === 'POST' && path.endsWith('/pictures') ? await generateTestJpeg() : buildApiBody(route, shared)
       const type = path.endsWith('/pictures') ? 'image/jpeg' : 'application/json'
       const headers = {
         ...(user && { authorization: `Bearer ${user.apiClient.token}` }),
@@ -317,7 +318,7 @@ forEachEngine('authorisation of every route', engine => {
         'idempotency-key': randomUUID(),
         'if-match': '*'
       }
-      return request(`${site.url}${path}`, { method, headers, ...(body !== undefined && { body }) })
+      return sendTestRequest(`${site.url}${path}`, { method, headers, ...(body !== undefined && { body }) })
     }
     if (isRead(route)) {
       const { page } = client
@@ -332,7 +333,9 @@ forEachEngine('authorisation of every route', engine => {
     }
     const asJson = { accept: 'application/json' }
     if (!/\/(fotografias|importar)$/.test(path)) return client.post(path, buildForm(route, shared), asJson)
-    const { type, body } = buildMultipartForm({ csrf_token: client.csrf() ?? '' }, [{ bytes: await createPhoto() }])
+    const { type, body } = buildMultipartForm({ csrf_token: client.csrf() ?? '' }, [
+      { bytes: await generateTestJpeg() }
+    ])
     return client.send(method, path, { headers: { ...asJson, 'content-type': type }, body })
   }
 
@@ -397,7 +400,7 @@ forEachEngine('authorisation of every route', engine => {
       { label: 'a guest with a writable link', path: writeLink.path, getStatus: 200, postStatus: 303 },
       { label: 'a guest whose link was revoked', path: revoked.path, getStatus: 410, postStatus: 410 },
       { label: 'a guest whose link has expired', path: expired.path, getStatus: 410, postStatus: 410 }
-    ].map(guest => ({ ...guest, client: new Client(t, site) }))
+    ].map(guest => ({ ...guest, client: new TestBrowser(t, site) }))
     for (const { client, path } of guests) assert.equal((await client.get(path ?? '/login')).status, 200)
     await owner.client.get(`/listas/${shared.list}/partilhar`)
     await owner.client.post(`/listas/${shared.list}/partilhar/revogar`, { id: revoked.id })
@@ -420,7 +423,7 @@ forEachEngine('authorisation of every route', engine => {
   })
 
   test('public routes are open to anonymous clients', async t => {
-    const client = new Client(t, site)
+    const client = new TestBrowser(t, site)
     await client.get('/login')
     for (const route of routesWithHead.filter(({ access }) => access === 'public')) {
       const { status, headers } = await callRoute(client, undefined, route, {} as SharedList)
@@ -493,7 +496,9 @@ forEachEngine('authorisation of every route', engine => {
       [reader, 'reader']
     ])
     const getEventsWithToken = (token: string | undefined) =>
-      request(`${site.url}/eventos`, { headers: { accept: 'application/json', authorization: `Bearer ${token}` } })
+      sendTestRequest(`${site.url}/eventos`, {
+        headers: { accept: 'application/json', authorization: `Bearer ${token}` }
+      })
     for (const { client, apiClient } of [owner, writer, reader]) {
       for (const { text } of [await client.getJson('/eventos'), await getEventsWithToken(apiClient.token)])
         assert.ok(text.includes(`"list":${list},`))
@@ -550,7 +555,7 @@ forEachEngine('authorisation of every route', engine => {
     const shared = await createSharedList({ client, apiClient }, [])
     const readOnlyUser = {
       client,
-      apiClient: new ApiClient(site, await createApiToken(site, client.account.email, 'read'))
+      apiClient: new ApiClient(site, await createTestApiToken(site, client.account.email, 'read'))
     }
     for (const route of authenticatedRoutes.filter(isApiRoute)) {
       const { status } = await callRoute(client, readOnlyUser, route, shared)

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createInvitationLink, joinList } from '../helper/invitations.ts'
+import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
   ApiClient,
-  Client,
-  createApiToken,
+  createSignedInBrowser,
+  createTestApiToken,
   eventually,
-  findInput,
+  findHtmlInputByName,
   forEachEngine,
-  newAccount,
-  request,
-  sharedSite,
-  signedIn,
+  generateAccountDetails,
+  sendTestRequest,
+  setUpSuiteSite,
+  TestBrowser,
   type TestServer
 } from '../helper.ts'
 
@@ -36,7 +36,7 @@ const getEvents = (server: TestServer, from = 0): SecurityEvent[] =>
 
 forEachEngine('the security log', engine => {
   // Uses the default log level.
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   /** Runs `action`, waits until exactly the expected events are logged, and returns them. */
   const expectEvents = async (expected: string[], action: () => Promise<unknown>): Promise<SecurityEvent[]> => {
@@ -58,8 +58,8 @@ forEachEngine('the security log', engine => {
   }
 
   test('has one line per account event, with the account and IP address, and never a secret', async t => {
-    const client = new Client(t, site.server)
-    const account = newAccount()
+    const client = new TestBrowser(t, site.server)
+    const account = generateAccountDetails()
     const newPassword = 'uma frase nova e comprida'
     const secrets = [account.password, newPassword, 'a wrong guess', account.email, account.name]
     const recordCookies = () => {
@@ -97,7 +97,7 @@ forEachEngine('the security log', engine => {
     assert.deepEqual([loggedIn?.account, loggedIn?.address], [id, client.address])
     recordCookies()
 
-    const phone = new Client(t, site.server)
+    const phone = new TestBrowser(t, site.server)
     await expectEvents(['login'], () => phone.login(account))
     await client.get('/conta')
     await expectEvents(['password.wrong'], () => client.post('/conta/sessoes', { password: 'a wrong guess' }))
@@ -128,7 +128,7 @@ forEachEngine('the security log', engine => {
     await client.get('/conta/apagar')
     await expectEvents(['password.wrong'], () => client.post('/conta/apagar', { password: 'a wrong guess' }))
 
-    const otherClient = new Client(t, site.server)
+    const otherClient = new TestBrowser(t, site.server)
     await expectEvents([...Array(5).fill('login.failed'), 'login.throttled'], async () => {
       for (let guess = 0; guess < 6; guess++) await otherClient.tryLogin({ ...account, password: 'a wrong guess' })
     })
@@ -136,11 +136,13 @@ forEachEngine('the security log', engine => {
     assert.deepEqual([throttled?.account, throttled?.address], [id, otherClient.address])
     assert.ok((throttled?.waitSeconds ?? 0) > 0)
 
-    const signupClient = new Client(t, site.server)
+    const signupClient = new TestBrowser(t, site.server)
     await signupClient.get('/signup')
-    await expectEvents(['signup.taken'], () => signupClient.post('/signup', { ...newAccount(), email: account.email }))
+    await expectEvents(['signup.taken'], () =>
+      signupClient.post('/signup', { ...generateAccountDetails(), email: account.email })
+    )
 
-    const deletedUser = await signedIn(t, site.server)
+    const deletedUser = await createSignedInBrowser(t, site.server)
     const deletedUserId = await getAccountId(deletedUser.account.email)
     secrets.push(deletedUser.account.password, deletedUser.account.email)
     await deletedUser.get('/conta')
@@ -164,10 +166,10 @@ forEachEngine('the security log', engine => {
   })
 
   test('records an attempt to delete another account’s item, which the response does not reveal', async t => {
-    const owner = await signedIn(t, site.server)
+    const owner = await createSignedInBrowser(t, site.server)
     await owner.addItem()
     const [item] = await owner.items()
-    const otherClient = await signedIn(t, site.server)
+    const otherClient = await createSignedInBrowser(t, site.server)
     const [rejection] = await expectEvents(['refused.owner'], async () => {
       const foreign = await otherClient.postJson('/apagar_artigo', { id: item?.id })
       const missing = await otherClient.postJson('/apagar_artigo', { id: 2_000_000_000 })
@@ -183,18 +185,18 @@ forEachEngine('the security log', engine => {
   })
 
   test('user input cannot inject a log line', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const [failed] = await expectEvents(['login.failed'], () =>
       client.tryLogin({ email: 'a"},{"event":"login","account":1}@example.org', password: '\n{"event":"login"}' })
     )
     assert.equal(failed?.account, null)
-    assert.equal(findInput(client.page, 'email')?.value, 'a"},{"event":"login","account":1}@example.org')
+    assert.equal(findHtmlInputByName(client.page, 'email')?.value, 'a"},{"event":"login","account":1}@example.org')
   })
 
   test('records link and membership changes from both the API and the pages', async t => {
-    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-    const owner = new ApiClient(site.server, await createApiToken(site, ana.account.email, 'write'))
-    const member = new ApiClient(site.server, await createApiToken(site, rui.account.email, 'write'))
+    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const owner = new ApiClient(site.server, await createTestApiToken(site, ana.account.email, 'write'))
+    const member = new ApiClient(site.server, await createTestApiToken(site, rui.account.email, 'write'))
     const joinedAndLeft = ['invitation.made', 'invitation.accepted', 'member.changed']
     await expectEvents(['guest.linked', ...joinedAndLeft], async () => {
       await owner.post('/lists/first/guest-links', {})
@@ -202,22 +204,22 @@ forEachEngine('the security log', engine => {
       await member.post(`/invitations/${url.split('/').at(-1)}/accept`)
       await owner.delete(`/lists/first/members/${await getAccountId(rui.account.email)}`)
     })
-    await expectEvents(joinedAndLeft, async () => rui.post(`${await joinList(ana, rui)}/partilhar/sair`))
+    await expectEvents(joinedAndLeft, async () => rui.post(`${await shareFirstListViaForms(ana, rui)}/partilhar/sair`))
   })
 
   test('records a token that the event stream rejected', async () => {
     const headers = { authorization: 'Bearer carrinho_0' }
-    await expectEvents(['token.refused'], () => request(`${site.server.url}/eventos`, { headers }))
+    await expectEvents(['token.refused'], () => sendTestRequest(`${site.server.url}/eventos`, { headers }))
   })
 
   test('omits a link’s token, also for requests that match no route', async t => {
-    const link = await createInvitationLink(await signedIn(t, site.server), { guest: '1' })
+    const link = await createInvitationLinkViaForm(await createSignedInBrowser(t, site.server), { guest: '1' })
     const secret = link.slice('/p/'.length)
     for (const [method, path] of [
       ['OPTIONS', link],
       ['GET', `/api/v1/invitations/${secret}/accept`]
     ] as const) {
-      const { headers } = await request(site.server.url + path, { method })
+      const { headers } = await sendTestRequest(site.server.url + path, { method })
       await eventually(() => assert.ok(site.server.logs.some(line => line.includes(String(headers['x-request-id'])))))
     }
     assert.deepEqual(

@@ -2,54 +2,54 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
+  extractVisibleText,
   forEachEngine,
+  generateAccountDetails,
   needsOwnProcess,
-  newAccount,
-  request,
   SESSION_COOKIE_NAME,
-  sharedSite,
-  signedIn,
-  startServer,
-  visibleText
+  sendTestRequest,
+  setUpSuiteSite,
+  startTestServerProcess,
+  TestBrowser
 } from '../helper.ts'
 
 forEachEngine('sessions', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('logout requires a confirmation, and invalidates the session cookie', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const stolen = new Map(client.cookies)
     const confirmationPage = await client.get('/logout')
     assert.equal(confirmationPage.status, 200)
     assert.ok(await client.isSignedIn(), 'a GET does not log out')
     await client.logout()
     assert.equal(await client.isSignedIn(), false)
-    const thief = new Client(t, site.server)
+    const thief = new TestBrowser(t, site.server)
     for (const [name, value] of stolen) thief.cookies.set(name, value)
     assert.equal(await thief.isSignedIn(), false, 'the old cookie is no longer valid')
   })
 
   test('login issues a new session id, which prevents session fixation', async t => {
-    const { account } = await signedIn(t, site.server)
-    const client = await signedIn(t, site.server)
-    const planted = new Client(t, site.server)
+    const { account } = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
+    const planted = new TestBrowser(t, site.server)
     for (const [name, value] of client.cookies) planted.cookies.set(name, value)
     assert.ok(await planted.isSignedIn(), 'the session is live before the login')
     // GET /login redirects a client that is signed in, so the CSRF token comes from another page.
     await client.get('/conta')
     assert.equal((await client.post('/login', { email: account.email, password: account.password })).status, 303)
-    assert.ok(visibleText((await client.get('/conta')).text).includes(account.email))
+    assert.ok(extractVisibleText((await client.get('/conta')).text).includes(account.email))
     assert.notEqual(client.cookies.get(SESSION_COOKIE_NAME), planted.cookies.get(SESSION_COOKIE_NAME))
     assert.equal(await planted.isSignedIn(), false, 'the session id from before the login is no longer valid')
   })
 
   test('the session cookie is HttpOnly and SameSite=Lax', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/signup')
-    const response = await client.post('/signup', { ...newAccount() })
+    const response = await client.post('/signup', { ...generateAccountDetails() })
     const line = response.headers['set-cookie']?.find(cookie => cookie.startsWith(`${SESSION_COOKIE_NAME}=`))
     assert.ok(line, 'signing up sets the session cookie')
     assert.match(line, /; *HttpOnly/i)
@@ -58,7 +58,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('the database stores neither session ids nor passwords in plain text', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const cookie = decodeURIComponent(client.cookies.get(SESSION_COOKIE_NAME) ?? '')
     const rows = [
       ...(await site.database.query('select * from sessions')),
@@ -72,22 +72,25 @@ forEachEngine('sessions', engine => {
   })
 
   test('the account page lists the account’s sessions, and ends the others with the password', async t => {
-    const client = await signedIn(t, site.server)
-    const phone = new Client(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
+    const phone = new TestBrowser(t, site.server)
     await phone.login(client.account)
-    const otherUser = await signedIn(t, site.server)
+    const otherUser = await createSignedInBrowser(t, site.server)
     const page = await client.get('/conta')
     assert.equal(page.status, 200)
-    assert.ok(visibleText(page.text).includes(client.account.email))
-    assert.ok(visibleText(page.text).includes(phone.address), 'the other session’s IP address is shown')
-    assert.ok(!visibleText(page.text).includes(otherUser.address), 'other accounts’ sessions are not shown')
+    assert.ok(extractVisibleText(page.text).includes(client.account.email))
+    assert.ok(extractVisibleText(page.text).includes(phone.address), 'the other session’s IP address is shown')
+    assert.ok(!extractVisibleText(page.text).includes(otherUser.address), 'other accounts’ sessions are not shown')
     for (const [password, key] of [
       ['', 'field.required'],
       ['not the password', 'field.passwordWrong']
     ] as const) {
       const rejected = await client.post('/conta/sessoes', { password })
       assert.equal(rejected.status, 400)
-      assert.ok(visibleText(rejected.text).includes(getTranslatorForLanguage('pt')(key)), 'the field shows the error')
+      assert.ok(
+        extractVisibleText(rejected.text).includes(getTranslatorForLanguage('pt')(key)),
+        'the field shows the error'
+      )
       assert.ok(await phone.isSignedIn(), 'a wrong password ends no session')
       await client.get('/conta')
     }
@@ -99,7 +102,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('an expired session is invalid', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     assert.ok(await client.isSignedIn())
     await site.database.query(`update sessions set expires_at = ${Date.now() - 1000}`)
     assert.equal(await client.isSignedIn(), false)
@@ -107,7 +110,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('forged, truncated and malformed session cookies are treated as signed out, without an error', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const real = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     assert.ok(real.length > 20)
     const flipped = real.slice(0, 5) + (real[5] === 'a' ? 'b' : 'a') + real.slice(6)
@@ -126,7 +129,7 @@ forEachEngine('sessions', engine => {
       'a'.repeat(4000),
       '"quoted"'
     ]) {
-      const thief = new Client(t, site.server)
+      const thief = new TestBrowser(t, site.server)
       thief.cookies.set(SESSION_COOKIE_NAME, forged)
       const list = await thief.get('/carrinho/')
       assert.equal(list.status, 302, `${forged.slice(0, 30)} returned ${list.status}`)
@@ -140,7 +143,7 @@ forEachEngine('sessions', engine => {
 
   test('anonymous GET requests set no session cookie', async () => {
     for (const path of ['/', '/servidor', '/carrinho/', '/health/ready', '/whoami']) {
-      const response = await request(`${site.server.url}${path}`)
+      const response = await sendTestRequest(`${site.server.url}${path}`)
       const lines = response.headers['set-cookie'] ?? []
       assert.ok(!lines.some(line => line.startsWith(`${SESSION_COOKIE_NAME}=`)), `${path} set ${lines}`)
     }
@@ -152,8 +155,8 @@ forEachEngine(
   engine => {
     test('a session expires after SESSION_IDLE_MS without use, and each use extends it', needsOwnProcess, async t => {
       const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...database.env, SESSION_IDLE_MS: '600000' })
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, { ...database.env, SESSION_IDLE_MS: '600000' })
+      const client = await createSignedInBrowser(t, server)
       const getExpiry = async () => {
         const [row] = await database.query('select expires_at from sessions')
         return Number(row?.expires_at)
@@ -180,24 +183,31 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const oldSecret = 'the old secret of these servers 1234'
       const newSecret = 'the new secret of these servers 5678'
-      const oldServer = await startServer(t, { ...database.env, SESSION_SECRET: oldSecret })
-      const client = await signedIn(t, oldServer)
-      const rotatedServer = await startServer(t, { ...database.env, SESSION_SECRET: `${newSecret},${oldSecret}` })
+      const oldServer = await startTestServerProcess(t, { ...database.env, SESSION_SECRET: oldSecret })
+      const client = await createSignedInBrowser(t, oldServer)
+      const rotatedServer = await startTestServerProcess(t, {
+        ...database.env,
+        SESSION_SECRET: `${newSecret},${oldSecret}`
+      })
       client.moveTo(rotatedServer)
       assert.ok(await client.isSignedIn())
-      const finalServer = await startServer(t, { ...database.env, SESSION_SECRET: newSecret })
-      const newSecretClient = await signedIn(t, rotatedServer)
+      const finalServer = await startTestServerProcess(t, { ...database.env, SESSION_SECRET: newSecret })
+      const newSecretClient = await createSignedInBrowser(t, rotatedServer)
       newSecretClient.moveTo(finalServer)
       assert.ok(await newSecretClient.isSignedIn(), 'new sessions are signed with the first secret')
-      const oldSecretClient = await signedIn(t, oldServer)
+      const oldSecretClient = await createSignedInBrowser(t, oldServer)
       oldSecretClient.moveTo(finalServer)
       assert.equal(await oldSecretClient.isSignedIn(), false, 'a removed secret is no longer accepted')
     })
 
     test('a session expires after SESSION_MAX_AGE_MS, even if it is in use', needsOwnProcess, async t => {
       const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...database.env, SESSION_MAX_AGE_MS: '600000', SESSION_IDLE_MS: '600000' })
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, {
+        ...database.env,
+        SESSION_MAX_AGE_MS: '600000',
+        SESSION_IDLE_MS: '600000'
+      })
+      const client = await createSignedInBrowser(t, server)
       const [session] = await database.query('select created_at, expires_at from sessions')
       const createdAt = Number(session?.created_at)
       assert.equal(Number(session?.expires_at), createdAt + 600_000)

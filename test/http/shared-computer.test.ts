@@ -3,20 +3,20 @@ import { describe, type TestContext, test } from 'node:test'
 import { createSessionCookieCodec } from '../../src/http/request/cookies.ts'
 import {
   addPictureViaForm,
-  Client,
-  createFilesDir,
-  createPhoto,
+  createSignedInBrowser,
+  createTempPictureFolder,
   eventually,
-  findPicturePaths,
-  findTags,
+  findHtmlTagAttributes,
+  findPictureLinksInHtml,
   forEachEngine,
-  newAccount,
+  generateAccountDetails,
+  generateTestJpeg,
   SESSION_COOKIE_NAME,
-  type Site,
-  sharedSite,
-  signedIn,
+  setUpSuiteSite,
   TEST_SESSION_SECRET,
-  type TestResponse
+  TestBrowser,
+  type TestResponse,
+  type TestSite
 } from '../helper.ts'
 
 const HOUR_MS = 60 * 60_000
@@ -30,9 +30,9 @@ function readCookies({ headers }: TestResponse): Record<string, boolean> {
 
 const isTicked = ({ text }: TestResponse): boolean => /name="shared"[^>]* checked/.test(text)
 
-async function logInShared(t: TestContext, { server }: Site) {
-  const { account } = await signedIn(t, server)
-  const client = new Client(t, server)
+async function logInShared(t: TestContext, { server }: TestSite) {
+  const { account } = await createSignedInBrowser(t, server)
+  const client = new TestBrowser(t, server)
   await client.get('/login')
   const response = await client.post('/login', { ...account, shared: '1' })
   assert.equal(response.status, 303)
@@ -40,9 +40,9 @@ async function logInShared(t: TestContext, { server }: Site) {
 }
 
 describe('a session on a shared computer', () => {
-  const site = sharedSite('sqlite', {
+  const site = setUpSuiteSite('sqlite', {
     SESSION_SECRET: `${TEST_SESSION_SECRET},${OLD_SECRET}`,
-    FILES_DIR: createFilesDir(),
+    FILES_DIR: createTempPictureFolder(),
     FILES_MS: '60000'
   })
 
@@ -53,14 +53,14 @@ describe('a session on a shared computer', () => {
   })
 
   test('can be chosen at sign-up', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/signup')
-    const response = await client.post('/signup', { ...newAccount(), shared: '1' })
+    const response = await client.post('/signup', { ...generateAccountDetails(), shared: '1' })
     assert.deepEqual(readCookies(response), { [SESSION_COOKIE_NAME]: false, carrinho_flash: false })
   })
 
   test('stays chosen when the login or sign-up form is rejected', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     for (const path of ['/login', '/signup']) {
       assert.equal(isTicked(await client.get(path)), false)
       assert.equal(isTicked(await client.post(path, { shared: '1' })), true, path)
@@ -97,16 +97,19 @@ describe('a session on a shared computer', () => {
     const { client } = await logInShared(t, site)
     await client.addItem()
     const [item] = await client.items()
-    await addPictureViaForm(client, Number(item?.id), await createPhoto())
+    await addPictureViaForm(client, Number(item?.id), await generateTestJpeg())
     await client.get(`/carrinho/artigo/${item?.id}/fotografias`)
-    const { status, headers } = await client.get(String(findPicturePaths(client.page)[0]))
+    const { status, headers } = await client.get(String(findPictureLinksInHtml(client.page)[0]))
     assert.deepEqual([status, headers['cache-control']], [200, 'no-store'])
   })
 
   test('keeps entered items out of the browser’s form history', async t => {
     const { client } = await logInShared(t, site)
     await client.get('/carrinho/novo')
-    assert.equal(findTags(client.page, 'input').find(({ name }) => name === 'product_type')?.autocomplete, 'off')
+    assert.equal(
+      findHtmlTagAttributes(client.page, 'input').find(({ name }) => name === 'product_type')?.autocomplete,
+      'off'
+    )
   })
 
   test('is offered again after it has ended, and a login without the choice is persistent', async t => {
@@ -118,7 +121,7 @@ describe('a session on a shared computer', () => {
 })
 
 forEachEngine('the lifetime of a session on a shared computer', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('is 12 hours, and use does not extend it', async t => {
     const { client } = await logInShared(t, site)

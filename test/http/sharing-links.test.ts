@@ -2,58 +2,61 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   createListViaApi,
-  createShareLink,
-  deleteAccount,
-  parseVersionResponse,
-  postRole,
-  sharedSiteWithUsers,
-  shareList
+  createShareTokenViaApi,
+  deleteAccountViaForm,
+  getChangeVersionFromResponse,
+  setUpSuiteSiteWithUsers,
+  shareListViaApi,
+  submitMemberRoleForm
 } from '../helper/users.ts'
 import {
-  assertProblem,
-  Client,
+  assertProblemResponse,
   eventually,
+  extractVisibleText,
   forEachEngine,
-  IF_MATCH_ANY,
+  IF_MATCH_ANY_OPTIONS,
   parseListResponse,
-  visibleText
+  TestBrowser
 } from '../helper.ts'
 
 forEachEngine('invitation and guest links', engine => {
-  const { site, createTestUser } = sharedSiteWithUsers(engine)
+  const { site, createTestUser } = setUpSuiteSiteWithUsers(engine)
 
   test('do not readmit a removed owner who created them, under any account', async t => {
     const [ana, rui, alias] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(ana, await createListViaApi(ana), rui)
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
     const invitations = [
-      await createShareLink(ana, list),
-      await createShareLink(ana, list, { isReusable: true, role: 'reader' })
+      await createShareTokenViaApi(ana, list),
+      await createShareTokenViaApi(ana, list, { isReusable: true, role: 'reader' })
     ]
-    const guestLink = await createShareLink(ana, list, {}, 'guest-links')
-    parseVersionResponse(await postRole(ana, list, rui, 'owner'))
+    const guestLink = await createShareTokenViaApi(ana, list, {}, 'guest-links')
+    getChangeVersionFromResponse(await submitMemberRoleForm(ana, list, rui, 'owner'))
     assert.equal((await ana.client.get(`/p/${guestLink}`)).status, 200, 'an ownership transfer revokes no link')
-    parseVersionResponse(await rui.apiClient.delete(`/lists/${list}/members/${ana.id}`))
+    getChangeVersionFromResponse(await rui.apiClient.delete(`/lists/${list}/members/${ana.id}`))
     for (const token of invitations) {
       for (const { apiClient } of [ana, alias]) {
-        assertProblem(await apiClient.post(`/invitations/${token}/accept`), 409, 'invitation_closed')
+        assertProblemResponse(await apiClient.post(`/invitations/${token}/accept`), 409, 'invitation_closed')
       }
     }
     assert.equal((await ana.client.get(`/p/${guestLink}`)).status, 410)
-    await shareList(rui, list, ana)
+    await shareListViaApi(rui, list, ana)
   })
 
   test('do not give a demoted editor the role back', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(ana, await createListViaApi(ana), rui)
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
     const [editorLink, viewerLink] = [
-      await createShareLink(ana, list),
-      await createShareLink(ana, list, { role: 'reader' })
+      await createShareTokenViaApi(ana, list),
+      await createShareTokenViaApi(ana, list, { role: 'reader' })
     ]
     await ana.client.get(`/listas/${list}/partilhar`)
     await ana.client.post(`/listas/${list}/partilhar/papel`, { id: String(rui.id), role: 'reader' })
-    assert.match(visibleText((await ana.client.get(`/listas/${list}/partilhar`)).text), /Foi cancelada 1 ligação/)
-    parseVersionResponse(await rui.apiClient.delete(`/lists/${list}/members/${rui.id}`))
-    assertProblem(await rui.apiClient.post(`/invitations/${editorLink}/accept`), 409, 'invitation_closed')
+    assert.match(
+      extractVisibleText((await ana.client.get(`/listas/${list}/partilhar`)).text),
+      /Foi cancelada 1 ligação/
+    )
+    getChangeVersionFromResponse(await rui.apiClient.delete(`/lists/${list}/members/${rui.id}`))
+    assertProblemResponse(await rui.apiClient.post(`/invitations/${editorLink}/accept`), 409, 'invitation_closed')
     assert.equal(parseListResponse(await rui.apiClient.post(`/invitations/${viewerLink}/accept`)).role, 'reader')
   })
 
@@ -70,7 +73,7 @@ forEachEngine('invitation and guest links', engine => {
       const link = await showLink()
       assert.ok(link)
       const reloadedLink = await showLink()
-      assert.equal((await new Client(t, site.server).get(link)).status, 200)
+      assert.equal((await new TestBrowser(t, site.server).get(link)).status, 200)
       assert.equal(reloadedLink, link)
     }
   })
@@ -91,23 +94,23 @@ forEachEngine('invitation and guest links', engine => {
   test('reveal neither the list nor its owner once they are used, revoked or expired', async t => {
     const [ana, rui, otherUser] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
     const list = await createListViaApi(ana)
-    const used = await createShareLink(ana, list)
+    const used = await createShareTokenViaApi(ana, list)
     parseListResponse(await rui.apiClient.post(`/invitations/${used}/accept`))
-    const cancelled = await createShareLink(ana, list)
+    const cancelled = await createShareTokenViaApi(ana, list)
     await site.database.query(`update invitations set revoked_at = 1 where list_id = ${list} and used_at is null`)
-    const expired = await createShareLink(ana, list)
+    const expired = await createShareTokenViaApi(ana, list)
     await site.database.query(`update invitations set expires_at = 1 where list_id = ${list} and used_at is null`)
-    parseListResponse(await ana.apiClient.patch(`/lists/${list}`, { name: 'Festa surpresa' }, IF_MATCH_ANY))
+    parseListResponse(await ana.apiClient.patch(`/lists/${list}`, { name: 'Festa surpresa' }, IF_MATCH_ANY_OPTIONS))
     for (const token of [used, cancelled, expired]) {
       const path = `/convite/${token}`
       const responses = [
-        await new Client(t, site.server).get(path),
+        await new TestBrowser(t, site.server).get(path),
         await otherUser.client.get(path),
         await otherUser.client.post(path, {})
       ]
       for (const { text } of responses) {
         assert.doesNotMatch(text, /Festa surpresa/)
-        assert.match(visibleText(text), /Peça outro/)
+        assert.match(extractVisibleText(text), /Peça outro/)
       }
     }
     assert.match((await rui.client.get(`/convite/${used}`)).text, /Festa surpresa/, 'a member still finds the list')
@@ -116,8 +119,8 @@ forEachEngine('invitation and guest links', engine => {
   test('leave no name of a deleted member in the owner’s history or data export', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
     await site.database.query(`update clientes set nome = 'Zacarias' where id_cliente = ${rui.id}`)
-    const list = await shareList(ana, await createListViaApi(ana), rui)
-    const version = parseVersionResponse(await postRole(ana, list, rui, 'reader'))
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
+    const version = getChangeVersionFromResponse(await submitMemberRoleForm(ana, list, rui, 'reader'))
     // Release 1.0 stored the member's name in the change.
     const member = { id: rui.id, name: 'Zacarias', before: 'writer', after: 'reader' }
     await site.database.query(
@@ -128,7 +131,7 @@ forEachEngine('invitation and guest links', engine => {
       (await ana.client.getJson(`/listas/${list}/historico`)).text
     ]
     for (const text of await readExportAndHistory()) assert.match(text, /Zacarias/)
-    await deleteAccount(rui)
+    await deleteAccountViaForm(rui)
     await eventually(async () => {
       for (const text of await readExportAndHistory()) assert.doesNotMatch(text, /Zacarias/)
     })

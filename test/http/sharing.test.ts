@@ -1,20 +1,28 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { acceptInvitation, createInvitationLink, joinList } from '../helper/invitations.ts'
-import { type Account, type Client, forEachEngine, type Scope, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { acceptInvitationViaForm, createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
+import {
+  createSignedInBrowser,
+  extractVisibleText,
+  forEachEngine,
+  setUpSuiteSite,
+  type TestAccountDetails,
+  type TestBrowser,
+  type TestCleanupScope
+} from '../helper.ts'
 
-type SignedInClient = Client & { account: Account }
+type SignedInClient = TestBrowser & { account: TestAccountDetails }
 
 forEachEngine('a shared list', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
-  const setUpSharedList = async (t: Scope, form: Record<string, string> = {}) => {
-    const ana = await signedIn(t, site.server)
-    const rui = await signedIn(t, site.server)
+  const setUpSharedList = async (t: TestCleanupScope, form: Record<string, string> = {}) => {
+    const ana = await createSignedInBrowser(t, site.server)
+    const rui = await createSignedInBrowser(t, site.server)
     await ana.addItem({ tipo: 'Maçãs' })
-    return { ana, rui, base: await joinList(ana, rui, form) }
+    return { ana, rui, base: await shareFirstListViaForms(ana, rui, form) }
   }
-  const getNamesOrStatus = async (client: Client, base: string) => {
+  const getNamesOrStatus = async (client: TestBrowser, base: string) => {
     const response = await client.getJson(`${base}/`)
     return response.status === 200
       ? (response.json() as { items: { tipo: string }[] }).items.map(({ tipo }) => tipo)
@@ -24,7 +32,7 @@ forEachEngine('a shared list', engine => {
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${account.email}'`)
     return String(row?.id_cliente)
   }
-  const add = async (client: Client, base: string, entry: string) => {
+  const add = async (client: TestBrowser, base: string, entry: string) => {
     await client.get(`${base}/`)
     return client.post(`${base}/`, { entry, operation: client.hidden('operation') ?? '' })
   }
@@ -43,7 +51,7 @@ forEachEngine('a shared list', engine => {
     assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
     const rejected = await add(rui, base, 'pão')
     assert.equal(rejected.status, 403)
-    assert.match(visibleText(rejected.text), /Ana Sousa/)
+    assert.match(extractVisibleText(rejected.text), /Ana Sousa/)
     assert.deepEqual(await getNamesOrStatus(rui, base), ['Maçãs'])
   })
 
@@ -52,9 +60,9 @@ forEachEngine('a shared list', engine => {
     const [item] = (await ana.items()) as { id: number }[]
     await ana.get('/carrinho/')
     await ana.post('/listas/', { name: 'Modelo', template: '1' })
-    const bea = await signedIn(t, site.server)
+    const bea = await createSignedInBrowser(t, site.server)
     await bea.post('/listas/', { name: 'Modelo da Bea', template: '1' })
-    await joinList(ana, bea)
+    await shareFirstListViaForms(ana, bea)
     const pages = ['', 'historico', 'historico/1', 'opcoes', 'texto', 'imprimir', `artigo/${item?.id}`]
     for (const path of [...pages, `artigo/${item?.id}/fotografias`]) {
       const page = await rui.get(`${base}/${path}`)
@@ -80,7 +88,7 @@ forEachEngine('a shared list', engine => {
 
   test('returns 404 to non-members, removed members and members who left', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
-    const otherUser = await signedIn(t, site.server)
+    const otherUser = await createSignedInBrowser(t, site.server)
     const unknownList = await otherUser.get('/listas/999999999/')
     assert.equal((await otherUser.get(`${base}/`)).status, 404)
     assert.equal(unknownList.status, 404)
@@ -92,64 +100,67 @@ forEachEngine('a shared list', engine => {
     assert.equal(await getNamesOrStatus(rui, base), 404)
     assert.equal((await rui.post(`${base}/`, { entry: 'pão' })).status, 404)
 
-    const bea = await signedIn(t, site.server)
-    const reusableLink = await createInvitationLink(ana, { many: '1' })
-    assert.equal((await acceptInvitation(bea, reusableLink)).status, 303)
+    const bea = await createSignedInBrowser(t, site.server)
+    const reusableLink = await createInvitationLinkViaForm(ana, { many: '1' })
+    assert.equal((await acceptInvitationViaForm(bea, reusableLink)).status, 303)
     await ana.get('/carrinho/partilhar')
     await ana.post('/carrinho/partilhar/papel', { id: await getAccountId(bea), role: 'none', operation: 'tirar-a-bea' })
     assert.equal(
-      (await acceptInvitation(bea, reusableLink)).status,
+      (await acceptInvitationViaForm(bea, reusableLink)).status,
       409,
       'a reusable link does not readmit a removed member'
     )
-    assert.equal(await joinList(ana, bea), base)
+    assert.equal(await shareFirstListViaForms(ana, bea), base)
     await bea.get(`${base}/partilhar`)
     assert.equal((await bea.post(`${base}/partilhar/sair`, {})).headers.location, '/listas/')
     assert.equal(await getNamesOrStatus(bea, base), 404)
   })
 
   test('a single-use invitation admits one account, and a used, revoked or expired one shows the reason', async t => {
-    const ana = await signedIn(t, site.server)
-    const [rui, bea] = [await signedIn(t, site.server), await signedIn(t, site.server)]
-    const link = await createInvitationLink(ana)
-    assert.equal((await acceptInvitation(rui, link)).status, 303)
-    assert.match(visibleText((await bea.get(link)).text), /já foi usado/)
+    const ana = await createSignedInBrowser(t, site.server)
+    const [rui, bea] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const link = await createInvitationLinkViaForm(ana)
+    assert.equal((await acceptInvitationViaForm(rui, link)).status, 303)
+    assert.match(extractVisibleText((await bea.get(link)).text), /já foi usado/)
     assert.equal((await bea.post(link, {})).status, 409)
 
-    const reusableLink = await createInvitationLink(ana, { many: '1' })
-    assert.equal((await acceptInvitation(bea, reusableLink)).status, 303)
-    const carlos = await signedIn(t, site.server)
-    assert.equal((await acceptInvitation(carlos, reusableLink)).status, 303)
+    const reusableLink = await createInvitationLinkViaForm(ana, { many: '1' })
+    assert.equal((await acceptInvitationViaForm(bea, reusableLink)).status, 303)
+    const carlos = await createSignedInBrowser(t, site.server)
+    assert.equal((await acceptInvitationViaForm(carlos, reusableLink)).status, 303)
 
-    const cancelled = await createInvitationLink(ana)
+    const cancelled = await createInvitationLinkViaForm(ana)
     await ana.get('/carrinho/partilhar')
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
-    const dora = await signedIn(t, site.server)
-    const closed = [visibleText((await dora.get(cancelled)).text), visibleText((await dora.get(reusableLink)).text)]
+    const dora = await createSignedInBrowser(t, site.server)
+    const closed = [
+      extractVisibleText((await dora.get(cancelled)).text),
+      extractVisibleText((await dora.get(reusableLink)).text)
+    ]
     assert.ok(
       closed.some(text => /foi cancelado/.test(text)),
       closed.join()
     )
 
-    const expired = await createInvitationLink(ana)
+    const expired = await createInvitationLinkViaForm(ana)
     await site.database.query(`update invitations set expires_at = 1 where used_at is null and revoked_at is null`)
-    assert.match(visibleText((await dora.get(expired)).text), /passou do prazo/)
+    assert.match(extractVisibleText((await dora.get(expired)).text), /passou do prazo/)
     assert.equal((await dora.get('/convite/nunca-existiu')).status, 404)
   })
 
   test('allows 50 members besides the owner, and reports the limit when inviting and accepting', async t => {
-    const ana = await signedIn(t, site.server)
-    const rui = await signedIn(t, site.server)
-    const link = await createInvitationLink(ana)
+    const ana = await createSignedInBrowser(t, site.server)
+    const rui = await createSignedInBrowser(t, site.server)
+    const link = await createInvitationLinkViaForm(ana)
     const list = `(select id from lists where first_of = ${await getAccountId(ana)})`
     for (let n = 1; n <= 50; n++) {
       const row = `${list}, ${9_000_000 + n}, 'writer', ${n}`
       await site.database.query(`insert into list_members (list_id, account_id, role, joined_at) values (${row})`)
     }
-    const late = await acceptInvitation(rui, link)
+    const late = await acceptInvitationViaForm(rui, link)
     assert.equal(late.status, 409)
-    assert.match(visibleText(late.text), /pode ter 50 pessoas além do dono/)
+    assert.match(extractVisibleText(late.text), /pode ter 50 pessoas além do dono/)
     await ana.get('/carrinho/partilhar')
     const rejected = await ana.post('/carrinho/partilhar', { operation: 'mais-um' })
     assert.equal(rejected.status, 409)
@@ -157,12 +168,12 @@ forEachEngine('a shared list', engine => {
   })
 
   test('an invitee without an account returns to the invitation after signing up', async t => {
-    const ana = await signedIn(t, site.server)
-    const link = await createInvitationLink(ana)
-    const newcomer = await signedIn(t, site.server)
+    const ana = await createSignedInBrowser(t, site.server)
+    const link = await createInvitationLinkViaForm(ana)
+    const newcomer = await createSignedInBrowser(t, site.server)
     await newcomer.logout()
     const page = await newcomer.get(link)
-    assert.match(visibleText(page.text), /Ana Sousa/)
+    assert.match(extractVisibleText(page.text), /Ana Sousa/)
     assert.match(page.text, new RegExp(`/signup\\?next=${link}`))
     assert.equal(page.headers['x-robots-tag'], 'noindex')
     await newcomer.get(`/signup?next=${link}`)
@@ -173,7 +184,7 @@ forEachEngine('a shared list', engine => {
       next: link
     })
     assert.equal(signedUp.headers.location, link)
-    assert.equal((await acceptInvitation(newcomer, link)).status, 303)
+    assert.equal((await acceptInvitationViaForm(newcomer, link)).status, 303)
   })
 
   test('passes to a member, with its items and history, when the owner’s account is deleted', async t => {
@@ -181,7 +192,7 @@ forEachEngine('a shared list', engine => {
     await add(rui, base, 'pão')
     await ana.get('/conta/apagar')
     const deleted = await ana.post('/conta/apagar', { password: ana.account.password })
-    assert.equal(deleted.status, 303, visibleText(deleted.text))
+    assert.equal(deleted.status, 303, extractVisibleText(deleted.text))
     assert.deepEqual(((await getNamesOrStatus(rui, base)) as string[]).sort(), ['Maçãs', 'pão'])
     assert.equal((await add(rui, base, 'sal')).status, 303)
     const history = await rui.getJson(`${base}/historico`)
@@ -191,7 +202,7 @@ forEachEngine('a shared list', engine => {
       'the history still has the former owner’s changes'
     )
     await rui.get(`${base}/partilhar`)
-    assert.match(visibleText(rui.page), /dono da lista · é você/)
+    assert.match(extractVisibleText(rui.page), /dono da lista · é você/)
   })
 
   test('ownership can be transferred, and the former owner becomes an editor', async t => {
@@ -221,7 +232,7 @@ forEachEngine('a shared list', engine => {
       do: 'mover',
       operation: 'para-mim'
     })
-    assert.equal(moved.status, 303, visibleText(moved.text))
+    assert.equal(moved.status, 303, extractVisibleText(moved.text))
     assert.deepEqual(await getNamesOrStatus(rui, '/carrinho'), ['Maçãs'])
     assert.deepEqual(await ana.items(), [])
     const { changes } = (await rui.getJson(`${base}/historico`)).json() as { changes: { version: number }[] }

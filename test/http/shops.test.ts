@@ -1,19 +1,28 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MAX_SHOPS } from '../../src/lists/shops/learning.ts'
-import { type Client, eventually, findTags, forEachEngine, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/lists/shops/learning.ts'
+import {
+  createSignedInBrowser,
+  eventually,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  forEachEngine,
+  setUpSuiteSite,
+  type TestBrowser
+} from '../helper.ts'
 
-const getShopOrder = async (client: Client) => ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
-const getItemOrder = async (client: Client, shop: string) =>
+const getShopOrder = async (client: TestBrowser) =>
+  ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
+const getItemOrder = async (client: TestBrowser, shop: string) =>
   ((await client.getJson(`/lojas?loja=${encodeURIComponent(shop)}`)).json() as { names: string[] }).names
 
 /** Finds the form with a button of this `aria-label`, and returns what pressing that button submits. */
 function findFormByButton(page: string, label: string): { action: string; fields: Record<string, string> } {
   for (const form of page.split('<form').slice(1)) {
     const html = form.split('</form')[0] ?? ''
-    const button = findTags(html, 'button').find(tag => tag['aria-label'] === label)
+    const button = findHtmlTagAttributes(html, 'button').find(tag => tag['aria-label'] === label)
     if (!button) continue
-    const inputs = findTags(html, 'input').map(({ name = '', value = '' }) => [name, value] as const)
+    const inputs = findHtmlTagAttributes(html, 'input').map(({ name = '', value = '' }) => [name, value] as const)
     const action = /action="([^"]*)"/.exec(html)?.[1] ?? ''
     return { action, fields: { ...Object.fromEntries(inputs), [button.name ?? '']: button.value ?? '' } }
   }
@@ -21,21 +30,21 @@ function findFormByButton(page: string, label: string): { action: string; fields
 }
 
 forEachEngine('the shops page', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
-  const pressButton = async (client: Client, page: string, label: string) => {
+  const pressButton = async (client: TestBrowser, page: string, label: string) => {
     const { action, fields } = findFormByButton((await client.get(page)).text, label)
     const response = await client.postRaw(action, fields)
-    assert.equal(response.status, 303, visibleText(response.text))
+    assert.equal(response.status, 303, extractVisibleText(response.text))
     return { action, fields, location: response.headers.location ?? '' }
   }
 
   test('shows an error when the limit of stored shop orders is reached', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const [account] = await site.database.query(
       `select id_cliente from clientes where email = '${client.account.email}'`
     )
-    const shops = ['', ...Array.from({ length: MAX_SHOPS }, (_, n) => `loja ${n}`)]
+    const shops = ['', ...Array.from({ length: MAX_SHOPS_WITH_SORT_ORDER }, (_, n) => `loja ${n}`)]
     const rows = shops.map(shop => `(${account?.id_cliente}, '${shop}', '${shop}', '[]', 1, '[]', 1, 1)`)
     await site.database.query(
       `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version) values ${rows.join()}`
@@ -46,16 +55,16 @@ forEachEngine('the shops page', engine => {
     assert.equal(rejected.status, 409)
     const { headers, text } = await client.post('/lojas/mover', move)
     const page = headers.location ? (await client.get(headers.location)).text : text
-    assert.ok(visibleText(page).includes((rejected.json() as { message: string }).message))
+    assert.ok(extractVisibleText(page).includes((rejected.json() as { message: string }).message))
   })
 
   test('moves shops up and down without JavaScript, and announces the new position', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Lidl', 'Talho'])
     const { location, action, fields } = await pressButton(client, '/lojas', 'Subir: Talho')
     assert.equal(location, '/lojas#p-1')
-    assert.ok(visibleText((await client.get('/lojas')).text).includes('«Talho» está agora em 2.º lugar.'))
+    assert.ok(extractVisibleText((await client.get('/lojas')).text).includes('«Talho» está agora em 2.º lugar.'))
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
     // The browser resubmits the form.
     await client.postRaw(action, fields)
@@ -66,11 +75,11 @@ forEachEngine('the shops page', engine => {
   })
 
   test('the shop order also applies to past versions of the list', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     await pressButton(client, '/lojas', 'Subir: Talho')
     await pressButton(client, '/lojas', 'Subir: Talho')
-    const text = visibleText((await client.get('/carrinho/historico/3')).text)
+    const text = extractVisibleText((await client.get('/carrinho/historico/3')).text)
     const positions = ['Talho', 'Aldi', 'Lidl'].map(shop => text.lastIndexOf(shop))
     assert.ok(positions.every(position => position > 0))
     assert.deepEqual(
@@ -81,11 +90,11 @@ forEachEngine('the shops page', engine => {
   })
 
   test('reorders a shop’s items and resets their positions, also with special characters in names', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const local = `Mercado "Zé" & <b>filhos</b> +1/2%`
     for (const tipo of ['Água', 'Bolo <i>', "D'ouro & prata"]) await client.addItem({ tipo, local })
     const page = `/lojas?loja=${encodeURIComponent(local)}`
-    const link = findTags((await client.get('/lojas')).text, 'a').find(tag => tag.class === 'name')
+    const link = findHtmlTagAttributes((await client.get('/lojas')).text, 'a').find(tag => tag.class === 'name')
     assert.equal(new URL(link?.href ?? '', 'http://x').searchParams.get('loja'), local)
     assert.ok((await client.get(page)).text.includes('&lt;b&gt;filhos'))
     const { location } = await pressButton(client, page, "Subir: D'ouro & prata")
@@ -102,12 +111,12 @@ forEachEngine('the shops page', engine => {
   })
 
   test('order learning can be turned off and on', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const isLearning = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
     assert.equal(await isLearning(), true)
     for (const enabled of [false, true]) {
       await client.get('/lojas')
-      const button = findTags(client.page, 'button').find(({ name }) => name === 'learns')
+      const button = findHtmlTagAttributes(client.page, 'button').find(({ name }) => name === 'learns')
       assert.equal(button?.value, enabled ? '1' : '0')
       await client.post('/lojas/aprender', { learns: button?.value ?? '' })
       assert.equal(await isLearning(), enabled)
@@ -115,7 +124,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('accepts moves as JSON, and returns the new order', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl, Aldi' })
     await client.get('/lojas')
     const moved = await client.postJson('/lojas/mover', { shop: 'lidl', name: 'B', before: 'a' })
@@ -128,7 +137,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('the list follows the shop order, learns item order from ticking and clearing, and can be filtered by shop', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const getSections = async (path = '/carrinho/') => {
       const { text } = await client.get(path)
       return text
@@ -136,7 +145,9 @@ forEachEngine('the shops page', engine => {
         .slice(1)
         .map(part => [
           part.split('"')[0],
-          ...findTags(part.split('</section')[0] ?? '', 'input').map(tag => tag['aria-label']?.split(',')[0])
+          ...findHtmlTagAttributes(part.split('</section')[0] ?? '', 'input').map(
+            tag => tag['aria-label']?.split(',')[0]
+          )
         ])
     }
     const addItems = async () => {
@@ -193,7 +204,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('another account’s shops can be neither seen nor changed', async t => {
-    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     for (const tipo of ['a', 'b']) await ana.addItem({ tipo, local: 'Clínica' })
     await rui.get('/lojas')
     assert.ok(!rui.page.includes('Clínica'))
@@ -205,7 +216,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('rejects malformed, forged and anonymous requests, and changes nothing', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl' })
     await client.get('/lojas')
     const long = 'x'.repeat(141)

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import type { TestResponse } from '../helper/requests.ts'
-import { createShareLink, sharedSiteWithUsers, type TestUser } from '../helper/users.ts'
+import { createShareTokenViaApi, setUpSuiteSiteWithUsers, type TestUser } from '../helper/users.ts'
 
 /** For each request, a line for each row that it wrote to `changes`: kind, key, digest and detail. */
 type StoredRows = Record<string, string[]>
@@ -29,7 +29,7 @@ const toSeenFields = (fields: Record<string, string>) =>
 
 /** Starts a site of its own, so that ids are the same in every run, and records what each request stores. */
 function createRecorder() {
-  const { site, createTestUser } = sharedSiteWithUsers('sqlite')
+  const { site, createTestUser } = setUpSuiteSiteWithUsers('sqlite')
   const stored: StoredRows = {}
   const known = new Set<string>()
 
@@ -104,7 +104,7 @@ describe('the changes that the API stores', () => {
     await send('mark as template', `PATCH ${list}`, { isTemplate: true }, '*')
     await send('archive list', `PATCH ${list}`, { isPutAway: true }, '*')
     await send('unarchive list', `PATCH ${list}`, { isPutAway: false }, '*')
-    const joining = member.apiClient.post(`/invitations/${await createShareLink(owner, to)}/accept`, undefined, {
+    const joining = member.apiClient.post(`/invitations/${await createShareTokenViaApi(owner, to)}/accept`, undefined, {
       headers: headers('join')
     })
     await record('join', joining, 'digest')
@@ -166,7 +166,7 @@ describe('the changes that forms store', () => {
     await submit('delete list', `${list}/apagar-lista`)
     await submit('restore list', `${list}/recuperar`)
 
-    const invitation = `/convite/${await createShareLink(owner, to)}`
+    const invitation = `/convite/${await createShareTokenViaApi(owner, to)}`
     await member.client.get(invitation)
     await record('join', member.client.post(invitation, { operation: 'join' }), 'digest')
     await submit('set role', `${list}/partilhar/papel`, { id: String(member.id), role: 'reader' })

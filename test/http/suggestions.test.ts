@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  type Client,
+  createSignedInBrowser,
   eventually,
-  findTags,
+  extractVisibleText,
+  findHtmlTagAttributes,
   forEachEngine,
   needsOwnProcess,
-  sharedSite,
-  signedIn,
-  startServer,
-  visibleText
+  setUpSuiteSite,
+  startTestServerProcess,
+  type TestBrowser
 } from '../helper.ts'
 
 interface Suggestion {
@@ -21,10 +21,10 @@ interface Suggestion {
   boughtAt: number
 }
 
-const getSuggestions = async (client: Client, q = ''): Promise<Suggestion[]> =>
+const getSuggestions = async (client: TestBrowser, q = ''): Promise<Suggestion[]> =>
   ((await client.getJson(`/sugestoes?q=${encodeURIComponent(q)}`)).json() as { suggestions: Suggestion[] }).suggestions
 
-const waitForNames = (client: Client, q: string, names: string[]) =>
+const waitForNames = (client: TestBrowser, q: string, names: string[]) =>
   eventually(async () =>
     assert.deepEqual(
       (await getSuggestions(client, q)).map(({ name }) => name),
@@ -33,7 +33,7 @@ const waitForNames = (client: Client, q: string, names: string[]) =>
   )
 
 forEachEngine('suggestions', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   const page = '/carrinho/habituais'
   /** Returns the page's suggestion checkboxes, each with its label text and its value. */
@@ -42,30 +42,30 @@ forEachEngine('suggestions', engine => {
       .split('<label')
       .slice(1)
       .flatMap(label => {
-        const box = findTags(label, 'input').find(({ name }) => name === 'entry')
-        return box ? [[visibleText(`<p${label.split('</label')[0]}`).trim(), box.value ?? '']] : []
+        const box = findHtmlTagAttributes(label, 'input').find(({ name }) => name === 'entry')
+        return box ? [[extractVisibleText(`<p${label.split('</label')[0]}`).trim(), box.value ?? '']] : []
       })
   /** Submits the current page's form with these checkboxes selected. */
-  const submitSelection = (client: Client, entries: string[], path = page) => {
+  const submitSelection = (client: TestBrowser, entries: string[], path = page) => {
     const hidden = ['csrf_token', 'operation', 'seen'].map((name): [string, string] => [
       name,
       client.hidden(name) ?? ''
     ])
     return client.postRaw(path, [...hidden, ...entries.map((entry): [string, string] => ['entry', entry])])
   }
-  const summariseList = async (client: Client) => {
+  const summariseList = async (client: TestBrowser) => {
     const items = (await client.items()) as unknown as Record<string, unknown>[]
     return items.map(({ tipo, thousandths, unit, local }) => [tipo, thousandths, unit, local].join('|')).sort()
   }
   /** Ticks and then deletes every item of the first list. */
-  const buyAll = async (client: Client) => {
+  const buyAll = async (client: TestBrowser) => {
     const ids = (await client.items()).map(({ id }) => id)
     await client.postJson('/carrinho/marcar', { done: ids, open: [] })
     for (const id of ids) await client.postJson('/apagar_artigo', { id })
   }
 
   test('an added item is suggested afterwards, with its quantity and shop, as JSON and on the page', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Maçã <b>reineta</b>', quantidade: 3, local: 'Mercado do Bolhão' })
     await waitForNames(client, 'maca', ['Maçã <b>reineta</b>'])
     const [suggestion] = await getSuggestions(client, 'MAÇ')
@@ -74,13 +74,13 @@ forEachEngine('suggestions', engine => {
     await buyAll(client)
     const { text } = await client.get(`${page}?q=maca%20%3Cb`)
     assert.match(text, /&lt;b&gt;reineta/)
-    assert.ok(visibleText(text).includes('Mercado do Bolhão'))
+    assert.ok(extractVisibleText(text).includes('Mercado do Bolhão'))
     assert.equal((await client.get(`${page}?q=nada`)).status, 200)
     assert.equal((await client.get('/sugestoes?q=maca')).headers.location, `${page}?q=maca`, 'the legacy URL redirects')
   })
 
   test('selected suggestions are added to the current list as one idempotent change, which can be undone', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', {
       entry: '1,5 kg laranjas @Pingo Doce\n2 pacotes de "7up"\nsal',
@@ -114,7 +114,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('items on the list are marked instead of offered, and items deleted unticked are not suggested', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Arroz', 'Manteiga', 'Mantiega']) await client.addItem({ tipo, quantidade: 1 })
     await waitForNames(client, 'm', ['Mantiega', 'Manteiga'])
     const getItemId = async (name: string) => (await client.items()).find(({ tipo }) => tipo === name)?.id
@@ -128,7 +128,7 @@ forEachEngine('suggestions', engine => {
       ['Arroz'],
       'only the ticked item is offered'
     )
-    assert.ok(visibleText(text).includes(`Manteiga ${getTranslatorForLanguage('pt')('usual.there')}`))
+    assert.ok(extractVisibleText(text).includes(`Manteiga ${getTranslatorForLanguage('pt')('usual.there')}`))
 
     // Undoing a deletion restores the suggestion.
     const removal = (await client.postJson('/apagar_artigo', { id: await getItemId('Manteiga') })).json() as {
@@ -140,7 +140,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('dismissed suggestions are deleted unless bought since, and the list is unchanged', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Arroz', 'Salsa', 'Pato']) await client.addItem({ tipo, quantidade: 1 })
     await eventually(async () => assert.equal((await getSuggestions(client)).length, 3))
     const beforePurchase = Date.now()
@@ -168,12 +168,12 @@ forEachEngine('suggestions', engine => {
   })
 
   test('an empty selection gets an error message, and invalid or too many entries get 400', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get(page)
     for (const path of [page, `${page}/esquecer`]) {
       const empty = await submitSelection(client, [], path)
       assert.equal(empty.status, 400)
-      assert.ok(visibleText(empty.text).includes(getTranslatorForLanguage('pt')('move.none')))
+      assert.ok(extractVisibleText(empty.text).includes(getTranslatorForLanguage('pt')('move.none')))
       assert.equal((await submitSelection(client, ['@Lidl'], path)).status, 400)
       assert.equal(
         (
@@ -190,7 +190,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('legacy forms still add to the first list and dismiss suggestions', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Arroz', quantidade: 2, local: 'Mercado' })
     await waitForNames(client, '', ['Arroz'])
     const [suggestion] = await getSuggestions(client)
@@ -207,7 +207,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('singular and plural units are one suggestion, inflected for the quantity', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', { entry: '1 caixa de ovos', operation: 'box' })
     await eventually(async () =>
@@ -238,7 +238,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('clearing ticked items counts them as bought, but does not restore a dismissed suggestion', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo, quantidade: 1 })
     const getScores = async () =>
       (await site.database.query('select name, score from remembered')).filter(({ name }) =>
@@ -263,7 +263,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('dismissing a suggestion also removes its name from every shop’s order and learned trips', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const local of ['Lidl', 'Aldi']) {
       for (const tipo of ['Medicamento', 'Pão']) await client.addItem({ tipo, quantidade: 1, local })
       await client.postJson('/lojas/mover', { shop: local, name: 'Medicamento', end: '1' })
@@ -281,7 +281,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('an account can neither see nor dismiss another account’s suggestions', async t => {
-    const [ana, rui] = [await signedIn(t, site.server), await signedIn(t, site.server)]
+    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
     await ana.addItem({ tipo: 'Medicamento' })
     await waitForNames(ana, '', ['Medicamento'])
     for (const q of ['', 'm', 'med', 'medicamento']) assert.deepEqual(await getSuggestions(rui, q), [])
@@ -294,7 +294,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('an anonymous client is redirected to the login page, or gets 401 as JSON', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.logout()
     assert.equal((await client.getJson('/sugestoes?q=a')).status, 401)
     const page = await client.get('/sugestoes?q=a')
@@ -302,7 +302,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('unusual queries and seen values cause no error', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     for (const q of ['%00', '%', '_', "'", '%F0%9F%A7%80', 'a'.repeat(3000), '&q=a&q=b', '%EF%BF%BF', '%E2%80%8F']) {
       assert.equal((await client.getJson(`/sugestoes?q=${q}`)).status, 200, q)
     }
@@ -314,8 +314,8 @@ forEachEngine('suggestions', engine => {
   })
 
   test('a server that shuts down first stores its pending suggestions', needsOwnProcess, async t => {
-    const stoppingServer = await startServer(t, site.database.env)
-    const client = await signedIn(t, stoppingServer)
+    const stoppingServer = await startTestServerProcess(t, site.database.env)
+    const client = await createSignedInBrowser(t, stoppingServer)
     const names = Array.from({ length: 5 }, (_, n) => `Artigo ${n}`)
     await Promise.all(names.map((tipo, n) => client.addItem({ tipo }, { operation: `key-${n}` })))
     assert.equal(await stoppingServer.stop(), 0)
@@ -325,10 +325,10 @@ forEachEngine('suggestions', engine => {
 })
 
 forEachEngine('a failure to store a suggestion', engine => {
-  const site = sharedSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('is logged, and the item is still added', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await site.database.query('drop table remembered')
     assert.equal((await client.addItem({ tipo: 'Sal' })).status, 303)
     assert.equal((await client.items()).length, 1)

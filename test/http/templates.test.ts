@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import nunjucks from 'nunjucks'
-import { listTemplates, NUNJUCKS_OPTIONS, VIEWS_FOLDER } from '../../src/http/response/views.ts'
+import { listViewTemplatePaths, NUNJUCKS_OPTIONS, VIEWS_FOLDER } from '../../src/http/response/views.ts'
 
 test('nunjucks provides the loop variables index, length, first and last', () => {
   const template =
@@ -12,7 +12,7 @@ test('nunjucks provides the loop variables index, length, first and last', () =>
 
 test('every template compiles (a server compiles each only on first use)', () => {
   const env = new nunjucks.Environment(new nunjucks.FileSystemLoader(VIEWS_FOLDER), NUNJUCKS_OPTIONS)
-  const files = listTemplates()
+  const files = listViewTemplatePaths()
   assert.ok(files.length > 20)
   for (const file of files) env.getTemplate(file, true)
 })

@@ -5,29 +5,29 @@ import { createTokenService } from '../../src/accounts/tokens/service.ts'
 import { readConfig } from '../../src/config/config.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { openStore } from '../../src/open-store.ts'
-import { computeDigest } from '../../src/shared/crypto.ts'
+import { computeSha256Digest } from '../../src/shared/crypto.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import {
-  Client,
+  createSignedInBrowser,
   createTestDatabase,
   eventually,
-  findInput,
+  extractVisibleText,
+  findHtmlInputByName,
   forEachEngine,
+  generateAccountDetails,
   needsOwnProcess,
-  newAccount,
-  runCli,
-  sharedSite,
-  signedIn,
-  startServer,
+  runCliInChildProcess,
+  setUpSuiteSite,
+  startTestServerProcess,
   TEST_SESSION_SECRET,
-  visibleText
+  TestBrowser
 } from '../helper.ts'
 
 const TOKENS_PATH = '/conta/tokens'
 
 forEachEngine('API tokens on the account page', engine => {
-  const site = sharedSite(engine)
-  type SignedInClient = Awaited<ReturnType<typeof signedIn>>
+  const site = setUpSuiteSite(engine)
+  type SignedInClient = Awaited<ReturnType<typeof createSignedInBrowser>>
 
   const buildForm = (client: SignedInClient, extra: Record<string, string> = {}) => ({
     name: 'Telefone',
@@ -39,16 +39,16 @@ forEachEngine('API tokens on the account page', engine => {
   })
   const findToken = (html: string) => /carrinho_[\dA-Za-z]+/.exec(html)?.[0]
   const getTokenRows = (token: string) =>
-    site.database.query(`select * from tokens where token_hash = '${computeDigest(token)}'`)
+    site.database.query(`select * from tokens where token_hash = '${computeSha256Digest(token)}'`)
 
   test('a new token is shown once, and only its hash is stored', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     const page = await client.get(TOKENS_PATH)
-    assert.ok(visibleText(page.text).includes(getTranslatorForLanguage('pt')('tokens.none')))
+    assert.ok(extractVisibleText(page.text).includes(getTranslatorForLanguage('pt')('tokens.none')))
     const created = await client.post(TOKENS_PATH, buildForm(client))
-    assert.equal(created.status, 200, visibleText(created.text))
+    assert.equal(created.status, 200, extractVisibleText(created.text))
     assert.equal(created.headers['cache-control'], 'no-store')
-    const token = findInput(created.text, 'token')?.value ?? findToken(created.text)
+    const token = findHtmlInputByName(created.text, 'token')?.value ?? findToken(created.text)
     assert.ok(token)
     const [row] = await getTokenRows(token)
     assert.equal(row?.name, 'Telefone')
@@ -56,9 +56,9 @@ forEachEngine('API tokens on the account page', engine => {
     assert.equal(Number(row?.expires_at) - Number(row?.created_at), 30 * 86_400_000)
     assert.ok(!JSON.stringify(row).includes(token))
     const later = await client.get(TOKENS_PATH)
-    assert.match(visibleText(later.text), /Telefone/)
+    assert.match(extractVisibleText(later.text), /Telefone/)
     assert.equal(findToken(later.text), undefined, 'the token is not shown again')
-    const accountPage = visibleText((await client.get('/conta')).text)
+    const accountPage = extractVisibleText((await client.get('/conta')).text)
     assert.ok(
       accountPage.includes(getTranslatorForLanguage('pt')('account.tokens', { count: 1 })),
       'the account page shows the token count'
@@ -70,7 +70,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('resubmitting the form shows the same token until it is used, and creates no second one', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get(TOKENS_PATH)
     const submitted = buildForm(client)
     const first = findToken((await client.post(TOKENS_PATH, submitted)).text) ?? ''
@@ -78,7 +78,7 @@ forEachEngine('API tokens on the account page', engine => {
     assert.notEqual(second, '')
     assert.equal(second, first)
     assert.equal((await getTokenRows(second)).length, 1)
-    await site.database.query(`update tokens set last_used_at = 1 where token_hash = '${computeDigest(second)}'`)
+    await site.database.query(`update tokens set last_used_at = 1 where token_hash = '${computeSha256Digest(second)}'`)
     const used = await client.post(TOKENS_PATH, submitted)
     assert.equal(used.status, 409)
     assert.equal((await getTokenRows(second)).length, 1, 'a token in use is kept')
@@ -88,7 +88,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('invalid input gets 400, preserves the name and creates no token', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get(TOKENS_PATH)
     for (const [invalid, status] of [
       [{ name: '' }, 400],
@@ -105,14 +105,14 @@ forEachEngine('API tokens on the account page', engine => {
       const rejected = await client.post(TOKENS_PATH, buildForm(client, { name: 'Relógio <b>', ...invalid }))
       assert.equal(rejected.status, status, JSON.stringify(invalid))
       assert.equal(findToken(rejected.text), undefined)
-      if (!('name' in invalid)) assert.equal(findInput(rejected.text, 'name')?.value, 'Relógio <b>')
+      if (!('name' in invalid)) assert.equal(findHtmlInputByName(rejected.text, 'name')?.value, 'Relógio <b>')
     }
     const { tokens } = (await client.getJson(TOKENS_PATH)).json() as { tokens: unknown[] }
     assert.deepEqual(tokens, [])
   })
 
   test('an account can have at most 50 tokens, also with concurrent requests', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await client.get(TOKENS_PATH)
     const first = findToken((await client.post(TOKENS_PATH, buildForm(client))).text) ?? ''
     const [row] = await getTokenRows(first)
@@ -124,7 +124,7 @@ forEachEngine('API tokens on the account page', engine => {
     }
     const rejected = await client.post(TOKENS_PATH, buildForm(client))
     assert.equal(rejected.status, 409)
-    assert.match(visibleText(rejected.text), /50/)
+    assert.match(extractVisibleText(rejected.text), /50/)
 
     await site.database.query(`delete from tokens where id = '1-${row?.account_id}'`)
     const store = await openStore(
@@ -143,11 +143,11 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('only its owner can revoke a token', async t => {
-    const owner = await signedIn(t, site.server)
+    const owner = await createSignedInBrowser(t, site.server)
     await owner.get(TOKENS_PATH)
     const token = findToken((await owner.post(TOKENS_PATH, buildForm(owner))).text) ?? ''
     const [row] = await getTokenRows(token)
-    const otherUser = await signedIn(t, site.server)
+    const otherUser = await createSignedInBrowser(t, site.server)
     await otherUser.get(TOKENS_PATH)
     const rejected = await otherUser.postJson('/conta/tokens/revogar', { id: row?.id })
     assert.deepEqual(rejected.json(), { revoked: false })
@@ -157,7 +157,7 @@ forEachEngine('API tokens on the account page', engine => {
     assert.equal(revoked.status, 303)
     assert.ok(Number((await getTokenRows(token))[0]?.revoked_at) > 0)
     const page = await owner.get(revoked.headers.location ?? '')
-    assert.ok(visibleText(page.text).includes(getTranslatorForLanguage('pt')('tokens.none')))
+    assert.ok(extractVisibleText(page.text).includes(getTranslatorForLanguage('pt')('tokens.none')))
     await eventually(() => {
       const events = site.server.logs
         .filter(line => line.includes('"event":"token.') && line.includes(String(row?.id)))
@@ -167,7 +167,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('the tokens page requires a login', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     assert.equal((await client.get(TOKENS_PATH)).status, 302)
     assert.equal((await client.getJson(TOKENS_PATH)).status, 401)
   })
@@ -176,35 +176,37 @@ forEachEngine('API tokens on the account page', engine => {
 forEachEngine('carrinho token add', engine => {
   test('prints only the new token, and applies the options or their defaults', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, engine)
-    const server = await startServer(t, database.env)
-    const { account } = await signedIn(t, server)
-    const { code, stdout, stderr } = await runCli(
+    const server = await startTestServerProcess(t, database.env)
+    const { account } = await createSignedInBrowser(t, server)
+    const { code, stdout, stderr } = await runCliInChildProcess(
       ['token', 'add', account.email, '--scope', 'write', '--name', 'CI', '--days', '7'],
       database.env
     )
     assert.equal(code, 0, stderr)
     assert.match(stdout, /^carrinho_[\dA-Za-z]{38}\n$/)
-    const [row] = await database.query(`select * from tokens where token_hash = '${computeDigest(stdout.trim())}'`)
+    const [row] = await database.query(
+      `select * from tokens where token_hash = '${computeSha256Digest(stdout.trim())}'`
+    )
     assert.deepEqual([row?.name, row?.scope], ['CI', 'write'])
     assert.equal(Number(row?.expires_at) - Number(row?.created_at), 7 * 86_400_000)
 
-    const withDefaults = await runCli(['token', 'add', account.email], database.env)
+    const withDefaults = await runCliInChildProcess(['token', 'add', account.email], database.env)
     const [other] = await database.query(
-      `select * from tokens where token_hash = '${computeDigest(withDefaults.stdout.trim())}'`
+      `select * from tokens where token_hash = '${computeSha256Digest(withDefaults.stdout.trim())}'`
     )
     assert.deepEqual([other?.scope, other?.expires_at], ['read', null])
   })
 
   test('rejects invalid options and an unknown account, with one line per error', needsOwnProcess, async t => {
     const { env } = await createTestDatabase(t, engine)
-    const email = newAccount().email
+    const email = generateAccountDetails().email
     for (const [args, expected, lines] of [
       [[email], 1, 1],
       [[email, '--scope', 'admin'], 2, 1],
       [[email, '--scope', 'admin', '--days', '-4', '--name', ' '], 2, 3],
       [[email, '--days', 'never'], 2, 1]
     ] as const) {
-      const { code, stdout, stderr } = await runCli(['token', 'add', ...args], env)
+      const { code, stdout, stderr } = await runCliInChildProcess(['token', 'add', ...args], env)
       assert.equal(code, expected, stderr)
       assert.equal(stdout, '')
       assert.equal(stderr.trim().split('\n').length, lines, stderr)

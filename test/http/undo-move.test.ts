@@ -2,18 +2,25 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { stripApiPrefix } from '../helper/api-pictures.ts'
 import {
-  addItemWithPictures,
+  addTestItemWithPictures,
   createListViaApi,
-  parseVersionResponse,
-  postRole,
-  sharedSiteWithUsers,
-  shareList,
+  getChangeVersionFromResponse,
+  setUpSuiteSiteWithUsers,
+  shareListViaApi,
+  submitMemberRoleForm,
   type TestUser
 } from '../helper/users.ts'
-import { assertProblem, forEachEngine, IF_MATCH_ANY, parseItemResponse, parseListResponse, toNames } from '../helper.ts'
+import {
+  assertProblemResponse,
+  forEachEngine,
+  IF_MATCH_ANY_OPTIONS,
+  parseItemResponse,
+  parseListResponse,
+  pluckNames
+} from '../helper.ts'
 
 forEachEngine('undoing a move to a list that the user cannot write to', engine => {
-  const { createTestUser, getItems } = sharedSiteWithUsers(engine)
+  const { createTestUser, getItems } = setUpSuiteSiteWithUsers(engine)
 
   const undo = ({ apiClient }: TestUser, list: string, version: number) =>
     apiClient.post(`/lists/${list}/changes/${version}/undo`)
@@ -21,10 +28,10 @@ forEachEngine('undoing a move to a list that the user cannot write to', engine =
   /** Rui, an editor, moves Ana's milk to his private list. */
   const moveToPrivateList = async (t: TestContext) => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(ana, await createListViaApi(ana), rui)
-    const [hash] = await addItemWithPictures(ana, list, 'milk')
-    const before = parseVersionResponse(
-      await ana.apiClient.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY)
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
+    const [hash] = await addTestItemWithPictures(ana, list, 'milk')
+    const before = getChangeVersionFromResponse(
+      await ana.apiClient.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY_OPTIONS)
     )
     const privateList = await createListViaApi(rui, 'Privada')
     const moved = await rui.apiClient.post(`/lists/${list}/move`, { items: ['milk'], to: privateList })
@@ -36,7 +43,7 @@ forEachEngine('undoing a move to a list that the user cannot write to', engine =
       privateList,
       hash,
       before,
-      version: parseVersionResponse(moved),
+      version: getChangeVersionFromResponse(moved),
       privateVersion: to.version
     }
   }
@@ -44,83 +51,84 @@ forEachEngine('undoing a move to a list that the user cannot write to', engine =
   test('recreates the items as they were, with their pictures, and leaves the other list alone', async t => {
     const { ana, rui, list, privateList, hash, version } = await moveToPrivateList(t)
     const edited = parseItemResponse(
-      await rui.apiClient.patch(`/lists/${privateList}/items/milk`, { note: 'segredo' }, IF_MATCH_ANY)
+      await rui.apiClient.patch(`/lists/${privateList}/items/milk`, { note: 'segredo' }, IF_MATCH_ANY_OPTIONS)
     )
-    const undone = parseVersionResponse(await undo(ana, list, version))
+    const undone = getChangeVersionFromResponse(await undo(ana, list, version))
     const [milk, ...others] = await getItems(ana.apiClient, list)
     assert.deepEqual([milk?.id, milk?.note, milk?.pictures.map(({ id }) => id), others], ['milk', 'magro', [hash], []])
     assert.equal((await ana.apiClient.get(stripApiPrefix(milk?.pictures[0]?.url ?? ''))).status, 200)
     assert.deepEqual(await getItems(rui.apiClient, privateList), [edited])
     assert.equal(parseListResponse(await rui.apiClient.get(`/lists/${privateList}`)).version, edited.version)
-    assertProblem(await undo(ana, list, version), 409, 'undone')
+    assertProblemResponse(await undo(ana, list, version), 409, 'undone')
 
-    parseVersionResponse(await undo(ana, list, undone))
+    getChangeVersionFromResponse(await undo(ana, list, undone))
     assert.deepEqual([await getItems(ana.apiClient, list), await getItems(rui.apiClient, privateList)], [[], [edited]])
   })
 
   test('works from the history page, also if the user can read the other list', async t => {
     const { ana, rui, list, privateList, version } = await moveToPrivateList(t)
-    await shareList(rui, privateList, ana, 'reader')
+    await shareListViaApi(rui, privateList, ana, 'reader')
     await ana.client.get(`/listas/${list}/historico`)
     assert.equal((await ana.client.post(`/listas/${list}/historico/${version}/anular`, {})).status, 303)
-    for (const listId of [list, privateList]) assert.deepEqual(toNames(await getItems(ana.apiClient, listId)), ['milk'])
+    for (const listId of [list, privateList])
+      assert.deepEqual(pluckNames(await getItems(ana.apiClient, listId)), ['milk'])
   })
 
   test('is rejected if the items were moved back meanwhile', async t => {
     const { ana, rui, list, privateList, version } = await moveToPrivateList(t)
-    parseVersionResponse(await rui.apiClient.post(`/lists/${privateList}/move`, { items: ['milk'], to: list }))
-    assertProblem(await undo(ana, list, version), 409, 'overtaken')
-    assert.deepEqual(toNames(await getItems(ana.apiClient, list)), ['milk'])
+    getChangeVersionFromResponse(await rui.apiClient.post(`/lists/${privateList}/move`, { items: ['milk'], to: list }))
+    assertProblemResponse(await undo(ana, list, version), 409, 'overtaken')
+    assert.deepEqual(pluckNames(await getItems(ana.apiClient, list)), ['milk'])
   })
 
   test('works after the other list was deleted, for the user who moved the items', async t => {
     const { rui, list, privateList, version } = await moveToPrivateList(t)
-    parseVersionResponse(await rui.apiClient.delete(`/lists/${privateList}`, IF_MATCH_ANY))
-    parseVersionResponse(await undo(rui, list, version))
-    assert.deepEqual(toNames(await getItems(rui.apiClient, list)), ['milk'])
+    getChangeVersionFromResponse(await rui.apiClient.delete(`/lists/${privateList}`, IF_MATCH_ANY_OPTIONS))
+    getChangeVersionFromResponse(await undo(rui, list, version))
+    assert.deepEqual(pluckNames(await getItems(rui.apiClient, list)), ['milk'])
   })
 
   test('is included in reverting to an earlier version, whether or not the move was already undone', async t => {
     for (const isUndoneFirst of [false, true]) {
       const { ana, rui, list, privateList, before, version } = await moveToPrivateList(t)
-      if (isUndoneFirst) parseVersionResponse(await undo(ana, list, version))
+      if (isUndoneFirst) getChangeVersionFromResponse(await undo(ana, list, version))
       parseItemResponse(await rui.apiClient.post(`/lists/${list}/items`, { name: 'beer' }))
-      parseVersionResponse(await ana.apiClient.post(`/lists/${list}/undo`, { since: before }))
+      getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/undo`, { since: before }))
       assert.deepEqual(
         (await getItems(ana.apiClient, list)).map(({ id }) => id),
         ['milk']
       )
-      assert.deepEqual(toNames(await getItems(rui.apiClient, privateList)), ['milk'])
+      assert.deepEqual(pluckNames(await getItems(rui.apiClient, privateList)), ['milk'])
     }
   })
 
   test('leaves the other half of the move to be undone on its own list', async t => {
     const { ana, rui, list, privateList, version, privateVersion } = await moveToPrivateList(t)
-    parseVersionResponse(await undo(ana, list, version))
-    parseVersionResponse(await undo(rui, privateList, privateVersion))
+    getChangeVersionFromResponse(await undo(ana, list, version))
+    getChangeVersionFromResponse(await undo(rui, privateList, privateVersion))
     assert.deepEqual(
-      [toNames(await getItems(ana.apiClient, list)), await getItems(rui.apiClient, privateList)],
+      [pluckNames(await getItems(ana.apiClient, list)), await getItems(rui.apiClient, privateList)],
       [['milk'], []]
     )
   })
 
   test('in the other direction, removes the items, and their sender can still restore them', async t => {
     const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
-    const list = await shareList(ana, await createListViaApi(ana), rui)
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
     parseItemResponse(await rui.apiClient.post('/lists/first/items', { id: 'beer', name: 'beer' }))
     const moved = await rui.apiClient.post('/lists/first/move', { items: ['beer'], to: list })
-    parseVersionResponse(await undo(ana, list, (moved.json() as { to: { version: number } }).to.version))
+    getChangeVersionFromResponse(await undo(ana, list, (moved.json() as { to: { version: number } }).to.version))
     assert.deepEqual([await getItems(ana.apiClient, list), await getItems(rui.apiClient)], [[], []])
-    parseVersionResponse(await undo(rui, 'first', parseVersionResponse(moved)))
-    assert.deepEqual([await getItems(ana.apiClient, list), toNames(await getItems(rui.apiClient))], [[], ['beer']])
+    getChangeVersionFromResponse(await undo(rui, 'first', getChangeVersionFromResponse(moved)))
+    assert.deepEqual([await getItems(ana.apiClient, list), pluckNames(await getItems(rui.apiClient))], [[], ['beer']])
   })
 
   test('restores the pictures for a new owner', async t => {
     const { ana, list, version } = await moveToPrivateList(t)
     const eva = await createTestUser(t)
-    await shareList(ana, list, eva)
-    parseVersionResponse(await postRole(ana, list, eva, 'owner'))
-    parseVersionResponse(await undo(eva, list, version))
+    await shareListViaApi(ana, list, eva)
+    getChangeVersionFromResponse(await submitMemberRoleForm(ana, list, eva, 'owner'))
+    getChangeVersionFromResponse(await undo(eva, list, version))
     const [milk] = await getItems(eva.apiClient, list)
     assert.equal((await eva.apiClient.get(stripApiPrefix(milk?.pictures[0]?.url ?? ''))).status, 200)
   })

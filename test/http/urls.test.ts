@@ -1,14 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Client, createApiToken, findTags, forEachEngine, request, sharedSite, signedIn } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  createTestApiToken,
+  findHtmlTagAttributes,
+  forEachEngine,
+  sendTestRequest,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
 forEachEngine(
   'URLs',
   engine => {
-    const site = sharedSite(engine)
+    const site = setUpSuiteSite(engine)
 
     test('pages are served with and without a trailing slash', async t => {
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       await client.addItem({ tipo: 'Pão' })
       for (const path of [
         '/carrinho',
@@ -23,14 +31,15 @@ forEachEngine(
         for (const url of [path, `${path}/`]) assert.equal((await client.get(url)).status, 200, url)
       }
       assert.match((await client.get('/carrinho')).text, /Pão/)
-      const anonymous = new Client(t, site.server)
+      const anonymous = new TestBrowser(t, site.server)
       assert.equal((await anonymous.get('/login/')).status, 200)
     })
 
     test('API routes accept a trailing slash, and return 405 with Allow for an unsupported method', async t => {
-      const { account } = await signedIn(t, site.server)
-      const headers = { authorization: `Bearer ${await createApiToken(site, account.email, 'write')}` }
-      const send = (path: string, method = 'GET') => request(`${site.server.url}/api/v1${path}`, { method, headers })
+      const { account } = await createSignedInBrowser(t, site.server)
+      const headers = { authorization: `Bearer ${await createTestApiToken(site, account.email, 'write')}` }
+      const send = (path: string, method = 'GET') =>
+        sendTestRequest(`${site.server.url}/api/v1${path}`, { method, headers })
       for (const path of ['/lists', '/lists/first', '/lists/first/items', '/account']) {
         const response = await send(`${path}/`)
         assert.equal(response.status, 200, path)
@@ -43,13 +52,13 @@ forEachEngine(
 
     test('/.well-known/change-password redirects to the expanded password section', async t => {
       const wellKnownPath = '/.well-known/change-password'
-      const client = await signedIn(t, site.server)
+      const client = await createSignedInBrowser(t, site.server)
       const { status, headers } = await client.get(wellKnownPath)
       assert.equal(status, 302)
       const [page = '', id = ''] = String(headers.location).split('#')
-      const section = findTags((await client.get(page)).text, 'details').find(details => details.id === id)
+      const section = findHtmlTagAttributes((await client.get(page)).text, 'details').find(details => details.id === id)
       assert.equal(section?.open, '', 'its section is open')
-      const anonymous = new Client(t, site.server)
+      const anonymous = new TestBrowser(t, site.server)
       assert.equal(
         (await anonymous.get(wellKnownPath)).headers.location,
         `/login?next=${encodeURIComponent(wellKnownPath)}`

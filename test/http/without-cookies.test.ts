@@ -1,11 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
-import { Client, findInput, newAccount, sharedSite, visibleText } from '../helper.ts'
+import {
+  extractVisibleText,
+  findHtmlInputByName,
+  generateAccountDetails,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
 describe('a browser that blocks cookies', () => {
-  const site = sharedSite('sqlite')
-  const account = newAccount()
+  const site = setUpSuiteSite('sqlite')
+  const account = generateAccountDetails()
 
   for (const [path, form] of [
     ['/login', { email: account.email, password: account.password }],
@@ -13,7 +19,7 @@ describe('a browser that blocks cookies', () => {
     ['/idioma', { lang: 'en', next: '/' }]
   ] as const) {
     test(`gets a “cookies required” message from ${path} in each language, with the input preserved`, async t => {
-      const client = new Client(t, site.server)
+      const client = new TestBrowser(t, site.server)
       for (const lang of SUPPORTED_LANGUAGES as Language[]) {
         const translate = getTranslatorForLanguage(lang)
         const headers = { 'accept-language': lang }
@@ -23,15 +29,15 @@ describe('a browser that blocks cookies', () => {
           client.cookies.clear()
           const { status, text } = await client.post(path, form, headers)
           assert.equal(status, 403)
-          assert.ok(visibleText(text).includes(translate('csrf.cookies.text')))
-          if ('email' in form) assert.equal(findInput(text, 'email')?.value, form.email)
+          assert.ok(extractVisibleText(text).includes(translate('csrf.cookies.text')))
+          if ('email' in form) assert.equal(findHtmlInputByName(text, 'email')?.value, form.email)
         }
       }
     })
   }
 
   test('can resubmit the form once it accepts cookies', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     await client.get('/signup')
     client.cookies.clear()
     assert.equal((await client.post('/signup', { ...account })).status, 403)
@@ -39,13 +45,13 @@ describe('a browser that blocks cookies', () => {
   })
 
   test('is not assumed if the form has merely expired', async t => {
-    const client = new Client(t, site.server)
+    const client = new TestBrowser(t, site.server)
     const translate = getTranslatorForLanguage('pt')
     await client.get('/login')
     const { status, text } = await client.post('/login', { email: account.email, password: 'x', csrf_token: 'old' })
     assert.equal(status, 403)
-    assert.ok(visibleText(text).includes(translate('csrf.expired.text')))
-    assert.ok(!visibleText(text).includes(translate('csrf.cookies.text')))
-    assert.equal(findInput(text, 'email')?.value, account.email)
+    assert.ok(extractVisibleText(text).includes(translate('csrf.expired.text')))
+    assert.ok(!extractVisibleText(text).includes(translate('csrf.cookies.text')))
+    assert.equal(findHtmlInputByName(text, 'email')?.value, account.email)
   })
 })

@@ -1,35 +1,43 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { parseForms } from '../../lab/workload/forms.ts'
+import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
 import { readConfig } from '../../src/config/config.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { startInProcessServer } from '../helper/in-process.ts'
-import { createInvitationLink } from '../helper/invitations.ts'
-import { ApiClient, assertProblem, Client, createApiToken, sharedSite, signedIn, visibleText } from '../helper.ts'
+import { createInvitationLinkViaForm } from '../helper/invitations.ts'
+import {
+  ApiClient,
+  assertProblemResponse,
+  createSignedInBrowser,
+  createTestApiToken,
+  extractVisibleText,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
 const LIMIT = 4
 const translate = getTranslatorForLanguage('pt')
 
 describe('the write limit', () => {
-  const site = sharedSite('sqlite', { WRITE_LIMIT: String(LIMIT) }, startInProcessServer)
+  const site = setUpSuiteSite('sqlite', { WRITE_LIMIT: String(LIMIT) }, startInProcessServer)
 
   const signInOnFakeClock = (t: TestContext) => {
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
-    return signedIn(t, site.server)
+    return createSignedInBrowser(t, site.server)
   }
-  const exhaust = async (client: Client) => {
+  const exhaust = async (client: TestBrowser) => {
     for (let n = 0; n < LIMIT; n++) assert.equal((await client.addItem({ tipo: `Artigo ${n}` })).status, 303)
   }
   /** Submits the form of the 429 page. */
-  const resend = (client: Client, action: string) => {
-    const form = parseForms(client.page).find(candidate => candidate.action === action)
+  const resend = (client: TestBrowser, action: string) => {
+    const form = scrapeHtmlForms(client.page).find(candidate => candidate.action === action)
     assert.ok(form, 'the page has the form')
     return client.postRaw(action, form.buildSubmission().form as Record<string, string>)
   }
 
   test('rejects the writes of one account for the rest of the minute, in all of its sessions', async t => {
     const ana = await signInOnFakeClock(t)
-    const phone = new Client(t, site.server)
+    const phone = new TestBrowser(t, site.server)
     await phone.login(ana.account)
     await exhaust(ana)
     await phone.get('/listas/')
@@ -38,7 +46,11 @@ describe('the write limit', () => {
     assert.equal(rejected.headers['retry-after'], '60')
     assert.equal((rejected.json() as { error: string }).error, 'rate_limited')
     assert.equal((await ana.items()).length, LIMIT, 'reads are not limited')
-    assert.equal((await (await signedIn(t, site.server)).addItem()).status, 303, 'another account has its own limit')
+    assert.equal(
+      (await (await createSignedInBrowser(t, site.server)).addItem()).status,
+      303,
+      'another account has its own limit'
+    )
     t.mock.timers.tick(60_000)
     assert.equal((await ana.addItem()).status, 303)
   })
@@ -50,7 +62,7 @@ describe('the write limit', () => {
     const form = { entry: '2 kg maçãs\npão', loja: 'Lidl', operation: 'key', boxes: '1', was: '', done }
     const rejected = await ana.post('/carrinho/', form)
     assert.equal(rejected.status, 429)
-    assert.ok(visibleText(rejected.text).includes(translate('tooManyWrites.text')))
+    assert.ok(extractVisibleText(rejected.text).includes(translate('tooManyWrites.text')))
     t.mock.timers.tick(60_000)
     assert.equal((await resend(ana, '/carrinho/')).status, 303)
     const items = (await ana.items()) as unknown as { id: number; tipo: string; local: string; done: boolean }[]
@@ -66,7 +78,7 @@ describe('the write limit', () => {
 
   test('lets the user end a session that has exhausted the limit', async t => {
     const ana = await signInOnFakeClock(t)
-    const other = new Client(t, site.server)
+    const other = new TestBrowser(t, site.server)
     await other.login(ana.account)
     await exhaust(other)
     const statuses: number[] = []
@@ -78,13 +90,14 @@ describe('the write limit', () => {
 
   test('is shared by the pages and all API tokens of an account', async t => {
     const ana = await signInOnFakeClock(t)
-    const createClient = async () => new ApiClient(site.server, await createApiToken(site, ana.account.email, 'write'))
+    const createClient = async () =>
+      new ApiClient(site.server, await createTestApiToken(site, ana.account.email, 'write'))
     const [first, second] = [await createClient(), await createClient()]
     for (const client of [first, second, first, second]) {
       assert.equal((await client.post('/lists', { name: 'Festa' })).status, 201)
     }
     const rejected = await second.post('/lists', { name: 'Festa' })
-    assert.match(assertProblem(rejected, 429, 'rate_limited').detail, /account.* 4 changes a minute.* 60 s/)
+    assert.match(assertProblemResponse(rejected, 429, 'rate_limited').detail, /account.* 4 changes a minute.* 60 s/)
     assert.equal(rejected.headers['retry-after'], '60')
     assert.equal((await second.get('/lists')).status, 200)
     assert.equal((await ana.addItem()).status, 429)
@@ -92,14 +105,17 @@ describe('the write limit', () => {
 
   test('applies to all guests of an owner together, and leaves the owner’s allowance alone', async t => {
     const ana = await signInOnFakeClock(t)
-    const add = async (guest: Client, link: string, entry: string) => {
+    const add = async (guest: TestBrowser, link: string, entry: string) => {
       await guest.get(link)
       return (await guest.post(link, { entry, operation: guest.hidden('operation') ?? '' })).status
     }
     const terms = { guest: '1', role: 'writer' }
-    const [first, second] = [await createInvitationLink(ana, terms), await createInvitationLink(ana, terms)]
-    for (let n = 0; n < LIMIT; n++) assert.equal(await add(new Client(t, site.server), first, 'sal'), 303)
-    const guest = new Client(t, site.server)
+    const [first, second] = [
+      await createInvitationLinkViaForm(ana, terms),
+      await createInvitationLinkViaForm(ana, terms)
+    ]
+    for (let n = 0; n < LIMIT; n++) assert.equal(await add(new TestBrowser(t, site.server), first, 'sal'), 303)
+    const guest = new TestBrowser(t, site.server)
     assert.equal(await add(guest, second, 'arroz'), 429)
     assert.equal((await ana.addItem({ tipo: 'pão' })).status, 303)
     t.mock.timers.tick(60_000)

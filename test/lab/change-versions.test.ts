@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkChangeVersions, type ListChangeSummary } from '../../lab/checker/change-versions.ts'
+import { checkChangeLogConsistency, type ListChangeLogStats } from '../../lab/checker/change-versions.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
 
 const RUN = 'r1'
-const list = (overrides: Partial<ListChangeSummary> = {}): ListChangeSummary => ({
+const list = (overrides: Partial<ListChangeLogStats> = {}): ListChangeLogStats => ({
   owner: `c01.${RUN}@example.org`,
   version: 3,
   changes: 3,
@@ -26,11 +26,16 @@ const add = (item: string, outcome: RequestRecord['outcome'] = 'ok', who = 'c01'
   outcome
 })
 const additions = [add('a'), add('b')]
-const findProblems = (overrides: Partial<ListChangeSummary>, history: readonly RequestRecord[] = additions) =>
-  checkChangeVersions([list(overrides)], history, RUN).problems
+const findProblems = (overrides: Partial<ListChangeLogStats>, history: readonly RequestRecord[] = additions) =>
+  checkChangeLogConsistency([list(overrides)], history, RUN).problems
 
-test("checkChangeVersions accepts consecutive versions from 1 that add up to the list's items", () => {
-  assert.deepEqual(checkChangeVersions([list()], additions, RUN), { lists: 1, changes: 3, listsInRun: 1, problems: [] })
+test("checkChangeLogConsistency accepts consecutive versions from 1 that add up to the list's items", () => {
+  assert.deepEqual(checkChangeLogConsistency([list()], additions, RUN), {
+    lists: 1,
+    changes: 3,
+    listsInRun: 1,
+    problems: []
+  })
 })
 
 for (const [defect, overrides] of [
@@ -43,15 +48,15 @@ for (const [defect, overrides] of [
   ['an item that disappeared without a change', { items: 0 }],
   ['a version without changes', { changes: 0, numbers: 0, first: 0, last: 0, came: 0, went: 0, items: 0 }]
 ] as const) {
-  test(`checkChangeVersions reports ${defect}`, () => assert.equal(findProblems(overrides).length > 0, true))
+  test(`checkChangeLogConsistency reports ${defect}`, () => assert.equal(findProblems(overrides).length > 0, true))
 }
 
-test('checkChangeVersions reports an acknowledged addition without a change, and a change without a request', () => {
+test('checkChangeLogConsistency reports an acknowledged addition without a change, and a change without a request', () => {
   assert.equal(findProblems({}, [...additions, add('c')]).length, 1)
   assert.equal(findProblems({}, [add('a')]).length, 1)
 })
 
-test('checkChangeVersions reports an acknowledged quantity step that was recorded twice or not at all', () => {
+test('checkChangeLogConsistency reports an acknowledged quantity step that was recorded twice or not at all', () => {
   const step: RequestRecord = {
     at: 2,
     ms: 1,
@@ -70,7 +75,7 @@ test('checkChangeVersions reports an acknowledged quantity step that was recorde
   assert.equal(findProblemsWith(0).length, 1)
 })
 
-test('checkChangeVersions expects no change for a quantity step on a removed item', () => {
+test('checkChangeLogConsistency expects no change for a quantity step on a removed item', () => {
   const step = { at: 2, ms: 1, what: 'adjust', who: 'c01', item: 'a', delta: 1000, outcome: 'ok' } as const
   const history: RequestRecord[] = [
     ...additions,
@@ -82,7 +87,7 @@ test('checkChangeVersions expects no change for a quantity step on a removed ite
   assert.deepEqual([findProblemsWith(0).length, findProblemsWith(1).length, findProblemsWith(2).length], [1, 0, 1])
 })
 
-test('checkChangeVersions expects a change only for a clear that removed items', () => {
+test('checkChangeLogConsistency expects a change only for a clear that removed items', () => {
   const clearRequest = (cleared: string[], operation: string): RequestRecord => ({
     at: 3,
     ms: 1,
@@ -99,28 +104,28 @@ test('checkChangeVersions expects a change only for a clear that removed items',
   assert.deepEqual([findProblemsWith(0).length, findProblemsWith(1).length, findProblemsWith(2).length], [1, 0, 1])
 })
 
-test('checkChangeVersions accepts an addition with an unknown outcome with or without a change', () => {
+test('checkChangeLogConsistency accepts an addition with an unknown outcome with or without a change', () => {
   assert.deepEqual(findProblems({}, [...additions, add('c', 'unknown')]), [])
   assert.deepEqual(findProblems({}, [add('a'), add('b', 'unknown')]), [])
 })
 
-test('checkChangeVersions counts an unknown or failed addition and its acknowledged retry as one write', () => {
+test('checkChangeLogConsistency counts an unknown or failed addition and its acknowledged retry as one write', () => {
   assert.deepEqual(findProblems({}, [add('a', 'unknown'), add('a'), add('b', 'fail'), add('b')]), [])
 })
 
-test('checkChangeVersions counts the additions of all members towards their shared list', () => {
+test('checkChangeLogConsistency counts the additions of all members towards their shared list', () => {
   assert.deepEqual(findProblems({}, [add('a'), add('b', 'ok', 'c01/2')]), [])
 })
 
-test('checkChangeVersions reports a customer who wrote but has no list', () => {
+test('checkChangeLogConsistency reports a customer who wrote but has no list', () => {
   const earlier = list({ owner: 'c02.r0@example.org' })
-  assert.deepEqual(checkChangeVersions([list(), earlier], [...additions, add('x', 'ok', 'c02')], RUN).problems, [
+  assert.deepEqual(checkChangeLogConsistency([list(), earlier], [...additions, add('x', 'ok', 'c02')], RUN).problems, [
     'c02: no list'
   ])
 })
 
-test('checkChangeVersions lets the changes of a list from before the run start above version 1', () => {
+test('checkChangeLogConsistency lets the changes of a list from before the run start above version 1', () => {
   const old = { owner: 'ines@example.org', version: 7, first: 5, last: 7, changes: 3, numbers: 3, items: 9 }
-  assert.deepEqual(checkChangeVersions([list(old)], [], RUN).problems, [])
-  assert.equal(checkChangeVersions([list({ ...old, last: 8 })], [], RUN).problems.length > 0, true)
+  assert.deepEqual(checkChangeLogConsistency([list(old)], [], RUN).problems, [])
+  assert.equal(checkChangeLogConsistency([list({ ...old, last: 8 })], [], RUN).problems.length > 0, true)
 })

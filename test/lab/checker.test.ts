@@ -3,21 +3,26 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { test } from 'node:test'
-import { areFailuresAllowed } from '../../lab/checker/failures.ts'
-import { findGapsOutsideFaults, findLongestGap, findLongestPause, hasDatabaseNode } from '../../lab/checker/gaps.ts'
-import { checkRequestShares } from '../../lab/checker/shares.ts'
-import { fitSlope } from '../../lab/checker/slope.ts'
+import { areFailuresWithinAllowance } from '../../lab/checker/failures.ts'
 import {
-  countListsWithSpreadWrites,
-  countSessions,
+  didRequestReachDatabase,
+  findGapsOutsideFaults,
+  findLongestAvailabilityGap,
+  findLongestCustomerWait
+} from '../../lab/checker/gaps.ts'
+import { checkLoadDistribution } from '../../lab/checker/shares.ts'
+import { computeRegressionSlope } from '../../lab/checker/slope.ts'
+import {
+  countListsWrittenViaManyHosts,
   countUnconfirmedWrites,
+  measureSessionContinuity,
   median,
   quantile
 } from '../../lab/checker/statistics.ts'
 import { parseVrrpAdverts } from '../../lab/checker/vrrp.ts'
-import { NoResponseError, SimulatedBrowser } from '../../lab/workload/browser.ts'
+import { NoHttpResponseError, SimulatedBrowser } from '../../lab/workload/browser.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
-import { classifyOutcome } from '../../lab/workload/recorder.ts'
+import { classifyRequestOutcome } from '../../lab/workload/recorder.ts'
 
 const probe = (at: number, outcome: RequestRecord['outcome'] = 'ok', ms = 5): RequestRecord => ({
   at,
@@ -39,58 +44,59 @@ const customerRequest = (
   ...overrides
 })
 
-test('findLongestGap measures between successful probes and ignores failed ones', () => {
+test('findLongestAvailabilityGap measures between successful probes and ignores failed ones', () => {
   const history = [probe(0), probe(20), probe(40, 'fail'), probe(60, 'fail'), probe(740), probe(760)]
-  assert.deepEqual(findLongestGap(history, 30, 800), { fromMs: 25, toMs: 745, ms: 720 })
+  assert.deepEqual(findLongestAvailabilityGap(history, 30, 800), { fromMs: 25, toMs: 745, ms: 720 })
 })
 
-test('findLongestGap counts a slow response at its arrival time', () => {
-  assert.equal(findLongestGap([probe(0), probe(20, 'ok', 900), probe(40, 'ok', 890)], 0, 1000)?.ms, 915)
+test('findLongestAvailabilityGap counts a slow response at its arrival time', () => {
+  assert.equal(findLongestAvailabilityGap([probe(0), probe(20, 'ok', 900), probe(40, 'ok', 890)], 0, 1000)?.ms, 915)
 })
 
-test('findLongestGap ignores gaps outside the window', () => {
+test('findLongestAvailabilityGap ignores gaps outside the window', () => {
   const history = [probe(0), probe(500), probe(520), probe(540), probe(560)]
-  assert.equal(findLongestGap(history, 530, 600)?.ms, 20)
+  assert.equal(findLongestAvailabilityGap(history, 530, 600)?.ms, 20)
 })
 
-test('findLongestGap measures an outage that never ends up to the last probe sent', () => {
-  assert.equal(findLongestGap([probe(0), probe(20, 'fail'), probe(2005, 'fail')], 0, 3000)?.ms, 2000)
+test('findLongestAvailabilityGap measures an outage that never ends up to the last probe sent', () => {
+  assert.equal(findLongestAvailabilityGap([probe(0), probe(20, 'fail'), probe(2005, 'fail')], 0, 3000)?.ms, 2000)
 })
 
-test('findLongestGap returns undefined if no probe succeeded', () => {
-  assert.equal(findLongestGap([probe(0, 'fail')], 0, 100), undefined)
+test('findLongestAvailabilityGap returns undefined if no probe succeeded', () => {
+  assert.equal(findLongestAvailabilityGap([probe(0, 'fail')], 0, 100), undefined)
 })
 
-test("findLongestPause measures from an action's first attempt to its last response", () => {
+test("findLongestCustomerWait measures from an action's first attempt to its last response", () => {
   const history = [
     customerRequest(0, 'add', { attempt: 1, outcome: 'unknown' }),
     customerRequest(600, 'add', { attempt: 2, outcome: 'unknown' }),
     customerRequest(1500, 'add', { attempt: 3 }),
     customerRequest(1700, 'read', { attempt: 1 })
   ]
-  assert.deepEqual(findLongestPause(history, 0, 2000), { fromMs: 0, ms: 1505, who: 'c01', what: 'add' })
+  assert.deepEqual(findLongestCustomerWait(history, 0, 2000), { fromMs: 0, ms: 1505, who: 'c01', what: 'add' })
 })
 
-test('countSessions counts logins, repeated logins and sessions that moved between servers', () => {
+test('measureSessionContinuity counts logins, repeated logins and sessions that moved between servers', () => {
   const history = [
     customerRequest(0, 'signup', { server: 'web01' }),
     customerRequest(10, 'read', { server: 'web02' }),
     customerRequest(20, 'read', { outcome: 'fail', loggedOut: true }),
     customerRequest(30, 'login', { server: 'web01' })
   ]
-  assert.deepEqual(countSessions(history), { logins: 2, repeatedLogins: 1, movedBetweenServers: 1 })
+  assert.deepEqual(measureSessionContinuity(history), { logins: 2, repeatedLogins: 1, movedBetweenServers: 1 })
 })
 
-test('countSessions counts a repeated login only if the customer was signed in before', () => {
+test('measureSessionContinuity counts a repeated login only if the customer was signed in before', () => {
   const history = [
     customerRequest(0, 'signup', { outcome: 'fail', status: 500 }),
     customerRequest(10, 'read', { outcome: 'fail', loggedOut: true }),
     customerRequest(20, 'login'),
     customerRequest(30, 'read')
   ]
-  assert.equal(countSessions(history).repeatedLogins, 0)
+  assert.equal(measureSessionContinuity(history).repeatedLogins, 0)
   assert.equal(
-    countSessions([...history, customerRequest(40, 'read', { outcome: 'fail', loggedOut: true })]).repeatedLogins,
+    measureSessionContinuity([...history, customerRequest(40, 'read', { outcome: 'fail', loggedOut: true })])
+      .repeatedLogins,
     1
   )
 })
@@ -98,12 +104,12 @@ test('countSessions counts a repeated login only if the customer was signed in b
 test("a list's writes count as spread only with several customers, web servers and database nodes", () => {
   const first = customerRequest(0, 'add', { who: 'c01', server: 'web01', node: 'a' })
   const second = customerRequest(10, 'remove', { who: 'c01/2', server: 'web02', node: 'b' })
-  assert.deepEqual(countListsWithSpreadWrites([first, second]), { lists: 1, spread: 1 })
-  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, who: 'c01' }]), { lists: 1, spread: 0 })
-  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, server: 'web01' }]), { lists: 1, spread: 0 })
-  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, node: 'a' }]), { lists: 1, spread: 0 })
-  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, node: 'a' }], 1), { lists: 1, spread: 1 })
-  assert.deepEqual(countListsWithSpreadWrites([first, { ...second, outcome: 'fail' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWrittenViaManyHosts([first, second]), { lists: 1, spread: 1 })
+  assert.deepEqual(countListsWrittenViaManyHosts([first, { ...second, who: 'c01' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWrittenViaManyHosts([first, { ...second, server: 'web01' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWrittenViaManyHosts([first, { ...second, node: 'a' }]), { lists: 1, spread: 0 })
+  assert.deepEqual(countListsWrittenViaManyHosts([first, { ...second, node: 'a' }], 1), { lists: 1, spread: 1 })
+  assert.deepEqual(countListsWrittenViaManyHosts([first, { ...second, outcome: 'fail' }]), { lists: 1, spread: 0 })
 })
 
 test('countUnconfirmedWrites counts a write with unknown attempts once, however often it was retried', () => {
@@ -113,20 +119,20 @@ test('countUnconfirmedWrites counts a write with unknown attempts once, however 
   assert.equal(countUnconfirmedWrites([add(0, 'fail'), add(20, 'ok')]), 0)
 })
 
-test('areFailuresAllowed accepts only the failures that each kind of allowance permits', () => {
+test('areFailuresWithinAllowance accepts only the failures that each kind of allowance permits', () => {
   const failure = (at: number, ms: number, status = 503, server = 'web01') => ({ at, ms, status, server })
   const failures = (count: number) => Array.from({ length: count }, () => failure(0, 1))
-  assert.equal(areFailuresAllowed(0, [], [[]], 20), true)
-  assert.equal(areFailuresAllowed(0, failures(1), [failures(1)], 20), false)
-  assert.equal(areFailuresAllowed('in flight', failures(20), [failures(20)], 20), true)
-  assert.equal(areFailuresAllowed('in flight', failures(21), [failures(21)], 20), false)
+  assert.equal(areFailuresWithinAllowance(0, [], [[]], 20), true)
+  assert.equal(areFailuresWithinAllowance(0, failures(1), [failures(1)], 20), false)
+  assert.equal(areFailuresWithinAllowance('in flight', failures(20), [failures(20)], 20), true)
+  assert.equal(areFailuresWithinAllowance('in flight', failures(21), [failures(21)], 20), false)
   assert.equal(
-    areFailuresAllowed('in flight', failures(21), [failures(21), []], 20),
+    areFailuresWithinAllowance('in flight', failures(21), [failures(21), []], 20),
     false,
     'the limit applies per round'
   )
   const areAllowed = (...failed: ReturnType<typeof failure>[]) =>
-    areFailuresAllowed('a page that retries', failed, [failed], 20)
+    areFailuresWithinAllowance('a page that retries', failed, [failed], 20)
   assert.equal(areAllowed(failure(0, 8_010)), true)
   assert.equal(areAllowed(failure(0, 1_000)), false, 'failed before its deadline')
   assert.equal(
@@ -143,12 +149,12 @@ test('areFailuresAllowed accepts only the failures that each kind of allowance p
   assert.equal(areAllowed(failure(0, 8_010, 500)), false)
 })
 
-test('checkRequestShares passes only if the request counts match the weights', () => {
-  assert.equal(checkRequestShares({ a: 120, b: 80, c: 40 }, { a: 3, b: 2, c: 1 }).holds, true)
-  assert.equal(checkRequestShares({ a: 80, b: 80, c: 80 }, { a: 3, b: 2, c: 1 }).holds, false)
-  assert.equal(checkRequestShares({ a: 120, b: 120 }, { a: 1, b: 1, c: 1 }).holds, false)
-  assert.equal(checkRequestShares({ a: 100, stranger: 1 }, { a: 1 }).holds, false)
-  assert.equal(checkRequestShares({}, { a: 1 }).holds, false)
+test('checkLoadDistribution passes only if the request counts match the weights', () => {
+  assert.equal(checkLoadDistribution({ a: 120, b: 80, c: 40 }, { a: 3, b: 2, c: 1 }).holds, true)
+  assert.equal(checkLoadDistribution({ a: 80, b: 80, c: 80 }, { a: 3, b: 2, c: 1 }).holds, false)
+  assert.equal(checkLoadDistribution({ a: 120, b: 120 }, { a: 1, b: 1, c: 1 }).holds, false)
+  assert.equal(checkLoadDistribution({ a: 100, stranger: 1 }, { a: 1 }).holds, false)
+  assert.equal(checkLoadDistribution({}, { a: 1 }).holds, false)
 })
 
 test('median returns the middle value, or the mean of the two middle values', () => {
@@ -168,27 +174,27 @@ test('parseVrrpAdverts parses VRRP version 2 and 3 adverts and skips other packe
   ])
 })
 
-test('classifyOutcome marks a write as unknown after a 5xx or a lost response, and as failed if it was never sent or rejected', () => {
-  assert.equal(classifyOutcome(true, new NoResponseError('ECONNRESET', true)), 'unknown')
-  assert.equal(classifyOutcome(true, new NoResponseError('ECONNREFUSED', false)), 'fail')
-  assert.equal(classifyOutcome(false, new NoResponseError('ECONNRESET', true)), 'fail')
-  assert.equal(classifyOutcome(true, { status: 503, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'unknown')
-  assert.equal(classifyOutcome(true, { status: 422, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'fail')
-  assert.equal(classifyOutcome(true, { status: 303, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'ok')
+test('classifyRequestOutcome marks a write as unknown after a 5xx or a lost response, and as failed if it was never sent or rejected', () => {
+  assert.equal(classifyRequestOutcome(true, new NoHttpResponseError('ECONNRESET', true)), 'unknown')
+  assert.equal(classifyRequestOutcome(true, new NoHttpResponseError('ECONNREFUSED', false)), 'fail')
+  assert.equal(classifyRequestOutcome(false, new NoHttpResponseError('ECONNRESET', true)), 'fail')
+  assert.equal(classifyRequestOutcome(true, { status: 503, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'unknown')
+  assert.equal(classifyRequestOutcome(true, { status: 422, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'fail')
+  assert.equal(classifyRequestOutcome(true, { status: 303, headers: {}, body: '', bytes: Buffer.alloc(0) }), 'ok')
 })
 
-test('findLongestGap counts responses without a database node only as a database gap', () => {
+test('findLongestAvailabilityGap counts responses without a database node only as a database gap', () => {
   const history = [0, 20, 40, 60, 80].map(at => ({
     ...probe(at),
     ...(at === 0 || at === 80 ? { node: 'mariadb01' } : {})
   }))
-  assert.equal(findLongestGap(history, 0, 100)?.ms, 20)
-  assert.equal(findLongestGap(history, 0, 100, hasDatabaseNode)?.ms, 80)
+  assert.equal(findLongestAvailabilityGap(history, 0, 100)?.ms, 20)
+  assert.equal(findLongestAvailabilityGap(history, 0, 100, didRequestReachDatabase)?.ms, 80)
 })
 
-test('fitSlope returns the least-squares slope, and throws without two distinct x values', () => {
+test('computeRegressionSlope returns the least-squares slope, and throws without two distinct x values', () => {
   assert.equal(
-    fitSlope([
+    computeRegressionSlope([
       { x: 0, y: 1 },
       { x: 1, y: 3 },
       { x: 2, y: 5 }
@@ -196,7 +202,7 @@ test('fitSlope returns the least-squares slope, and throws without two distinct 
     2
   )
   assert.throws(() =>
-    fitSlope([
+    computeRegressionSlope([
       { x: 1, y: 1 },
       { x: 1, y: 2 }
     ])
@@ -247,7 +253,7 @@ test('findGapsOutsideFaults counts a wait or failure only if its action has not 
   )
 })
 
-test('SimulatedBrowser rejects a truncated response with NoResponseError', async () => {
+test('SimulatedBrowser rejects a truncated response with NoHttpResponseError', async () => {
   const server = createServer((_request, response) => {
     response.writeHead(200, { 'content-length': 100 })
     response.write('half', () => response.destroy())
@@ -256,7 +262,7 @@ test('SimulatedBrowser rejects a truncated response with NoResponseError', async
   try {
     const { port } = server.address() as AddressInfo
     const browser = new SimulatedBrowser(`http://127.0.0.1:${port}`, false)
-    await assert.rejects(browser.get('/'), error => error instanceof NoResponseError && error.sent)
+    await assert.rejects(browser.get('/'), error => error instanceof NoHttpResponseError && error.sent)
   } finally {
     server.close()
   }

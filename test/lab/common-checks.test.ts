@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
-import { renderRunReport } from '../../lab/report/html.ts'
-import { type FaultRecord, type RunResult, summarizeRun } from '../../lab/report/result.ts'
-import { type RunSettings, ScenarioContext } from '../../lab/runner/context.ts'
-import { Lab } from '../../lab/runner/lab.ts'
-import { checkFaultSurvived, type SurvivalCriteria } from '../../lab/trials/common-checks.ts'
+import { renderScenarioReportHtml } from '../../lab/report/html.ts'
+import { type FaultImpactRecord, type ScenarioRunSummary, summarizeScenarioRun } from '../../lab/report/result.ts'
+import { type ScenarioCliOptions, ScenarioContext } from '../../lab/runner/context.ts'
+import { LabCluster } from '../../lab/runner/lab.ts'
+import { checkFaultSurvived, type FaultSurvivalCriteria } from '../../lab/trials/common-checks.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
 
 const CUSTOMERS = ['c01', 'c02', 'c03', 'c04', 'c05', 'c06']
@@ -16,10 +16,10 @@ const NODE = 'pg01'
  */
 async function runSurvivalChecks(
   getOverrides: (at: number, request: RequestRecord) => Partial<RequestRecord>,
-  criteria: SurvivalCriteria,
-  settings: RunSettings = {}
-): Promise<RunResult> {
-  const context = new ScenarioContext(new Lab('08'), '.', new AbortController().signal, settings)
+  criteria: FaultSurvivalCriteria,
+  settings: ScenarioCliOptions = {}
+): Promise<ScenarioRunSummary> {
+  const context = new ScenarioContext(new LabCluster('08'), '.', new AbortController().signal, settings)
   const add = (at: number, who: string, what: RequestRecord['what']) => {
     const request: RequestRecord = {
       at: context.startedAt + at,
@@ -37,7 +37,7 @@ async function runSurvivalChecks(
     const who = CUSTOMERS[(at / 20) % 40]
     if (who) add(at, who, 'read')
   }
-  const fault: FaultRecord = {
+  const fault: FaultImpactRecord = {
     name: 'kill -9 of pgpool01',
     atMs: 3_000,
     struckMs: 3_050,
@@ -64,7 +64,7 @@ async function runSurvivalChecks(
   } finally {
     consoleLog.mock.restore()
   }
-  return summarizeRun({
+  return summarizeScenarioRun({
     ...context,
     scenario: '08',
     title: 'A pgpool dies',
@@ -77,7 +77,7 @@ async function runSurvivalChecks(
   })
 }
 
-const listFailedChecks = ({ claims }: RunResult) =>
+const listFailedChecks = ({ claims }: ScenarioRunSummary) =>
   claims.filter(({ holds }) => !holds).map(({ kind, claim, evidence }) => `${kind}: ${claim}. ${evidence}`)
 
 const isRead = (request: RequestRecord) => request.what === 'read'
@@ -135,13 +135,13 @@ test('a missed latency target is reported and does not fail the run, also if the
   const result = await runSurvivalChecks(slowRead, { withinMs: 3_000 })
   assert.match(listFailedChecks(result).join('\n'), /^latency: .*a shopper waited 13900 ms at most$/)
   assert.equal(result.passed, true)
-  assert.match(renderRunReport(result, ''), /passed, with missed latency targets[\s\S]*! slow/)
+  assert.match(renderScenarioReportHtml(result, ''), /passed, with missed latency targets[\s\S]*! slow/)
 })
 
 test('a missed latency target fails the run with --enforce-latency', async () => {
   const result = await runSurvivalChecks(slowRead, { withinMs: 3_000 }, { enforceLatency: true })
   assert.equal(result.passed, false)
-  assert.match(renderRunReport(result, ''), /✗ fails/)
+  assert.match(renderScenarioReportHtml(result, ''), /✗ fails/)
   assert.equal((await runSurvivalChecks(() => ({}), { withinMs: 3_000 }, { enforceLatency: true })).passed, true)
 })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkFileLedger, findLongestFileGap, groupFileTracks } from '../../lab/checker/files.ts'
-import { renderTimelineSvg } from '../../lab/report/timeline.ts'
+import { checkFileDurability, findLongestStorageOutage, groupFileOperations } from '../../lab/checker/files.ts'
+import { renderScenarioTimelineSvg } from '../../lab/report/timeline.ts'
 import type { FileOperationRecord } from '../../lab/workload/storage.ts'
 
 const fileOperation = (
@@ -23,13 +23,13 @@ const fileOperation = (
 const onBothHosts = (files: Record<string, string>) =>
   new Map(['web01', 'web02'].map(host => [host, new Map(Object.entries(files))]))
 
-test('checkFileLedger reports an acknowledged file that is missing or corrupted on any host', () => {
+test('checkFileDurability reports an acknowledged file that is missing or corrupted on any host', () => {
   const operations = [
     fileOperation(0, 'write', 'aa'),
     fileOperation(50, 'write', 'bb'),
     fileOperation(60, 'read', 'aa', { host: 'web02' })
   ]
-  const intact = checkFileLedger(operations, onBothHosts({ aa: 'aa', bb: 'bb' }))
+  const intact = checkFileDurability(operations, onBothHosts({ aa: 'aa', bb: 'bb' }))
   assert.deepEqual(
     { ...intact },
     { acknowledged: 2, unknown: 0, lost: [], corrupted: [], partial: [], badReads: 0, reads: 1 }
@@ -37,38 +37,41 @@ test('checkFileLedger reports an acknowledged file that is missing or corrupted 
 
   const hashesByHost = onBothHosts({ aa: 'aa', bb: 'bb' })
   hashesByHost.set('web02', new Map([['aa', 'cc']]))
-  const damaged = checkFileLedger(operations, hashesByHost)
+  const damaged = checkFileDurability(operations, hashesByHost)
   assert.deepEqual(damaged.lost, ['web02: bb'])
   assert.deepEqual(damaged.corrupted, ['web02: aa'])
 })
 
-test('checkFileLedger accepts a failed write as present or absent, and reports it as partial if its content differs', () => {
+test('checkFileDurability accepts a failed write as present or absent, and reports it as partial if its content differs', () => {
   const operations = [
     fileOperation(0, 'write', 'aa'),
     fileOperation(50, 'write', 'bb', { outcome: 'fail', error: 'ENOTCONN' })
   ]
   for (const files of [{ aa: 'aa' }, { aa: 'aa', bb: 'bb' }] as Record<string, string>[]) {
-    const { lost, corrupted, partial, unknown } = checkFileLedger(operations, onBothHosts(files))
+    const { lost, corrupted, partial, unknown } = checkFileDurability(operations, onBothHosts(files))
     assert.deepEqual({ lost, corrupted, partial, unknown }, { lost: [], corrupted: [], partial: [], unknown: 1 })
   }
-  assert.deepEqual(checkFileLedger(operations, onBothHosts({ aa: 'aa', bb: 'b' })).partial, ['web01: bb', 'web02: bb'])
+  assert.deepEqual(checkFileDurability(operations, onBothHosts({ aa: 'aa', bb: 'b' })).partial, [
+    'web01: bb',
+    'web02: bb'
+  ])
 })
 
-test('checkFileLedger counts missing and corrupted reads as bad reads, but not errors', () => {
+test('checkFileDurability counts missing and corrupted reads as bad reads, but not errors', () => {
   const outcomes = ['missing', 'wrong', 'fail', 'ok'] as const
   const operations = outcomes.map((outcome, index) => fileOperation(index * 50, 'read', 'aa', { outcome }))
-  const { badReads, reads } = checkFileLedger(operations, onBothHosts({}))
+  const { badReads, reads } = checkFileDurability(operations, onBothHosts({}))
   assert.deepEqual({ badReads, reads }, { badReads: 2, reads: 4 })
 })
 
-test('findLongestFileGap measures between successful operations, or from the last success to the last attempt', () => {
+test('findLongestStorageOutage measures between successful operations, or from the last success to the last attempt', () => {
   const operations = [0, 50, 100, 1300, 1350].map(at => fileOperation(at, 'write', `${at}`))
   operations.push(fileOperation(600, 'write', 'failed', { outcome: 'fail' }))
-  assert.equal(findLongestFileGap(operations, 200, 400)?.ms, 1200)
-  assert.equal(findLongestFileGap(operations, 1340, 2000)?.ms, 50)
+  assert.equal(findLongestStorageOutage(operations, 200, 400)?.ms, 1200)
+  assert.equal(findLongestStorageOutage(operations, 1340, 2000)?.ms, 50)
   operations.push(fileOperation(4000, 'write', 'failed', { outcome: 'fail' }))
-  assert.equal(findLongestFileGap(operations, 1340, 2000)?.ms, 4000 - 1355)
-  assert.equal(findLongestFileGap([], 0, 100), undefined)
+  assert.equal(findLongestStorageOutage(operations, 1340, 2000)?.ms, 4000 - 1355)
+  assert.equal(findLongestStorageOutage([], 0, 100), undefined)
 })
 
 test('the timeline has one row per storage, host and operation kind, even with only failures, and one row for all assets', () => {
@@ -81,11 +84,11 @@ test('the timeline has one row per storage, host and operation kind, even with o
   ]
   const names = ['assets', 'nfs web01 writes', 'replica web01 writes', 'replica web02 reads']
   assert.deepEqual(
-    groupFileTracks(operations).map(({ name }) => name),
+    groupFileOperations(operations).map(({ name }) => name),
     names
   )
   const probe = { who: 'probe', what: 'probe' as const, outcome: 'ok' as const, server: 'web01' }
-  const svg = renderTimelineSvg(
+  const svg = renderScenarioTimelineSvg(
     [
       { ...probe, at: 0, ms: 5 },
       { ...probe, at: 200, ms: 5 }

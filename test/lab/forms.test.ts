@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findForm, getForm, parseForms } from '../../lab/workload/forms.ts'
-import { ItemPage, ListPage } from '../../lab/workload/list-page.ts'
-import { parseWriteResult } from '../../lab/workload/write-result.ts'
+import { findHtmlFormByAction, getHtmlFormByAction, scrapeHtmlForms } from '../../lab/workload/forms.ts'
+import { ScrapedItemPage, ScrapedListPage } from '../../lab/workload/list-page.ts'
+import { parseWriteResultFromResponse } from '../../lab/workload/write-result.ts'
 
 /**
  * A list page like the real one: some buttons in the logout form, and the add fields, belong to the rows' form through
@@ -19,13 +19,13 @@ const page = `<body data-user="7">
 <button formaction="/carrinho/limpar">Limpar</button></form></body>`
 
 test("findForm matches a form's own action, not a button's formaction", () => {
-  assert.equal(findForm(page, '/carrinho/')?.id, 'quick')
-  assert.equal(findForm(page, '/login'), undefined)
-  assert.throws(() => getForm(page, '/login'), /no form that posts to \/login/)
+  assert.equal(findHtmlFormByAction(page, '/carrinho/')?.id, 'quick')
+  assert.equal(findHtmlFormByAction(page, '/login'), undefined)
+  assert.throws(() => getHtmlFormByAction(page, '/login'), /no form that posts to \/login/)
 })
 
 test('a form submission includes hidden, text and checked fields, controls linked by the form attribute, and the button', () => {
-  const items = parseForms(page).find(({ id }) => id === 'items')
+  const items = scrapeHtmlForms(page).find(({ id }) => id === 'items')
   assert.deepEqual(items?.buildSubmission({}, items.findButton('/carrinho/marcar', '9')), {
     path: '/carrinho/marcar',
     form: {
@@ -45,8 +45,8 @@ test('a form submission includes hidden, text and checked fields, controls linke
   assert.throws(() => items?.buildSubmission({ merge: '1' }), /has no field merge/)
 })
 
-test('with scripts, parseForms assigns the add fields to their enclosing form', () => {
-  const add = parseForms(page, true).find(({ id }) => id === 'add')
+test('with scripts, scrapeHtmlForms assigns the add fields to their enclosing form', () => {
+  const add = scrapeHtmlForms(page, true).find(({ id }) => id === 'add')
   assert.deepEqual(add?.buildSubmission({ product_type: 'chá' }), {
     path: '/carrinho/',
     form: {
@@ -61,8 +61,8 @@ test('with scripts, parseForms assigns the add fields to their enclosing form', 
   })
 })
 
-test('ListPage parses its rows, and offers quantity steps and undo of any version only with scripts', () => {
-  const list = new ListPage(page, false)
+test('ScrapedListPage parses its rows, and offers quantity steps and undo of any version only with scripts', () => {
+  const list = new ScrapedListPage(page, false)
   assert.deepEqual(
     list.rows.map(({ id, name, done, thousandths, version }) => [id, name, done, thousandths, version]),
     [
@@ -72,13 +72,13 @@ test('ListPage parses its rows, and offers quantity steps and undo of any versio
   )
   const [open] = list.rows as [(typeof list.rows)[0]]
   assert.equal(list.adjust(open, 1_000), undefined, 'without scripts, steps are on the item page')
-  assert.notEqual(new ListPage(page, true).adjust(open, 1_000), undefined)
+  assert.notEqual(new ScrapedListPage(page, true).adjust(open, 1_000), undefined)
   assert.equal(list.undo(4), undefined, 'no flash message offers an undo')
-  assert.notEqual(new ListPage(page, true).undo(4), undefined)
+  assert.notEqual(new ScrapedListPage(page, true).undo(4), undefined)
 })
 
-test('ItemPage prepares quantity steps, removal and quantity edits', () => {
-  const item = new ItemPage(
+test('ScrapedItemPage prepares quantity steps, removal and quantity edits', () => {
+  const item = new ScrapedItemPage(
     `<form action="/carrinho/quantidade"><input type="hidden" name="operation" value="k3"><button name="step" value="9:-1000" disabled>−</button><button name="step" value="9:1000">+</button><button name="id" value="9" formaction="/carrinho/apagar">Apagar</button></form>
 <form action="/carrinho/artigo/9"><input type="hidden" name="operation" value="k3"><input type="hidden" name="seen_quantity" value="1,5"><input name="quantity" value="1,5"></form>`,
     { id: '9' }
@@ -90,7 +90,7 @@ test('ItemPage prepares quantity steps, removal and quantity edits', () => {
 })
 
 const parseResponse = (status: number, headers: Record<string, string | string[]>, body = '') => {
-  return parseWriteResult({ status, headers, body, bytes: Buffer.from(body) })
+  return parseWriteResultFromResponse({ status, headers, body, bytes: Buffer.from(body) })
 }
 const parseJsonResponse = (body: object, status = 200) =>
   parseResponse(status, { 'content-type': 'application/json; charset=utf-8' }, JSON.stringify(body))
@@ -102,7 +102,7 @@ const parseFlashResponse = (flash: object) => {
   })
 }
 
-test('parseWriteResult returns equivalent results for JSON responses and flash cookies', () => {
+test('parseWriteResultFromResponse returns equivalent results for JSON responses and flash cookies', () => {
   assert.deepEqual(parseJsonResponse({ status: 'done', version: 3, missing: [] }), { version: 3 })
   assert.deepEqual(parseFlashResponse({ kind: 'success', key: 'list.js.ticked', undo: { version: 3 } }), { version: 3 })
   assert.deepEqual(parseJsonResponse({ status: 'done', missing: [7], message: 'gone' }), { missing: true })

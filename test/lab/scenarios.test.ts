@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { Lab, readEnvFile } from '../../lab/runner/lab.ts'
-import { HOST_OCTETS, isHost } from '../../lab/runner/network.ts'
-import { getHttpsInstructions, getPublishedEndpoints } from '../../lab/runner/published.ts'
-import { scenarios } from '../../lab/scenarios/index.ts'
+import { LabCluster, readEnvFile } from '../../lab/runner/lab.ts'
+import { isLabHostName, LAST_IP_OCTET_BY_HOST } from '../../lab/runner/network.ts'
+import { getLabCertTrustInstructions, getPublishedLabEndpoints } from '../../lab/runner/published.ts'
+import { LAB_SCENARIOS } from '../../lab/scenarios/index.ts'
 
 const resolvePath = (relative: string) => fileURLToPath(new URL(`../../${relative}`, import.meta.url))
 
@@ -14,12 +14,12 @@ test('plain `docker compose up` starts scenario 04', () => {
 })
 
 test("every scenario's env file has its number and names only known hosts", () => {
-  for (const { number } of scenarios) {
+  for (const { number } of LAB_SCENARIOS) {
     const variables = readEnvFile(resolvePath(`lab/scenarios/${number}.env`))
     assert.equal(variables.SCENARIO, number)
     const hosts = variables.COMPOSE_PROFILES?.split(',') ?? []
     assert.deepEqual(
-      hosts.filter(host => !isHost(host) && host !== 'migrate' && host !== 'deploy'),
+      hosts.filter(host => !isLabHostName(host) && host !== 'migrate' && host !== 'deploy'),
       []
     )
     assert.ok(hosts.includes('client') && hosts.includes('migrate'))
@@ -28,7 +28,7 @@ test("every scenario's env file has its number and names only known hosts", () =
 
 test('docker-compose.yml gives each host the IP address that the runner expects', () => {
   const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
-  for (const [host, octet] of Object.entries(HOST_OCTETS)) {
+  for (const [host, octet] of Object.entries(LAST_IP_OCTET_BY_HOST)) {
     const service = compose.slice(compose.indexOf(`\n  ${host}:\n`))
     const address = /ipv4_address: "\$\{LAB_NET:-172\.30\.1\}\.(\d+)"/.exec(service)?.[1]
     assert.equal(Number(address), octet, host)
@@ -37,7 +37,7 @@ test('docker-compose.yml gives each host the IP address that the runner expects'
 
 test("the runner's published ports and HTTPS support match docker-compose.yml and the balancer configuration", () => {
   const compose = readFileSync(resolvePath('docker-compose.yml'), 'utf8')
-  const defaults = getPublishedEndpoints({})
+  const defaults = getPublishedLabEndpoints({})
   for (const { variable, port, address } of defaults.ports) {
     const [, boundAddress, containerPort] =
       new RegExp(`- "(.*):\\$\\{${variable}:-${port}\\}:(\\d+)"`).exec(compose) ?? []
@@ -46,15 +46,15 @@ test("the runner's published ports and HTTPS support match docker-compose.yml an
   }
   const env = { LAB_ADDRESS: '192.168.1.20', LAB_HTTPS_PORT: '9443' }
   assert.match(
-    getHttpsInstructions('04', env).join(),
+    getLabCertTrustInstructions('04', env).join(),
     /https:\/\/192\.168\.1\.20:9443.*http:\/\/192\.168\.1\.20:8080\/lab\.crt/
   )
-  for (const { number } of scenarios) {
+  for (const { number } of LAB_SCENARIOS) {
     const { WEB_HAPROXY_CONFIG: file = 'web.cfg', COMPOSE_PROFILES = '' } = readEnvFile(
       resolvePath(`lab/scenarios/${number}.env`)
     )
     const servesHttps = readFileSync(resolvePath(`lab/config/haproxy/${file}`), 'utf8').includes('ssl crt')
-    assert.equal(new Lab(number).hasHttps, servesHttps && COMPOSE_PROFILES.includes('haproxy01'), number)
+    assert.equal(new LabCluster(number).hasHttps, servesHttps && COMPOSE_PROFILES.includes('haproxy01'), number)
   }
 })
 
@@ -75,10 +75,10 @@ test('each image has exactly one service that builds it, and every scenario that
     imageByHost.set(host as string, image)
     if (/^ {4}build:/m.test(block)) builders.set(image, [...(builders.get(image) ?? []), host as string])
   }
-  assert.ok(Object.keys(HOST_OCTETS).every(host => imageByHost.has(host)))
+  assert.ok(Object.keys(LAST_IP_OCTET_BY_HOST).every(host => imageByHost.has(host)))
   assert.ok(!/^ {2}build:/m.test(kinds), 'shared service templates have no build section')
   for (const [image, hosts] of builders) assert.equal(hosts.length, 1, image)
-  for (const { number } of scenarios) {
+  for (const { number } of LAB_SCENARIOS) {
     const variables = readEnvFile(resolvePath(`lab/scenarios/${number}.env`))
     const hosts = variables.COMPOSE_PROFILES?.split(',') ?? []
     for (const host of hosts) {

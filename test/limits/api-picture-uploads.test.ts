@@ -9,23 +9,23 @@ import { gzipSync } from 'node:zlib'
 import sharp from 'sharp'
 import {
   ApiClient,
-  assertProblem,
-  createApiToken,
-  createFilesDir,
-  createPhoto,
+  assertProblemResponse,
+  createSignedInBrowser,
+  createTempPictureFolder,
+  createTestApiToken,
   fetchOpenApiDocument,
   forEachEngine,
-  listPictureFiles,
-  PHONE_PHOTO_SIZE,
-  parseAddedPicture,
+  generateTestJpeg,
+  listPictureFileNames,
+  PHONE_PHOTO_DIMENSIONS,
   parseItemResponse,
+  parsePictureUploadResponse,
   scaledTimeout,
-  sharedApiSite,
-  sharedSite,
-  signedIn,
+  setUpSuiteApiSite,
+  setUpSuiteSite,
+  sleepMs,
   stripApiPrefix,
-  uploadPictureViaApi,
-  wait
+  uploadPictureViaApi
 } from '../helper.ts'
 
 /** Starts a picture upload. The caller writes the body. */
@@ -50,11 +50,12 @@ async function awaitStatus(upload: http.ClientRequest): Promise<number | undefin
 forEachEngine(
   'invalid picture uploads to the API',
   engine => {
-    const folder = createFilesDir()
-    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: folder, FILES_MS: '60000' })
+    const folder = createTempPictureFolder()
+    const { site, createUser } = setUpSuiteApiSite(engine, undefined, { FILES_DIR: folder, FILES_MS: '60000' })
     const latin1Body = (text: string) => async () => Buffer.from(text, 'latin1')
     const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
-    const oversized = async () => Buffer.concat([await createPhoto(PHONE_PHOTO_SIZE), Buffer.alloc(32 << 20)])
+    const oversized = async () =>
+      Buffer.concat([await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), Buffer.alloc(32 << 20)])
     const cases: [string, () => Promise<Buffer | undefined>, number, string, RegExp][] = [
       ['no body', async () => undefined, 400, 'invalid', /./],
       ['an empty body', async () => Buffer.alloc(0), 400, 'invalid', /./],
@@ -62,7 +63,7 @@ forEachEngine(
       ['HEIC', latin1Body('\0\0\0\x18ftypheic\0\0\0\0mif1heic'), 415, 'not_a_picture', /HEIC/],
       [
         'a truncated picture',
-        async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000),
+        async () => (await generateTestJpeg(PHONE_PHOTO_DIMENSIONS)).subarray(0, 9000),
         400,
         'invalid',
         /damaged/
@@ -76,8 +77,8 @@ forEachEngine(
         const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
         const path = `/lists/first/items/${id}/pictures`
         const key = { headers: { 'idempotency-key': randomUUID() } }
-        const before = await listPictureFiles(folder)
-        const { errors } = assertProblem(
+        const before = await listPictureFileNames(folder)
+        const { errors } = assertProblemResponse(
           await uploadPictureViaApi(apiClient, path, await buildBody(), key),
           status,
           code
@@ -87,9 +88,9 @@ forEachEngine(
           [['body', 'body', '']]
         )
         assert.match(errors?.[0]?.detail ?? '', detail)
-        assert.deepEqual(await listPictureFiles(folder), before)
+        assert.deepEqual(await listPictureFileNames(folder), before)
         assert.equal(
-          (await uploadPictureViaApi(apiClient, path, await createPhoto({ width: 60, height: 40 }), key)).status,
+          (await uploadPictureViaApi(apiClient, path, await generateTestJpeg({ width: 60, height: 40 }), key)).status,
           201
         )
       })
@@ -99,10 +100,10 @@ forEachEngine(
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const jpeg = await createPhoto({ width: 60, height: 40 })
+      const jpeg = await generateTestJpeg({ width: 60, height: 40 })
       const gzipHeaders = { 'content-type': 'image/jpeg', 'content-encoding': 'gzip' }
       for (const body of [jpeg, gzipSync(jpeg)]) {
-        assertProblem(
+        assertProblemResponse(
           await uploadPictureViaApi(apiClient, path, body, { headers: gzipHeaders }),
           415,
           'unsupported_media_type'
@@ -120,13 +121,13 @@ forEachEngine(
         'application/octet-streams'
       ]) {
         const reply = await uploadPictureViaApi(apiClient, path, jpeg, { headers: { 'content-type': type } })
-        assertProblem(reply, 415, 'unsupported_media_type')
+        assertProblemResponse(reply, 415, 'unsupported_media_type')
       }
       // Other routes accept no picture, and keep their smaller body limit.
       for (const otherPath of ['/lists/first/items', `/lists/first/items/${id}/adjust`, '/lists']) {
-        assertProblem(await uploadPictureViaApi(apiClient, otherPath, jpeg), 415, 'unsupported_media_type')
+        assertProblemResponse(await uploadPictureViaApi(apiClient, otherPath, jpeg), 415, 'unsupported_media_type')
         const longBody = { raw: JSON.stringify({ name: 'x'.repeat(70_000) }) }
-        assertProblem(
+        assertProblemResponse(
           await apiClient.post(otherPath, undefined, { ...longBody, headers: { 'content-type': 'application/json' } }),
           413,
           'too_large'
@@ -139,29 +140,29 @@ forEachEngine(
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const jpeg = await createPhoto()
-      const before = await listPictureFiles(folder)
+      const jpeg = await generateTestJpeg()
+      const before = await listPictureFileNames(folder)
       await new Promise<void>(resolve => {
         const upload = startUpload(site.server, apiClient, path, jpeg.length)
         upload.once('error', () => resolve())
         upload.write(jpeg.subarray(0, jpeg.length >> 1), () => upload.destroy(new Error('cut')))
       })
       assert.equal(
-        (await uploadPictureViaApi(apiClient, path, await createPhoto({ width: 60, height: 40 }))).status,
+        (await uploadPictureViaApi(apiClient, path, await generateTestJpeg({ width: 60, height: 40 }))).status,
         201
       )
-      assert.equal((await listPictureFiles(folder)).length, before.length + 2)
+      assert.equal((await listPictureFileNames(folder)).length, before.length + 2)
     })
 
     test('a corrupted file returns 404 until it is uploaded again, and other pictures are unaffected', async t => {
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const jpeg = await createPhoto()
-      const bad = parseAddedPicture(await uploadPictureViaApi(apiClient, path, jpeg))
-      const good = parseAddedPicture(await uploadPictureViaApi(apiClient, path, await createPhoto()))
+      const jpeg = await generateTestJpeg()
+      const bad = parsePictureUploadResponse(await uploadPictureViaApi(apiClient, path, jpeg))
+      const good = parsePictureUploadResponse(await uploadPictureViaApi(apiClient, path, await generateTestJpeg()))
       await writeFile(join(folder, bad.id.slice(0, 2), bad.id), 'something else')
-      assertProblem(await apiClient.get(stripApiPrefix(bad.url)), 404, 'not_found')
+      assertProblemResponse(await apiClient.get(stripApiPrefix(bad.url)), 404, 'not_found')
       assert.equal((await apiClient.get(stripApiPrefix(good.url))).status, 200)
       assert.equal((await uploadPictureViaApi(apiClient, path, jpeg)).status, 200)
       assert.equal((await apiClient.get(stripApiPrefix(bad.url))).status, 200)
@@ -171,7 +172,7 @@ forEachEngine(
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
-      const photos = await Promise.all([createPhoto(), createPhoto(), createPhoto()])
+      const photos = await Promise.all([generateTestJpeg(), generateTestJpeg(), generateTestJpeg()])
       const uploads = photos.map(jpeg => startUpload(site.server, apiClient, path, jpeg.length))
       const statuses = uploads.map(awaitStatus)
       for (const [n, jpeg] of photos.entries()) uploads[n]?.write(jpeg.subarray(0, 100))
@@ -206,17 +207,21 @@ forEachEngine(
   'a slow picture upload',
   engine => {
     const limitMs = Number(scaledTimeout(2000))
-    const site = sharedSite(engine, { FILES_DIR: createFilesDir(), FILES_MS: '60000', DB_REQUEST_MS: String(limitMs) })
+    const site = setUpSuiteSite(engine, {
+      FILES_DIR: createTempPictureFolder(),
+      FILES_MS: '60000',
+      DB_REQUEST_MS: String(limitMs)
+    })
 
     test('succeeds even if it takes longer than DB_REQUEST_MS', async t => {
-      const { account } = await signedIn(t, site.server)
-      const apiClient = new ApiClient(site.server, await createApiToken(site, account.email, 'write'))
+      const { account } = await createSignedInBrowser(t, site.server)
+      const apiClient = new ApiClient(site.server, await createTestApiToken(site, account.email, 'write'))
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
-      const jpeg = await createPhoto()
+      const jpeg = await generateTestJpeg()
       const upload = startUpload(site.server, apiClient, `/lists/first/items/${id}/pictures`, jpeg.length)
       const status = awaitStatus(upload)
       upload.write(jpeg.subarray(0, 100))
-      await wait(limitMs + 500)
+      await sleepMs(limitMs + 500)
       upload.end(jpeg.subarray(100))
       assert.equal(await status, 201)
     })

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { connect } from 'node:net'
 import { describe, type TestContext, test } from 'node:test'
-import { type Client, eventually, request, sharedSite, signedIn } from '../helper.ts'
+import { createSignedInBrowser, eventually, sendTestRequest, setUpSuiteSite, type TestBrowser } from '../helper.ts'
 
 describe('GET /eventos', () => {
-  const site = sharedSite('sqlite')
+  const site = setUpSuiteSite('sqlite')
 
   /** Pipelines these requests on one connection, and collects the responses. */
-  const sendPipelined = async (t: TestContext, client: Client, ...lines: string[]) => {
+  const sendPipelined = async (t: TestContext, client: TestBrowser, ...lines: string[]) => {
     const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
     const socket = connect(site.server.port, '127.0.0.1').on('error', () => {})
     t.after(() => socket.destroy())
@@ -21,12 +21,17 @@ describe('GET /eventos', () => {
   }
 
   test('HEAD returns the headers and leaves the connection usable', async t => {
-    const connection = await sendPipelined(t, await signedIn(t, site.server), 'HEAD /eventos', 'GET /whoami')
+    const connection = await sendPipelined(
+      t,
+      await createSignedInBrowser(t, site.server),
+      'HEAD /eventos',
+      'GET /whoami'
+    )
     await eventually(() => assert.match(connection.text, /text\/event-stream.*uptimeSeconds/s))
   })
 
   test('closes the oldest stream beyond twenty, even after a client left before its stream began', async t => {
-    const ana = await signedIn(t, site.server)
+    const ana = await createSignedInBrowser(t, site.server)
     const abandoned = await sendPipelined(t, ana, 'GET /eventos', 'GET /eventos')
     await eventually(() => assert.match(abandoned.text, /event: ready/))
     abandoned.socket.destroy()
@@ -37,7 +42,7 @@ describe('GET /eventos', () => {
     // A second write to a response that has ended would end the process.
     await eventually(() => assert.match(newest.text, /event: alive/))
     await eventually(() => assert.match(newest.text, /event: alive.*event: alive/s))
-    assert.equal((await request(`${site.server.url}/health/live`)).status, 200)
+    assert.equal((await sendTestRequest(`${site.server.url}/health/live`)).status, 200)
     assert.match(oldest.text, /\r\n0\r\n\r\n$/)
   })
 })

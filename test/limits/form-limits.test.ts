@@ -5,32 +5,32 @@ import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import {
   changePasswordForm,
+  currentPasswordForm,
   forgotPasswordForm,
-  identityForm,
   loginForm,
+  nameAndEmailForm,
   newPasswordForm,
-  passwordConfirmationForm,
   signupForm
 } from '../../src/accounts/schema.ts'
-import { newTokenForm } from '../../src/accounts/tokens/schema.ts'
+import { newApiTokenForm } from '../../src/accounts/tokens/schema.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
 import { VIEWS_FOLDER } from '../../src/http/response/views.ts'
 import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
-import { listForm } from '../../src/lists/schema.ts'
-import type { AnyForm, FormField } from '../../src/shared/form-schema.ts'
-import { sharedSiteWithMail } from '../helper/mailbox.ts'
-import { getItemRows } from '../helper/row-forms.ts'
+import { listNameForm } from '../../src/lists/schema.ts'
+import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
+import { setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
+import { fetchListPageItems } from '../helper/row-forms.ts'
 import {
-  type Attributes,
-  Client,
-  findTags,
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlTagAttributes,
   forEachEngine,
-  newAccount,
+  generateAccountDetails,
+  type HtmlAttributes,
   REPO_ROOT,
-  type Scope,
-  signedIn,
-  type TestResponse,
-  visibleText
+  TestBrowser,
+  type TestCleanupScope,
+  type TestResponse
 } from '../helper.ts'
 
 /** A four-byte letter, which a browser counts as two characters. */
@@ -39,7 +39,7 @@ const ASTRAL_LETTER = '𝒳'
 type FormResponse = Pick<TestResponse, 'status' | 'text'>
 
 interface FormCase {
-  form: AnyForm
+  form: AnyFormDefinition
   page: string
   action: string
   /** Valid values for all fields, by field name. */
@@ -48,14 +48,17 @@ interface FormCase {
 }
 
 const emailOfLength = (length: number) => {
-  const { email } = newAccount()
+  const { email } = generateAccountDetails()
   return 'x'.repeat(length - email.length) + email
 }
 const textBuilders = ['x', 'ç', ASTRAL_LETTER].map(letter => (length: number) => letter.repeat(length))
 const password = 'uma palavra-passe comprida'
 const item = { product_type: 'Leite', quantity: '1', unit: 'l', local: 'Mercado', note: '' }
 
-function casesFor(client: Client & { account: { password: string; email: string } }, id: string | number): FormCase[] {
+function casesFor(
+  client: TestBrowser & { account: { password: string; email: string } },
+  id: string | number
+): FormCase[] {
   const current = client.account.password
   return [
     {
@@ -64,7 +67,7 @@ function casesFor(client: Client & { account: { password: string; email: string 
       action: '/signup',
       /** Uses a new e-mail address each time, because an address can sign up only once. */
       get validValues() {
-        return { name: 'Ana', email: newAccount().email, password }
+        return { name: 'Ana', email: generateAccountDetails().email, password }
       },
       isSignedIn: false
     },
@@ -85,10 +88,10 @@ function casesFor(client: Client & { account: { password: string; email: string 
     { form: itemFieldsForm, page: '/carrinho/novo', action: '/carrinho/', validValues: item },
     { form: quickEntryForm, page: '/carrinho/', action: '/carrinho/', validValues: { entry: 'leite' } },
     { form: itemFieldsForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, validValues: item },
-    { form: listForm, page: '/listas/', action: '/listas/', validValues: { name: 'Festa' } },
-    { form: listForm, page: '/carrinho/opcoes', action: '/carrinho/nome', validValues: { name: 'Casa' } },
+    { form: listNameForm, page: '/listas/', action: '/listas/', validValues: { name: 'Festa' } },
+    { form: listNameForm, page: '/carrinho/opcoes', action: '/carrinho/nome', validValues: { name: 'Casa' } },
     {
-      form: identityForm,
+      form: nameAndEmailForm,
       page: '/conta',
       action: '/conta/identidade',
       validValues: { name: 'Ana', email: client.account.email, password: current }
@@ -99,15 +102,15 @@ function casesFor(client: Client & { account: { password: string; email: string 
       action: '/conta/password',
       validValues: { password: current, new_password: password, new_password_again: password }
     },
-    { form: passwordConfirmationForm, page: '/conta', action: '/conta/sessoes', validValues: { password: current } },
+    { form: currentPasswordForm, page: '/conta', action: '/conta/sessoes', validValues: { password: current } },
     {
-      form: passwordConfirmationForm,
+      form: currentPasswordForm,
       page: '/conta/apagar',
       action: '/conta/apagar',
       validValues: { password: current }
     },
     {
-      form: newTokenForm,
+      form: newApiTokenForm,
       page: '/conta/tokens',
       action: '/conta/tokens',
       validValues: { name: 'portátil', scope: 'read', days: '30', password: current }
@@ -128,35 +131,35 @@ function casesFor(client: Client & { account: { password: string; email: string 
 }
 
 /** Returns the text fields of each form on the page that posts to `action`. */
-function findForms(html: string, action: string): Attributes[][] {
+function findForms(html: string, action: string): HtmlAttributes[][] {
   return [...html.matchAll(/<form\b([^>]*)>([\s\S]*?)<\/form>/g)]
-    .filter(([, head]) => findTags(`<form${head}>`, 'form')[0]?.action === action)
+    .filter(([, head]) => findHtmlTagAttributes(`<form${head}>`, 'form')[0]?.action === action)
     .map(([, , inside = '']) => findTextFields(inside))
     .filter(fields => fields.length > 0)
 }
-const findTextFields = (html: string): Attributes[] => [
-  ...findTags(html, 'input').filter(
+const findTextFields = (html: string): HtmlAttributes[] => [
+  ...findHtmlTagAttributes(html, 'input').filter(
     ({ type = 'text', name, hidden }) =>
       name !== undefined && hidden === undefined && !['hidden', 'checkbox', 'radio', 'file'].includes(type)
   ),
-  ...findTags(html, 'textarea').filter(({ name }) => name !== undefined)
+  ...findHtmlTagAttributes(html, 'textarea').filter(({ name }) => name !== undefined)
 ]
 
-const getFieldError = (html: string, { id = '' }: Attributes): string =>
-  visibleText(
+const getFieldError = (html: string, { id = '' }: HtmlAttributes): string =>
+  extractVisibleText(
     new RegExp(`<p class="wrong" id="${id.replace(/^f-/, 'e-')}">[\\s\\S]*?</p>`).exec(html)?.[0] ?? ''
   ).trim()
 
 forEachEngine('form field limits', engine => {
   // The password reset form exists only when mail is configured.
-  const site = sharedSiteWithMail(engine)
+  const site = setUpSuiteSiteWithMail(engine)
 
-  const createUserWithCases = async (t: Scope) => {
-    const client = await signedIn(t, site.server)
+  const createUserWithCases = async (t: TestCleanupScope) => {
+    const client = await createSignedInBrowser(t, site.server)
     await client.addItem()
-    const [{ id = 0 } = {}] = await getItemRows(client)
+    const [{ id = 0 } = {}] = await fetchListPageItems(client)
     // Log in again, so that there is another session to end.
-    await new Client(t, site.server).login(client.account)
+    await new TestBrowser(t, site.server).login(client.account)
     return { client, cases: casesFor(client, id) }
   }
 
@@ -164,10 +167,10 @@ forEachEngine('form field limits', engine => {
    * Calls `check` for each field of each form. `send` submits a value for that field, with valid values for the others.
    */
   async function forEachField(
-    t: Scope,
+    t: TestCleanupScope,
     check: (
-      field: FormField,
-      input: Attributes,
+      field: FormFieldDescriptor,
+      input: HtmlAttributes,
       formCase: FormCase & { send: (value: string) => Promise<FormResponse> }
     ) => Promise<void>
   ) {
@@ -175,20 +178,20 @@ forEachEngine('form field limits', engine => {
     for (const formCase of cases) {
       const { form, page, action, isSignedIn = true } = formCase
       for (const field of Object.values(form.fields)) {
-        const browser = isSignedIn ? client : new Client(t, site.server)
+        const browser = isSignedIn ? client : new TestBrowser(t, site.server)
         const { text } = await browser.get(page)
         const input = findForms(text, action)
           .flat()
           .find(({ name }) => name === field.name)
         if (!input) {
           assert.ok(
-            findTags(text, 'select').some(({ name }) => name === field.name),
+            findHtmlTagAttributes(text, 'select').some(({ name }) => name === field.name),
             `${page}: ${field.name}`
           )
           continue
         }
         const send = async (value: string): Promise<FormResponse> => {
-          const visitor = isSignedIn ? client : new Client(t, site.server)
+          const visitor = isSignedIn ? client : new TestBrowser(t, site.server)
           await visitor.get(page)
           const operation = visitor.hidden('operation') ?? ''
           return visitor.post(action, { ...formCase.validValues, operation, [field.name]: value })
@@ -219,14 +222,15 @@ forEachEngine('form field limits', engine => {
         const atLimit = await send(value)
         // No account has this e-mail address, but that is not reported as a field error.
         if (page === '/login') assert.equal(getFieldError(atLimit.text, input), '', label)
-        else assert.ok(atLimit.status < 400, `${label}: ${atLimit.status} ${visibleText(atLimit.text)}`)
+        else assert.ok(atLimit.status < 400, `${label}: ${atLimit.status} ${extractVisibleText(atLimit.text)}`)
         const longer = value.startsWith(ASTRAL_LETTER) ? ASTRAL_LETTER + value : `x${value}`
         const { status, text } = await send(longer)
         assert.equal(status, 400, label)
         assert.match(getFieldError(text, input), new RegExp(`\\b${length}\\b`), label)
-        const [renderedInput] = [...findTags(text, 'input'), ...findTags(text, 'textarea')].filter(
-          ({ id }) => id === input.id
-        )
+        const [renderedInput] = [
+          ...findHtmlTagAttributes(text, 'input'),
+          ...findHtmlTagAttributes(text, 'textarea')
+        ].filter(({ id }) => id === input.id)
         assert.equal(renderedInput?.['aria-invalid'], 'true', label)
         assert.ok(text.includes(longer), `${label}: the input was lost`)
       }
@@ -290,10 +294,10 @@ forEachEngine('form field limits', engine => {
 
   test('every option of the token form is accepted', async t => {
     const { client, cases } = await createUserWithCases(t)
-    const { validValues = {} } = cases.find(({ form }) => form === newTokenForm) ?? {}
+    const { validValues = {} } = cases.find(({ form }) => form === newApiTokenForm) ?? {}
     const { text } = await client.get('/conta/tokens')
     for (const [, name = '', options = ''] of text.matchAll(/<select[^>]* name="(\w+)">([\s\S]*?)<\/select>/g)) {
-      const values = findTags(options, 'option').map(({ value = '' }) => value)
+      const values = findHtmlTagAttributes(options, 'option').map(({ value = '' }) => value)
       assert.ok(values.length > 1, name)
       for (const value of values) {
         await client.get('/conta/tokens')
@@ -316,14 +320,14 @@ forEachEngine('form field limits', engine => {
     )
     for (const file of files) {
       const exported = await import(pathToFileURL(join(source, file)).href)
-      for (const [name, form] of Object.entries<Partial<AnyForm> | undefined>(exported)) {
+      for (const [name, form] of Object.entries<Partial<AnyFormDefinition> | undefined>(exported)) {
         const hasFields = typeof form?.fields === 'object' && Object.keys(form.fields).length > 0
-        assert.ok(!hasFields || coveredForms.has(form as AnyForm), `${file}: ${name}`)
+        assert.ok(!hasFields || coveredForms.has(form as AnyFormDefinition), `${file}: ${name}`)
       }
     }
     for (const page of new Set(cases.map(({ page }) => page))) {
       const browser =
-        cases.find(formCase => formCase.page === page)?.isSignedIn === false ? new Client(t, site.server) : client
+        cases.find(formCase => formCase.page === page)?.isSignedIn === false ? new TestBrowser(t, site.server) : client
       const { text } = await browser.get(page)
       const knownFields = cases
         .filter(formCase => formCase.page === page)

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { MAX_ITEMS } from '../../src/lists/items/service.ts'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { MAX_ITEMS_PER_LIST } from '../../src/lists/items/service.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 const full = { status: 'full' }
@@ -30,7 +30,7 @@ forEachEngine('a full list', engine => {
   const buildItems = (size: number) => Array.from({ length: size }, (_, n) => buildItem(`novo ${n}`))
 
   test('rejects new items from add, move, copy and fill, but allows merging', async () => {
-    const where = await createListOfSize(MAX_ITEMS)
+    const where = await createListOfSize(MAX_ITEMS_PER_LIST)
     const other = await createList(where.ownerId, 'Outra')
     const [moved = 0] = await add(other, buildItem('m'))
     assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, where, [buildItem('b')]), full)
@@ -43,11 +43,11 @@ forEachEngine('a full list', engine => {
       merge: true
     })
     assert.equal(merged.status, 'done', 'merging needs no new row')
-    assert.equal(await countItems(where), MAX_ITEMS)
+    assert.equal(await countItems(where), MAX_ITEMS_PER_LIST)
   })
 
   test('concurrent additions reach the limit but never exceed it', async () => {
-    const where = await createListOfSize(MAX_ITEMS - 300)
+    const where = await createListOfSize(MAX_ITEMS_PER_LIST - 300)
     const bulkResults = await Promise.all(
       [deviceA, deviceB, deviceA, deviceB].map(({ itemService, db }) =>
         itemService.addItems(db, where, buildItems(200))
@@ -62,27 +62,29 @@ forEachEngine('a full list', engine => {
       })
     )
     assert.deepEqual(singleResults.map(({ status }) => status).sort(), ['done', 'done', ...Array(6).fill('full')])
-    assert.equal(await countItems(where), MAX_ITEMS)
+    assert.equal(await countItems(where), MAX_ITEMS_PER_LIST)
   })
 
   test('undo restores removed items even beyond the limit', async () => {
-    const where = await createListOfSize(MAX_ITEMS - 2)
+    const where = await createListOfSize(MAX_ITEMS_PER_LIST - 2)
     const other = await createList(where.ownerId, 'Outra')
     const [first = 0, second = 0] = await add(where, buildItem('b'), buildItem('c'))
-    const removal = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, where, [first]))
+    const removal = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, where, [first]))
     await add(where, buildItem('d'))
     assert.equal((await deviceA.history.undo(deviceA.db, where, removal)).status, 'done')
-    assert.equal(await countItems(where), MAX_ITEMS + 1)
+    assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 1)
 
-    const move = getChangeVersion(await deviceA.itemService.move(deviceA.db, where, [first, second], other.id))
+    const move = assertAppliedAndGetVersion(
+      await deviceA.itemService.move(deviceA.db, where, [first, second], other.id)
+    )
     await add(where, buildItem('e'))
     assert.equal((await deviceA.history.undo(deviceA.db, where, move)).status, 'done')
-    assert.equal(await countItems(where), MAX_ITEMS + 2)
+    assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 2)
 
-    const last = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, where, [first, second]))
+    const last = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, where, [first, second]))
     await deviceA.itemService.tick(deviceA.db, where, { done: [], open: [] })
     assert.equal((await deviceA.history.undoSince(deviceA.db, where, last - 1)).status, 'done')
-    assert.equal(await countItems(where), MAX_ITEMS + 2)
+    assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 2)
     assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, where, [buildItem('f')]), full)
   })
 })

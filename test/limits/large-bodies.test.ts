@@ -4,15 +4,15 @@ import net from 'node:net'
 import { test } from 'node:test'
 import {
   type ApiClient,
-  type Client,
-  createFilesDir,
-  defer,
+  createTempPictureFolder,
+  extractVisibleText,
   forEachEngine,
   parseItemResponse,
-  type Scope,
-  sharedApiSite,
-  signedInWithItem,
-  visibleText
+  registerTestCleanup,
+  setUpSuiteApiSite,
+  signUpUserForPictureTest,
+  type TestBrowser,
+  type TestCleanupScope
 } from '../helper.ts'
 
 const MEGABYTE = 1024 * 1024
@@ -29,9 +29,14 @@ interface RawRequest {
  * Sends a raw POST and returns the complete response. Sending stops once the response is complete, unless
  * `sendsWholeBody` is set. The connection stays open.
  */
-async function postRaw(t: Scope, port: number, { path, headers, parts = [] }: RawRequest, sendsWholeBody = false) {
+async function postRaw(
+  t: TestCleanupScope,
+  port: number,
+  { path, headers, parts = [] }: RawRequest,
+  sendsWholeBody = false
+) {
   const socket = net.connect({ port, host: '127.0.0.1', allowHalfOpen: true })
-  defer(t, () => socket.destroy())
+  registerTestCleanup(t, () => socket.destroy())
   const lines = Object.entries({ host: `127.0.0.1:${port}`, ...headers }).map(
     ([name, value]) => `${name}: ${value}\r\n`
   )
@@ -69,7 +74,7 @@ const FORM = 'application/x-www-form-urlencoded'
 const FILE_FORM = 'multipart/form-data; boundary=x'
 const FILE_HEAD = '--x\r\ncontent-disposition: form-data; name="fotografia"; filename="a.jpg"\r\n\r\n'
 
-const browserHeaders = ({ cookies }: Client, url: string, type: string, headers = {}) => ({
+const browserHeaders = ({ cookies }: TestBrowser, url: string, type: string, headers = {}) => ({
   'content-type': type,
   origin: url,
   accept: 'text/html',
@@ -85,12 +90,15 @@ const apiHeaders = ({ token }: ApiClient, type: string) => ({
 forEachEngine(
   'a body that is too large',
   engine => {
-    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
+    const { site, createUser } = setUpSuiteApiSite(engine, undefined, {
+      FILES_DIR: createTempPictureFolder(),
+      FILES_MS: '60000'
+    })
 
     /** Returns a request for each kind of route that accepts a body, with the expected error message. */
-    async function buildRequests(t: Scope): Promise<[RawRequest, RegExp][]> {
+    async function buildRequests(t: TestCleanupScope): Promise<[RawRequest, RegExp][]> {
       const { url } = site.server
-      const { client, page } = await signedInWithItem(t, site.server)
+      const { client, page } = await signUpUserForPictureTest(t, site.server)
       const { apiClient } = await createUser(t)
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
       const api = '/api/v1/lists/first/items'
@@ -155,7 +163,7 @@ forEachEngine(
     })
 
     test("is reported as an error on the picture field, in the user's language", async t => {
-      const { client, page } = await signedInWithItem(t, site.server)
+      const { client, page } = await signUpUserForPictureTest(t, site.server)
       for (const [language, message] of [
         ['pt', 'A fotografia tem mais de 32 MB. Escolha uma mais pequena.'],
         ['en', 'The picture is larger than 32 MB. Choose a smaller one.'],
@@ -166,7 +174,7 @@ forEachEngine(
           'content-length': String(HUNDRED_MB)
         })
         const response = await postRaw(t, site.server.port, { path: page, headers })
-        assert.ok(visibleText(response).includes(message), visibleText(response))
+        assert.ok(extractVisibleText(response).includes(message), extractVisibleText(response))
         assert.match(response, /aria-invalid="true"/)
       }
     })

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   createListViaApi,
-  deleteAccount,
-  parseVersionResponse,
-  sharedSiteWithUsers,
-  shareList
+  deleteAccountViaForm,
+  getChangeVersionFromResponse,
+  setUpSuiteSiteWithUsers,
+  shareListViaApi
 } from '../helper/users.ts'
-import { eventually, forEachEngine, IF_MATCH_ANY, scaledTimeout } from '../helper.ts'
+import { eventually, forEachEngine, IF_MATCH_ANY_OPTIONS, scaledTimeout } from '../helper.ts'
 
 const ITEM_COUNT = 10_000
 /** Undos and redos of all items: about 270 MB of history. */
@@ -15,7 +15,7 @@ const CHANGE_COUNT = 40
 const HEAP_OPTION = '--max-old-space-size=256'
 
 forEachEngine('a server with a heap of 256 MB', engine => {
-  const { site, createTestUser, changesSince } = sharedSiteWithUsers(engine, {
+  const { site, createTestUser, changesSince } = setUpSuiteSiteWithUsers(engine, {
     NODE_OPTIONS: HEAP_OPTION,
     HISTORY_LIMIT_MB: '0'
   })
@@ -31,7 +31,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     assert.equal(imported.status, 201, imported.text.slice(0, 500))
     const list = (imported.json() as { lists: { id: string }[] }).lists[0]?.id ?? ''
     for (const version of [2, 3])
-      parseVersionResponse(await ana.apiClient.post(`/lists/${list}/changes/${version}/undo`))
+      getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/changes/${version}/undo`))
     // Further rounds would only repeat these two changes, and copying them is quicker.
     const latest = 2 + CHANGE_COUNT
     for (let version = 5; version <= latest; version++) {
@@ -44,7 +44,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     await site.database.query(`update lists set version = ${latest} where id = ${list}`)
     const [item] = await site.database.query(`select min(id_compras) as id from compras where list_id = ${list}`)
     await site.database.query(`update compras set version = ${latest} where list_id = ${list}`)
-    await shareList(ana, list, rui)
+    await shareListViaApi(ana, list, rui)
 
     const base = `/listas/${list}`
     const pages = ['historico', `historico?antes=${latest}`, `historico/${latest - 4}`, `artigo/${item?.id}`]
@@ -83,12 +83,12 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     assert.deepEqual([bytes > 250e6, end], [true, ']}\n'])
 
     const timeoutMs = Number(scaledTimeout(120_000))
-    await deleteAccount(ana)
+    await deleteAccountViaForm(ana)
     await eventually(async () => assert.equal(await countRows(`clientes where id_cliente = ${ana.id}`), 0), {
       timeoutMs
     })
     assert.equal(await countRows(`changes where list_id = ${list}`), latest + 2, 'the new owner has the whole history')
-    await deleteAccount(rui)
+    await deleteAccountViaForm(rui)
     await eventually(async () => assert.equal(await countRows(`clientes where id_cliente = ${rui.id}`), 0), {
       timeoutMs
     })
@@ -104,8 +104,8 @@ forEachEngine('a server with a heap of 256 MB', engine => {
         `insert into compras (id_cliente, list_id, tipo, quantidade, local) values ${rows.join()}`
       )
     }
-    parseVersionResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY))
-    parseVersionResponse(await ana.apiClient.post(`/lists/${list}/restore`))
+    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+    getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/restore`))
     assert.equal(await countRows(`compras where list_id = ${list}`), 20_000)
   })
 })

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import sharp from 'sharp'
 import {
-  createFilesDir,
-  findPicturePaths,
+  createTempPictureFolder,
+  extractVisibleText,
+  findPictureLinksInHtml,
   forEachEngine,
-  parseAddedPicture,
   parseItemResponse,
-  sharedApiSite,
-  signedInWithItem,
+  parsePictureUploadResponse,
+  setUpSuiteApiSite,
+  signUpUserForPictureTest,
   stripApiPrefix,
   submitPictureForm,
-  uploadPictureViaApi,
-  visibleText
+  uploadPictureViaApi
 } from '../helper.ts'
 
 /** The image size of a 50-megapixel camera. */
@@ -27,7 +27,10 @@ const padToFileSize = (file: Buffer) => Buffer.concat([file, Buffer.alloc(FILE_B
 forEachEngine(
   'photographs of 50 megapixels and 25 MB',
   engine => {
-    const { site, createUser } = sharedApiSite(engine, undefined, { FILES_DIR: createFilesDir(), FILES_MS: '60000' })
+    const { site, createUser } = setUpSuiteApiSite(engine, undefined, {
+      FILES_DIR: createTempPictureFolder(),
+      FILES_MS: '60000'
+    })
 
     test('are accepted concurrently through the form and the API, and stored upright and scaled down', async t => {
       const progressive = padToFileSize(
@@ -37,16 +40,16 @@ forEachEngine(
       const png = padToFileSize(await cameraImage().png({ compressionLevel: 1 }).toBuffer())
 
       const uploadByForm = async (file: Buffer) => {
-        const { client, id, page } = await signedInWithItem(t, site.server)
+        const { client, id, page } = await signUpUserForPictureTest(t, site.server)
         const reply = await submitPictureForm(client, id, file)
-        assert.equal(reply.status, 303, visibleText(reply.text))
-        const [path = ''] = findPicturePaths((await client.get(page)).text)
+        assert.equal(reply.status, 303, extractVisibleText(reply.text))
+        const [path = ''] = findPictureLinksInHtml((await client.get(page)).text)
         return (await client.get(path)).body
       }
       const uploadByApi = async (file: Buffer) => {
         const { apiClient } = await createUser(t)
         const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
-        const { url } = parseAddedPicture(
+        const { url } = parsePictureUploadResponse(
           await uploadPictureViaApi(apiClient, `/lists/first/items/${id}/pictures`, file)
         )
         return (await apiClient.get(stripApiPrefix(url))).body

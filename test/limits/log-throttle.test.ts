@@ -3,12 +3,12 @@ import { once } from 'node:events'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
-  Client,
   createTestDatabase,
   eventually,
   forEachEngine,
-  request,
-  startServer,
+  sendTestRequest,
+  startTestServerProcess,
+  TestBrowser,
   type TestServer
 } from '../helper.ts'
 
@@ -34,30 +34,36 @@ const countEvents = (lines: LogLine[]) => lines.reduce((sum, { more }) => sum + 
 /** Invalid requests that an anonymous client can send without limit. */
 const badRequests: Record<string, (server: TestServer) => Promise<number | string>> = {
   'a body that is too large': async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'x'.repeat(70_000) })).status,
+    (await sendTestRequest(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'x'.repeat(70_000) })).status,
   'a form without a token': async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })).status,
+    (await sendTestRequest(`${url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })).status,
   'a cross-site form': async ({ url }) =>
     (
-      await request(`${url}/login`, {
+      await sendTestRequest(`${url}/login`, {
         method: 'POST',
         headers: { ...FORM_HEADERS, origin: 'https://evil.test' },
         body: 'a=b'
       })
     ).status,
   'malformed JSON': async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{' }))
-      .status,
+    (
+      await sendTestRequest(`${url}/login`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: '{'
+      })
+    ).status,
   'an unsupported content type': async ({ url }) =>
-    (await request(`${url}/login`, { method: 'POST', headers: { 'content-type': 'text/xml' }, body: '<a/>' })).status,
-  'an unknown page': async ({ url }) => (await request(`${url}/wp-login.php`)).status,
-  'an unknown asset': async ({ url }) => (await request(`${url}/static/x.js`)).status,
-  'an unsupported method': async ({ url }) => (await request(`${url}/login`, { method: 'DELETE' })).status,
-  'a path that cannot be decoded': async ({ url }) => (await request(`${url}/%ff`)).status,
+    (await sendTestRequest(`${url}/login`, { method: 'POST', headers: { 'content-type': 'text/xml' }, body: '<a/>' }))
+      .status,
+  'an unknown page': async ({ url }) => (await sendTestRequest(`${url}/wp-login.php`)).status,
+  'an unknown asset': async ({ url }) => (await sendTestRequest(`${url}/static/x.js`)).status,
+  'an unsupported method': async ({ url }) => (await sendTestRequest(`${url}/login`, { method: 'DELETE' })).status,
+  'a path that cannot be decoded': async ({ url }) => (await sendTestRequest(`${url}/%ff`)).status,
   'headers that are too large': ({ port }) =>
     sendRaw(port, `GET / HTTP/1.1\r\nhost: x\r\na: ${'b'.repeat(40_000)}\r\n\r\n`),
   'non-HTTP data': ({ port }) => sendRaw(port, 'EHLO mail.example\r\n\r\n'),
-  'metrics without their token': async ({ url }) => (await request(`${url}/metrics`)).status
+  'metrics without their token': async ({ url }) => (await sendTestRequest(`${url}/metrics`)).status
 }
 const FORM_HEADERS = { 'content-type': 'application/x-www-form-urlencoded' }
 
@@ -79,7 +85,7 @@ forEachEngine(
     for (const [title, send] of Object.entries(badRequests)) {
       test(`logs the first rejection and then one summary a second: ${title}`, async t => {
         const { env } = await createTestDatabase(t, engine)
-        const server = await startServer(t, { ...env, METRICS_TOKEN: 'a-token-of-many-letters' })
+        const server = await startTestServerProcess(t, { ...env, METRICS_TOKEN: 'a-token-of-many-letters' })
         const startedAt = performance.now()
         let responseCount = 0
         const sender = async () => {
@@ -102,10 +108,10 @@ forEachEngine(
 
     test('logins rejected for overload are summarised without a stack trace', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, env)
+      const server = await startTestServerProcess(t, env)
       const startedAt = performance.now()
       // All forms are opened first, so that the logins arrive together and overflow the queue.
-      const clients = Array.from({ length: 300 }, () => new Client(t, server))
+      const clients = Array.from({ length: 300 }, () => new TestBrowser(t, server))
       await Promise.all(clients.map(client => client.get('/login')))
       const replies = await Promise.all(
         clients.map((client, n) => client.post('/login', { email: `guess-${n}@example.org`, password: 'not the one' }))
@@ -120,8 +126,8 @@ forEachEngine(
 
     test('throttled logins are logged once and then summarised, with the IP address in each line', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...env, LOGIN_LIMIT: '1' })
-      const client = new Client(t, server)
+      const server = await startTestServerProcess(t, { ...env, LOGIN_LIMIT: '1' })
+      const client = new TestBrowser(t, server)
       const guess = { email: 'nobody@example.org', password: 'not the one' }
       assert.equal((await client.tryLogin(guess)).status, 401)
       const startedAt = performance.now()
@@ -133,9 +139,9 @@ forEachEngine(
 
     test('one kind of rejection does not suppress another, and pending counts are logged at shutdown', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, env)
-      for (let n = 0; n < 20; n++) await request(`${server.url}/nowhere`)
-      await request(`${server.url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })
+      const server = await startTestServerProcess(t, env)
+      for (let n = 0; n < 20; n++) await sendTestRequest(`${server.url}/nowhere`)
+      await sendTestRequest(`${server.url}/login`, { method: 'POST', headers: FORM_HEADERS, body: 'email=a' })
       await server.stop()
       assert.equal(countEvents(findLogLines(server, '403')), 1)
       assert.equal(countEvents(findLogLines(server, '404')), 20)

@@ -2,31 +2,31 @@ import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { PASSWORD_HASH_CONCURRENCY } from '../../src/config/config.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { createRandom } from '../helper/seed.ts'
+import { createSeededTestRandom } from '../helper/seed.ts'
 import {
-  type Account,
-  Client,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTestDatabase,
   eventually,
+  extractVisibleText,
   forEachEngine,
-  newAccount,
-  signedIn,
-  startServer,
-  suiteScope,
+  generateAccountDetails,
+  startTestServerProcess,
+  type TestAccountDetails,
+  TestBrowser,
   type TestDatabase,
   type TestResponse,
-  type TestServer,
-  visibleText
+  type TestServer
 } from '../helper.ts'
 
 const FREE_ATTEMPTS = 5
 const t = getTranslatorForLanguage('pt')
-const random = createRandom('throttle')
+const random = createSeededTestRandom('throttle')
 const randomIndex = (length: number) => Math.floor(random() * length)
 
 /** Returns everything that an attacker can learn from a rejection, except the wait time. */
 function fingerprint({ status, text, headers }: TestResponse, email: string): string {
-  const words = visibleText(text)
+  const words = extractVisibleText(text)
     .replaceAll(email, '…')
     .replace(/\d+ (minutos?|segundos?)( e )?|web-\d+/g, 'n')
   return JSON.stringify([status, Object.keys(headers).sort(), words])
@@ -36,20 +36,23 @@ const countStatuses = (replies: TestResponse[], ...statuses: number[]) =>
   replies.filter(({ status }) => statuses.includes(status)).length
 
 forEachEngine('concurrent password guesses', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
   let servers: TestServer[]
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    servers = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
+    servers = await Promise.all([
+      startTestServerProcess(scope, database.env),
+      startTestServerProcess(scope, database.env)
+    ])
   })
 
   /** Opens the login page in `count` new browsers, half on each server. */
-  const openLoginPages = (scope: Parameters<typeof signedIn>[0], count: number) =>
+  const openLoginPages = (scope: Parameters<typeof createSignedInBrowser>[0], count: number) =>
     Promise.all(
       Array.from({ length: count }, async (_, index) => {
-        const client = new Client(scope, servers[index % servers.length] as TestServer)
+        const client = new TestBrowser(scope, servers[index % servers.length] as TestServer)
         await client.get('/login')
         return client
       })
@@ -58,7 +61,7 @@ forEachEngine('concurrent password guesses', engine => {
   test('at most five fail across two servers, counting earlier failures, and the rest are throttled alike', async scope => {
     const fingerprints = new Set<string>()
     for (let round = 0; round < FREE_ATTEMPTS; round++) {
-      const { account } = await signedIn(scope, servers[0] as TestServer)
+      const { account } = await createSignedInBrowser(scope, servers[0] as TestServer)
       // Each round starts with one more earlier failure, up to one below the limit.
       const earlier = round
       const [first] = await openLoginPages(scope, 1)
@@ -96,7 +99,7 @@ forEachEngine('concurrent password guesses', engine => {
   })
 
   test('concurrent logins with the correct password all succeed', async scope => {
-    const { account } = await signedIn(scope, servers[0] as TestServer)
+    const { account } = await createSignedInBrowser(scope, servers[0] as TestServer)
     const replies = await Promise.all(
       (await openLoginPages(scope, 12)).map(client => client.post('/login', { ...account }))
     )
@@ -105,10 +108,10 @@ forEachEngine('concurrent password guesses', engine => {
 
   test('at most five wrong current passwords are checked, across the account forms', async scope => {
     for (let round = 1; round <= 4; round++) {
-      const client = await signedIn(scope, servers[0] as TestServer)
+      const client = await createSignedInBrowser(scope, servers[0] as TestServer)
       const thieves = await Promise.all(
         Array.from({ length: 16 }, async (_, index) => {
-          const thief = new Client(scope, servers[index % servers.length] as TestServer)
+          const thief = new TestBrowser(scope, servers[index % servers.length] as TestServer)
           for (const [name, value] of client.cookies) thief.cookies.set(name, value)
           await thief.get('/conta')
           return thief
@@ -127,7 +130,10 @@ forEachEngine('concurrent password guesses', engine => {
       const wrongPasswordCount = countStatuses(replies, 400)
       assert.ok(wrongPasswordCount <= FREE_ATTEMPTS, `${wrongPasswordCount} guesses were reported as wrong`)
       for (const reply of replies.filter(({ status }) => status === 429)) {
-        assert.ok(visibleText(reply.text).includes('demasiadas tentativas falhadas'), 'both forms show the reason')
+        assert.ok(
+          extractVisibleText(reply.text).includes('demasiadas tentativas falhadas'),
+          'both forms show the reason'
+        )
       }
       assert.ok(
         [303, 429].includes(replies[correctIndex]?.status ?? 0),
@@ -138,30 +144,37 @@ forEachEngine('concurrent password guesses', engine => {
 })
 
 forEachEngine('the login throttle', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
   let server: TestServer
   let other: TestServer
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    ;[server, other] = await Promise.all([startServer(scope, database.env), startServer(scope, database.env)])
+    ;[server, other] = await Promise.all([
+      startTestServerProcess(scope, database.env),
+      startTestServerProcess(scope, database.env)
+    ])
   })
 
-  const lockOut = async (scope: Parameters<typeof signedIn>[0], email: string) => {
-    const attacker = new Client(scope, server)
+  const lockOut = async (scope: Parameters<typeof createSignedInBrowser>[0], email: string) => {
+    const attacker = new TestBrowser(scope, server)
     for (let failure = 1; failure <= FREE_ATTEMPTS + 1; failure++) await attacker.tryLogin({ email, password: 'guess' })
     assert.equal((await attacker.tryLogin({ email, password: 'guess' })).status, 429)
     return attacker
   }
 
   test("an attacker's failures do not lock out the account's known browsers", async scope => {
-    const owner = await signedIn(scope, server)
-    const phone = new Client(scope, other)
+    const owner = await createSignedInBrowser(scope, server)
+    const phone = new TestBrowser(scope, other)
     await phone.login(owner.account)
     await owner.logout()
     await lockOut(scope, owner.account.email)
-    assert.equal((await new Client(scope, server).tryLogin(owner.account)).status, 429, 'a new browser is throttled')
+    assert.equal(
+      (await new TestBrowser(scope, server).tryLogin(owner.account)).status,
+      429,
+      'a new browser is throttled'
+    )
     owner.moveTo(other)
     await owner.login(owner.account)
     await phone.logout()
@@ -170,8 +183,8 @@ forEachEngine('the login throttle', engine => {
   })
 
   test('a known browser has five attempts of its own, which do not count against others', async scope => {
-    const owner = await signedIn(scope, server)
-    const phone = new Client(scope, server)
+    const owner = await createSignedInBrowser(scope, server)
+    const phone = new TestBrowser(scope, server)
     await phone.login(owner.account)
     await owner.logout()
     for (let failure = 1; failure <= FREE_ATTEMPTS; failure++) {
@@ -181,12 +194,12 @@ forEachEngine('the login throttle', engine => {
     assert.equal((await owner.tryLogin(owner.account)).status, 429)
     await phone.logout()
     await phone.login(owner.account)
-    await new Client(scope, server).login(owner.account)
+    await new TestBrowser(scope, server).login(owner.account)
   })
 
   test("a device token is ignored if it is another account's, altered or forged", async scope => {
-    const owner = await signedIn(scope, server)
-    const attacker = await signedIn(scope, server)
+    const owner = await createSignedInBrowser(scope, server)
+    const attacker = await createSignedInBrowser(scope, server)
     await attacker.logout()
     await lockOut(scope, owner.account.email)
     const deviceToken = attacker.cookies.get('carrinho_known') ?? ''
@@ -215,11 +228,11 @@ forEachEngine('the login throttle', engine => {
   })
 
   test('after a password change, earlier browsers share five attempts and do not lock out the owner', async scope => {
-    const thief = await signedIn(scope, server)
+    const thief = await createSignedInBrowser(scope, server)
     const { account } = thief
-    const second = new Client(scope, server)
+    const second = new TestBrowser(scope, server)
     await second.login(account)
-    const owner = new Client(scope, server)
+    const owner = new TestBrowser(scope, server)
     await owner.login(account)
     await owner.get('/conta')
     const password = 'só a dona sabe desta'
@@ -237,12 +250,12 @@ forEachEngine('the login throttle', engine => {
 
   test('an IPv6 /64 counts as one address, but IPv4-mapped addresses count separately', async scope => {
     const LIMIT = 6
-    const strict = await startServer(scope, { ...database.env, LOGIN_LIMIT: String(LIMIT) })
+    const strict = await startTestServerProcess(scope, { ...database.env, LOGIN_LIMIT: String(LIMIT) })
     const guess = async (address: string) => {
-      const client = new Client(scope, strict)
+      const client = new TestBrowser(scope, strict)
       const headers = { 'x-forwarded-for': address }
       await client.get('/login', headers)
-      return (await client.post('/login', { email: newAccount().email, password: 'guess' }, headers)).status
+      return (await client.post('/login', { email: generateAccountDetails().email, password: 'guess' }, headers)).status
     }
     // Fails `count` logins, replacing the N in the IP address with a different number each time.
     const fail = async (addressPattern: string, count: number) => {
@@ -259,19 +272,19 @@ forEachEngine('the login throttle', engine => {
   })
 
   test('failures recorded by a clock that was far ahead do not throttle', async scope => {
-    const { account } = await signedIn(scope, server)
+    const { account } = await createSignedInBrowser(scope, server)
     await lockOut(scope, account.email)
     for (const hours of [24, 24 * 365]) {
       await database.query(`update login_failures set failed_at = ${Date.now() + hours * 3_600_000}`)
-      await new Client(scope, server).login(account)
+      await new TestBrowser(scope, server).login(account)
     }
   })
 
   test('failures recorded by a clock that was slightly ahead throttle for at most 15 minutes', async scope => {
-    const { account } = await signedIn(scope, server)
+    const { account } = await createSignedInBrowser(scope, server)
     await lockOut(scope, account.email)
     await database.query(`update login_failures set failed_at = ${Date.now() + 10 * 60_000}`)
-    const reply = await new Client(scope, server).tryLogin(account)
+    const reply = await new TestBrowser(scope, server).tryLogin(account)
     assert.equal(reply.status, 429)
     assert.ok(Number(reply.headers['retry-after']) <= 15 * 60)
   })
@@ -279,57 +292,59 @@ forEachEngine('the login throttle', engine => {
 
 forEachEngine('the sign-up throttle', engine => {
   const LIMIT = 20
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
   let servers: [TestServer, TestServer]
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
     const env = { ...database.env, SIGNUP_LIMIT: String(LIMIT) }
-    servers = await Promise.all([startServer(scope, env), startServer(scope, env)])
+    servers = await Promise.all([startTestServerProcess(scope, env), startTestServerProcess(scope, env)])
   })
 
   const signUpFrom = async (
-    scope: Parameters<typeof signedIn>[0],
+    scope: Parameters<typeof createSignedInBrowser>[0],
     address: string,
     index: number,
-    account = newAccount()
+    account = generateAccountDetails()
   ) => {
-    const client = new Client(scope, servers[index % 2] as TestServer)
+    const client = new TestBrowser(scope, servers[index % 2] as TestServer)
     const headers = { 'x-forwarded-for': address }
     await client.get('/signup', headers)
     return client.post('/signup', { ...account }, headers)
   }
 
   test('throttles one network on every server, but not other networks or logins', async scope => {
-    const { account } = await signedIn(scope, servers[0])
+    const { account } = await createSignedInBrowser(scope, servers[0])
     const address = (index: number) => `2001:db8:77:1::${index.toString(16)}`
     for (let index = 1; index <= LIMIT; index++)
       assert.equal((await signUpFrom(scope, address(index), index)).status, 303, `sign-up ${index}`)
     for (const index of [100, 101]) {
-      const newUser = newAccount()
+      const newUser = generateAccountDetails()
       const reply = await signUpFrom(scope, address(index), index, newUser)
       assert.equal(reply.status, 429)
       assert.ok(Number(reply.headers['retry-after']) > 0 && Number(reply.headers['retry-after']) <= 900)
       const message = t('signup.throttled', { wait: '' }).split('.')[0] ?? '-'
-      assert.ok(visibleText(reply.text).includes(message))
+      assert.ok(extractVisibleText(reply.text).includes(message))
       assert.ok(reply.text.includes(newUser.email), 'the input is kept')
       assert.ok(!reply.text.includes(newUser.password))
     }
     assert.equal((await signUpFrom(scope, '2001:db8:77:2::1', 0)).status, 303)
-    const client = new Client(scope, servers[0])
+    const client = new TestBrowser(scope, servers[0])
     const headers = { 'x-forwarded-for': address(1) }
     await client.get('/login', headers)
     assert.equal((await client.post('/login', { ...account }, headers)).status, 303, 'logins are counted separately')
   })
 
   test('limits probing for registered e-mail addresses, and then responds identically to all', async scope => {
-    const { account } = await signedIn(scope, servers[0])
+    const { account } = await createSignedInBrowser(scope, servers[0])
     const statuses = []
     for (let index = 0; index < 6; index++)
-      statuses.push((await signUpFrom(scope, '198.51.100.9', index, { ...newAccount(), email: account.email })).status)
+      statuses.push(
+        (await signUpFrom(scope, '198.51.100.9', index, { ...generateAccountDetails(), email: account.email })).status
+      )
     assert.deepEqual(statuses, [400, 400, 400, 400, 429, 429], 'a fifth of the limit')
-    const unusedAccount = newAccount()
+    const unusedAccount = generateAccountDetails()
     const responseFingerprints = await Promise.all(
       [account.email, unusedAccount.email].map(async email =>
         fingerprint(await signUpFrom(scope, '198.51.100.9', 0, { ...unusedAccount, email }), email)
@@ -367,26 +382,26 @@ describe('a flood of sign-ups', () => {
 
   test('does not make logins wait behind it for the password hasher', async scope => {
     const database = await createTestDatabase(scope, 'sqlite')
-    const server = await startServer(scope, database.env)
-    const clients = await Promise.all(Array.from({ length: 6 }, () => signedIn(scope, server)))
+    const server = await startTestServerProcess(scope, database.env)
+    const clients = await Promise.all(Array.from({ length: 6 }, () => createSignedInBrowser(scope, server)))
     const statuses = new Set<number>()
     let isStopped = false
     let sent = 0
     let signedUp = 0
     const signupLoops = Array.from({ length: SIGNUP_COUNT }, async () => {
       while (!isStopped) {
-        const client = new Client(scope, server)
+        const client = new TestBrowser(scope, server)
         await client.get('/signup')
         sent++
-        const { status } = await client.post('/signup', { ...newAccount() })
+        const { status } = await client.post('/signup', { ...generateAccountDetails() })
         statuses.add(status)
         if (status === 303) signedUp++
       }
     })
 
     /** Returns the number of sign-ups that finished while the login waited. A slow machine may time it out: then it is retried. */
-    const logIn = async ({ email, password }: Account): Promise<number> => {
-      const client = new Client(scope, server)
+    const logIn = async ({ email, password }: TestAccountDetails): Promise<number> => {
+      const client = new TestBrowser(scope, server)
       for (let attempt = 1; attempt <= 10; attempt++) {
         await client.get('/login')
         const [signedUpBefore, startedAt] = [signedUp, performance.now()]

@@ -1,25 +1,25 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  addItemForm,
-  assertFormPreserved,
-  type Client,
-  findInput,
+  assertFormValuesPreserved,
+  buildAddItemFormFields,
+  createSignedInBrowser,
+  extractVisibleText,
+  findHtmlInputByName,
   forEachEngine,
-  type Item,
-  sharedSite,
-  signedIn,
-  startServer,
+  type LegacyJsonItem,
+  setUpSuiteSite,
+  startTestServerProcess,
+  type TestBrowser,
   type TestDatabase,
-  type TestResponse,
-  visibleText
+  type TestResponse
 } from '../helper.ts'
 
 const ITEM_LIMIT = 10_000
 const acceptJson = { accept: 'application/json' }
 
 interface ListResponse {
-  items: Item[]
+  items: LegacyJsonItem[]
   server: string
   databaseNode: string
   next: string | null
@@ -52,8 +52,8 @@ async function countItems(database: TestDatabase, email: string): Promise<number
   return Number(row?.n)
 }
 
-const buildAddForm = (client: Client, operation: string) => ({
-  ...addItemForm(client, { tipo: `Laranjas ${operation}` }),
+const buildAddForm = (client: TestBrowser, operation: string) => ({
+  ...buildAddItemFormFields(client, { tipo: `Laranjas ${operation}` }),
   operation
 })
 
@@ -65,11 +65,11 @@ function assertListFull(reply: TestResponse): void {
 }
 
 forEachEngine('a long list', engine => {
-  const site = sharedSite(engine, {}, startServer)
+  const site = setUpSuiteSite(engine, {}, startTestServerProcess)
 
   test('returns 409 with a field error when full, and accepts the same idempotency key once there is space', async t => {
     const { database, server } = site
-    const client = await signedIn(t, server)
+    const client = await createSignedInBrowser(t, server)
     await fillList(database, client.account.email, ITEM_LIMIT - 1)
     const last = buildAddForm(client, 'the-last')
     assert.equal((await client.postRaw('/carrinho/', last, acceptJson)).status, 201)
@@ -80,9 +80,9 @@ forEachEngine('a long list', engine => {
     const form = buildAddForm(client, 'one-too-many')
     const page = await client.postRaw('/carrinho/', form, { 'accept-language': 'en' })
     assert.equal(page.status, 409)
-    assert.match(visibleText(page.text), /its limit of 10.?000 items/)
-    assert.equal(findInput(page.text, 'product_type')?.['aria-invalid'], 'true')
-    assertFormPreserved(client, form)
+    assert.match(extractVisibleText(page.text), /its limit of 10.?000 items/)
+    assert.equal(findHtmlInputByName(page.text, 'product_type')?.['aria-invalid'], 'true')
+    assertFormValuesPreserved(client, form)
     assertListFull(await client.postRaw('/carrinho/', form, acceptJson))
     const { operation, ...keyless } = form
     assertListFull(await client.postRaw('/carrinho/', keyless, acceptJson))
@@ -97,7 +97,7 @@ forEachEngine('a long list', engine => {
 
   test('is returned as JSON in pages of 10,000 items, with a link to the next page', async t => {
     const { database, server } = site
-    const client = await signedIn(t, server)
+    const client = await createSignedInBrowser(t, server)
     const { email } = client.account
     const readFrom = async (path: string) => (await client.getJson(path)).json() as ListResponse
     assert.deepEqual((await readFrom('/carrinho/')).items, [])
@@ -135,12 +135,12 @@ forEachEngine('a long list', engine => {
 const smallHeap = { NODE_OPTIONS: '--max-old-space-size=96' }
 
 forEachEngine('ten clients that read 20,000 long items concurrently', engine => {
-  const site = sharedSite(engine, smallHeap, startServer)
+  const site = setUpSuiteSite(engine, smallHeap, startTestServerProcess)
 
   test('all get complete responses from a server whose heap cannot hold ten such lists', async t => {
-    const client = await signedIn(t, site.server)
+    const client = await createSignedInBrowser(t, site.server)
     await fillList(site.database, client.account.email, 20_000, `'${'🥖'.repeat(255)}'`)
-    const readers = await Promise.all(Array.from({ length: 10 }, () => signedIn(t, site.server)))
+    const readers = await Promise.all(Array.from({ length: 10 }, () => createSignedInBrowser(t, site.server)))
     for (const reader of readers) for (const [name, value] of client.cookies) reader.cookies.set(name, value)
     await Promise.all(
       readers.map(async reader => {

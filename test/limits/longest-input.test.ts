@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GCProfiler, getHeapStatistics } from 'node:v8'
-import { forEachLongestInput } from '../helper/longest-inputs.ts'
+import { forEachWorstCaseInput } from '../helper/longest-inputs.ts'
 
 const MAX_MB = 50
 /** Background work in the same process can inflate a measurement, so the smallest of several is used. */
@@ -24,7 +24,7 @@ async function measureAllocatedMb(send: () => Promise<void>): Promise<number> {
 test('the longest worst-case input causes no server error and allocates at most 50 MB, in any field, parameter or header', async t => {
   const costly: string[] = []
   let largest = { mb: 0, label: '' }
-  const inputCount = await forEachLongestInput(t, async (label, prepare) => {
+  const inputCount = await forEachWorstCaseInput(t, async (label, prepare) => {
     let mb = Number.POSITIVE_INFINITY
     for (let count = 0; count < MAX_MEASUREMENTS && mb > MAX_MB; count++) {
       mb = Math.min(mb, await measureAllocatedMb(await prepare()))

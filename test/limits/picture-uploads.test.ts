@@ -6,23 +6,23 @@ import sharp from 'sharp'
 import {
   addPictureViaForm,
   buildMultipartForm,
-  createPhoto,
-  findPicturePaths,
-  findTags,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  findPictureLinksInHtml,
   forEachEngine,
-  hashPicture,
-  listPictureFiles,
-  PHONE_PHOTO_SIZE,
-  sharedSiteWithFiles,
-  signedInWithItem,
-  submitPictureForm,
-  visibleText
+  generateTestJpeg,
+  hashTestPicture,
+  listPictureFileNames,
+  PHONE_PHOTO_DIMENSIONS,
+  setUpSuiteSiteWithPictures,
+  signUpUserForPictureTest,
+  submitPictureForm
 } from '../helper.ts'
 
 forEachEngine(
   'invalid picture uploads through the form',
   engine => {
-    const { site, folder } = sharedSiteWithFiles(engine)
+    const { site, folder } = setUpSuiteSiteWithPictures(engine)
     const svg = Buffer.from(
       '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><script>alert(1)</script></svg>'
     )
@@ -32,7 +32,11 @@ forEachEngine(
       ['SVG named as a JPEG', async () => svg, /Use JPEG, PNG ou WebP/],
       ['AVIF', async () => Buffer.from('\0\0\0\x1cftypavif\0\0\0\0avifmif1', 'latin1'), /Use JPEG, PNG ou WebP/],
       ['HEIC', async () => Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1'), /HEIC/],
-      ['a truncated picture', async () => (await createPhoto(PHONE_PHOTO_SIZE)).subarray(0, 9000), /estragada/],
+      [
+        'a truncated picture',
+        async () => (await generateTestJpeg(PHONE_PHOTO_DIMENSIONS)).subarray(0, 9000),
+        /estragada/
+      ],
       [
         'a JPEG signature followed by SVG',
         async () => Buffer.concat([Buffer.from('\xff\xd8\xff', 'latin1'), svg]),
@@ -42,14 +46,14 @@ forEachEngine(
       ['a header that declares a million by a million pixels', buildPixelBomb, /50 milhões|estragada/],
       [
         'more than 32 MB',
-        async () => Buffer.concat([await createPhoto(PHONE_PHOTO_SIZE), Buffer.alloc(32 << 20)]),
+        async () => Buffer.concat([await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), Buffer.alloc(32 << 20)]),
         /mais de 32 MB/,
         413
       ]
     ]
     for (const [title, buildBytes, message, status = 400] of cases) {
       test(`${title}: is rejected with a field error, and nothing is stored`, async t => {
-        const { client, id, page } = await signedInWithItem(t, site.server)
+        const { client, id, page } = await signUpUserForPictureTest(t, site.server)
         const reply = await submitPictureForm(client, id, {
           bytes: await buildBytes(),
           name: 'foto.jpg',
@@ -63,8 +67,8 @@ forEachEngine(
           '<span class="choose-again">O navegador não guardou a fotografia: escolha-a outra vez.'
         )
         assert.equal(hintParts.length - 1, title === 'nothing' ? 0 : 2)
-        assert.deepEqual(findPicturePaths((await client.get(page)).text), [])
-        assert.deepEqual(await listPictureFiles(folder), [])
+        assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [])
+        assert.deepEqual(await listPictureFileNames(folder), [])
       })
     }
   },
@@ -74,48 +78,50 @@ forEachEngine(
 forEachEngine(
   'edge cases of picture uploads',
   engine => {
-    const { site, folder } = sharedSiteWithFiles(engine)
+    const { site, folder } = setUpSuiteSiteWithPictures(engine)
 
     test('a polyglot file is stored as the picture only', async t => {
-      const { client, id, page } = await signedInWithItem(t, site.server)
+      const { client, id, page } = await signUpUserForPictureTest(t, site.server)
       const tail = Buffer.from('<script>alert(document.cookie)</script>')
       await addPictureViaForm(client, id, {
-        bytes: Buffer.concat([await createPhoto(), tail]),
+        bytes: Buffer.concat([await generateTestJpeg(), tail]),
         name: 'x.html',
         type: 'text/html'
       })
-      const [path = ''] = findPicturePaths((await client.get(page)).text)
+      const [path = ''] = findPictureLinksInHtml((await client.get(page)).text)
       const stored = await client.get(path)
       assert.equal(stored.headers['content-type'], 'image/jpeg')
       assert.ok(!stored.body.includes('<script>'))
     })
 
     test('a corrupted file returns 404 until it is uploaded again, and other pictures are unaffected', async t => {
-      const { client, id, page } = await signedInWithItem(t, site.server)
-      const jpegs = [await createPhoto(), await createPhoto()] as const
+      const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+      const jpegs = [await generateTestJpeg(), await generateTestJpeg()] as const
       for (const jpeg of jpegs) await addPictureViaForm(client, id, jpeg)
-      const [bad = '', good = ''] = findPicturePaths((await client.get(page)).text)
+      const [bad = '', good = ''] = findPictureLinksInHtml((await client.get(page)).text)
       const hash = bad.slice(-64)
       await writeFile(join(folder, hash.slice(0, 2), hash), 'something else')
       assert.equal((await client.get(bad)).status, 404)
       assert.equal((await client.get(good)).status, 200)
       await addPictureViaForm(client, id, jpegs[0])
-      assert.equal(hashPicture((await client.get(bad)).body), hash)
+      assert.equal(hashTestPicture((await client.get(bad)).body), hash)
     })
 
     test('after an expired form or a logout, the user returns to the page and is prompted to choose the file again', async t => {
-      const { client, page } = await signedInWithItem(t, site.server)
-      const { type, body } = buildMultipartForm({ csrf_token: 'old', operation: 'k' }, [{ bytes: await createPhoto() }])
+      const { client, page } = await signUpUserForPictureTest(t, site.server)
+      const { type, body } = buildMultipartForm({ csrf_token: 'old', operation: 'k' }, [
+        { bytes: await generateTestJpeg() }
+      ])
       const send = () => client.send('POST', page, { headers: { 'content-type': type }, body })
       const expired = await send()
       assert.equal(expired.status, 403)
       assert.ok(
-        findTags(expired.text, 'a').some(({ href }) => href === `${page}?escolher=1`),
-        visibleText(expired.text)
+        findHtmlTagAttributes(expired.text, 'a').some(({ href }) => href === `${page}?escolher=1`),
+        extractVisibleText(expired.text)
       )
       const message = /O navegador não guardou a fotografia: escolha-a outra vez/
-      assert.match(visibleText((await client.get(`${page}?escolher=1`)).text), message)
-      assert.doesNotMatch(visibleText((await client.get(page)).text), message)
+      assert.match(extractVisibleText((await client.get(`${page}?escolher=1`)).text), message)
+      assert.doesNotMatch(extractVisibleText((await client.get(page)).text), message)
       await client.logout()
       const { location } = (await send()).headers
       const next = new URL(String(location), site.server.url).searchParams.get('next')
@@ -123,24 +129,24 @@ forEachEngine(
     })
 
     test("the client's file name is never used as a path", async t => {
-      const { client, id, page } = await signedInWithItem(t, site.server)
+      const { client, id, page } = await signUpUserForPictureTest(t, site.server)
       for (const name of ['../../../../tmp/owned.jpg', '/etc/cron.d/x', 'C:\\x', 'a\0b', '']) {
-        const reply = await submitPictureForm(client, id, { bytes: await createPhoto(), name })
+        const reply = await submitPictureForm(client, id, { bytes: await generateTestJpeg(), name })
         assert.ok([303, 400].includes(reply.status), `${name}: ${reply.status}`)
-        for (const path of findPicturePaths((await client.get(page)).text)) {
+        for (const path of findPictureLinksInHtml((await client.get(page)).text)) {
           await client.post(`${page}/apagar`, { hash: path.slice(-64), operation: name })
         }
       }
-      for (const name of await listPictureFiles(folder)) assert.match(name, /^[0-9a-f]{64}$/)
+      for (const name of await listPictureFileNames(folder)) assert.match(name, /^[0-9a-f]{64}$/)
     })
 
     test('a multipart form that is truncated or has two files, extra fields or no boundary is rejected', async t => {
-      const { client, page } = await signedInWithItem(t, site.server)
+      const { client, page } = await signUpUserForPictureTest(t, site.server)
       await client.get(page)
       const fields = { csrf_token: client.csrf() ?? '', operation: 'k' }
-      const bytes = await createPhoto()
+      const bytes = await generateTestJpeg()
       const validForm = buildMultipartForm(fields, [{ bytes }])
-      const before = await listPictureFiles(folder)
+      const before = await listPictureFileNames(folder)
       const extraFields = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`x${n}`, 'y']))
       const send = ({ type, body }: { type: string; body: Buffer }) =>
         client.send('POST', page, { headers: { 'content-type': type }, body })
@@ -165,15 +171,15 @@ forEachEngine(
         ).status,
         400
       )
-      assert.deepEqual(await listPictureFiles(folder), before)
-      assert.deepEqual(findPicturePaths((await client.get(page)).text), [])
+      assert.deepEqual(await listPictureFileNames(folder), before)
+      assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [])
     })
 
     test('no other route accepts a multipart form', async t => {
-      const { client } = await signedInWithItem(t, site.server)
+      const { client } = await signUpUserForPictureTest(t, site.server)
       await client.get('/carrinho/')
       const { type, body } = buildMultipartForm({ csrf_token: client.csrf() ?? '', product_type: 'x' }, [
-        { bytes: await createPhoto() }
+        { bytes: await generateTestJpeg() }
       ])
       for (const path of ['/carrinho/', '/login', '/apagar_artigo', '/conta/apagar']) {
         const reply = await client.send('POST', path, { headers: { 'content-type': type }, body })
@@ -182,18 +188,18 @@ forEachEngine(
     })
 
     test('a fourth picture for an item is rejected with 409', async t => {
-      const { client, id, page } = await signedInWithItem(t, site.server)
-      for (let n = 0; n < 3; n++) await addPictureViaForm(client, id, await createPhoto())
+      const { client, id, page } = await signUpUserForPictureTest(t, site.server)
+      for (let n = 0; n < 3; n++) await addPictureViaForm(client, id, await generateTestJpeg())
       assert.doesNotMatch((await client.get(page)).text, /type="file"/)
-      const reply = await submitPictureForm(client, id, await createPhoto())
+      const reply = await submitPictureForm(client, id, await generateTestJpeg())
       assert.equal(reply.status, 409)
       assert.match(reply.text, /já tem 3 fotografias/)
-      assert.equal(findPicturePaths((await client.get(page)).text).length, 3)
+      assert.equal(findPictureLinksInHtml((await client.get(page)).text).length, 3)
     })
 
     test("an account's 501st picture is rejected with 409", async t => {
-      const { client, id } = await signedInWithItem(t, site.server)
-      await addPictureViaForm(client, id, await createPhoto())
+      const { client, id } = await signUpUserForPictureTest(t, site.server)
+      await addPictureViaForm(client, id, await generateTestJpeg())
       const [row] = await site.database.query('select max(account_id) as id from pictures')
       for (let n = 1; n < 500; n++) {
         const hash = n.toString(16).padStart(64, '0')
@@ -201,7 +207,7 @@ forEachEngine(
           `insert into pictures (account_id, hash, small_hash, bytes, width, height, added_at) values (${row?.id}, '${hash}', '${hash}', 1, 1, 1, 1)`
         )
       }
-      const reply = await submitPictureForm(client, id, await createPhoto())
+      const reply = await submitPictureForm(client, id, await generateTestJpeg())
       assert.equal(reply.status, 409)
       assert.match(reply.text, /até 500 fotografias/)
     })

@@ -3,26 +3,26 @@ import { before, test } from 'node:test'
 import { readConfig } from '../../src/config/config.ts'
 import { GUEST_ACTOR_ID } from '../../src/lists/access.ts'
 import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
-import { createHistoryLimiter } from '../../src/lists/changes/history-limit.ts'
+import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
 import { getPruneCutoffs } from '../../src/pruning.ts'
 import { openDialect } from '../../src/store/database.ts'
-import type { QueryRunner } from '../../src/store/db.ts'
+import type { SqlRunnerFn } from '../../src/store/db.ts'
 import { DbSession } from '../../src/store/db-session.ts'
-import { deleteExpiredRows, type PrunableTable } from '../../src/store/delete-expired.ts'
-import type { Dialect } from '../../src/store/dialect.ts'
+import { deleteExpiredRows, type PrunableTableName } from '../../src/store/delete-expired.ts'
+import type { DatabaseDialect } from '../../src/store/dialect.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { ACCOUNT_TABLES, AUTHORED_ROW_TABLES, LIST_TABLES } from '../../src/store/tables.ts'
+import { ACCOUNT_TABLES, LIST_TABLES, TABLES_WITH_ROWS_ON_OTHERS_LISTS } from '../../src/store/tables.ts'
 import {
-  applyAddChange,
-  buildItemContent,
+  addTestItemViaChangeLog,
+  buildTestItemContent,
+  createSuiteCleanupScope,
   createTestDatabase,
   forEachEngine,
   scaledTimeout,
-  suiteScope,
   TEST_SESSION_SECRET,
   type TestDatabase
 } from '../helper.ts'
@@ -62,9 +62,9 @@ const ALLOWED_SCANS = [
 ]
 
 forEachEngine('query plans', engine => {
-  const scope = suiteScope()
+  const scope = createSuiteCleanupScope()
   let database: TestDatabase
-  let dialect: Dialect
+  let dialect: DatabaseDialect
   const statements = new Map<string, unknown[]>()
   let uncalled: string[]
   /** Returns the tables that the statement reads in full, by a table scan or a full index scan. */
@@ -80,7 +80,7 @@ forEachEngine('query plans', engine => {
     scope.after(() => dialect.close(0))
     await migrate(dialect)
     await seedDatabase(database)
-    const recording = <R extends QueryRunner>(run: R) =>
+    const recording = <R extends SqlRunnerFn>(run: R) =>
       ((sql, params, isSelect) => {
         statements.set(sql, params)
         return run(sql, params, isSelect)
@@ -321,7 +321,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await pictures.add(tx, [
       { accountId: id, hash: 'a', smallHash: 'b', bytes: 1, width: 1, height: 1, addedAt: now, addedBy: null }
     ])
-    await createHistoryLimiter(1)(tx, { actorId: id, ownerId: id, kind: 'add', bytes: 1_000_000, at: now })
+    await createHistoryQuotaEnforcer(1)(tx, { actorId: id, ownerId: id, kind: 'add', bytes: 1_000_000, at: now })
     await members.count(tx, id)
     await members.add(tx, { listId: id, accountId: id + 1, role: 'writer', joinedAt: now })
     await members.findMemberRole(tx, id, id + 1)
@@ -335,10 +335,10 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await rows.count(tx, list)
     await rows.find(tx, list, [item.id, 'u1'])
     await findItemIdsByUid(tx, list, ['u1'])
-    await rows.add(tx, list, [buildItemContent()])
-    await rows.add(tx, list, [buildItemContent(), buildItemContent()])
-    await rows.restore(tx, list, [{ id: item.id, after: buildItemContent() }])
-    await rows.update(tx, list, item.id, buildItemContent())
+    await rows.add(tx, list, [buildTestItemContent()])
+    await rows.add(tx, list, [buildTestItemContent(), buildTestItemContent()])
+    await rows.restore(tx, list, [{ id: item.id, after: buildTestItemContent() }])
+    await rows.update(tx, list, item.id, buildTestItemContent())
     await rows.tick(tx, list, [item.id], now)
     await rows.tickAll(tx, list, { done: [], open: [item.id], at: now })
     await rows.move(tx, list, otherList, [item])
@@ -348,14 +348,14 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await rows.updateList(tx, otherList, removed)
     await lists.lockRemoved(tx, id, otherList.id)
   })
-  await applyAddChange(store, db, { actorId: id, key: 'a', digest: '-', at: now }, buildItemContent())
+  await addTestItemViaChangeLog(store, db, { actorId: id, key: 'a', digest: '-', at: now }, buildTestItemContent())
   await store.readSchemaVersion(db)
 
-  for (const kind of Object.keys(getPruneCutoffs(now))) await deleteExpiredRows(db, kind as PrunableTable, 1, 10)
+  for (const kind of Object.keys(getPruneCutoffs(now))) await deleteExpiredRows(db, kind as PrunableTableName, 1, 10)
   await belongings.countItems(db, id)
   await history.anonymize(db, id)
   await pictures.anonymize(db, id)
-  for (const table of [...LIST_TABLES, ...AUTHORED_ROW_TABLES, ...ACCOUNT_TABLES]) {
+  for (const table of [...LIST_TABLES, ...TABLES_WITH_ROWS_ON_OTHERS_LISTS, ...ACCOUNT_TABLES]) {
     const { last } = await belongings.readBatch(db, table, id, undefined, 1)
     await belongings.readBatch(db, table, id, last ?? 0, 1)
     await belongings.removeBatch(db, table, id, 1)
@@ -421,7 +421,7 @@ async function seedDatabase(database: TestDatabase): Promise<void> {
   if (engine === 'postgres') for (const table of GROWING_TABLES) await database.query(`vacuum analyze ${table}`)
 }
 
-async function findSqliteScans(dialect: Dialect, sql: string, values: unknown[]): Promise<string[]> {
+async function findSqliteScans(dialect: DatabaseDialect, sql: string, values: unknown[]): Promise<string[]> {
   const { rows } = await dialect.run(
     new DbSession(dialect, NOOP_STORE_EVENTS, 60_000),
     `explain query plan ${sql}`,

@@ -2,16 +2,16 @@ import assert from 'node:assert/strict'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
+  createSignedInBrowser,
   createTestDatabase,
-  defer,
   eventually,
   forEachEngine,
-  type Scope,
+  registerTestCleanup,
   scaledTimeout,
-  sharedSite,
-  signedIn,
-  startServer,
-  startTcpProxy
+  setUpSuiteSite,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
+  type TestCleanupScope
 } from '../helper.ts'
 
 const HEADERS_MS = Number(scaledTimeout(600))
@@ -27,7 +27,7 @@ interface RawClient {
   ended: Promise<number>
 }
 
-function connect(t: Scope, port: number): RawClient {
+function connect(t: TestCleanupScope, port: number): RawClient {
   const socket = net.connect(port, '127.0.0.1')
   const connectedAt = performance.now()
   let received = ''
@@ -35,7 +35,7 @@ function connect(t: Scope, port: number): RawClient {
     received += chunk
   })
   socket.on('error', () => {})
-  defer(t, () => socket.destroy())
+  registerTestCleanup(t, () => socket.destroy())
   const ended = new Promise<number>(resolve => socket.once('close', () => resolve(performance.now() - connectedAt)))
   return { socket, received: () => received, ended }
 }
@@ -48,7 +48,7 @@ function trickle({ socket, ended }: RawClient, text: string): void {
 }
 
 /** Sends a body so slowly that the server ends the request after REQUEST_MS, the longest of its client timeouts. */
-function sendSlowBody(t: Scope, port: number): RawClient {
+function sendSlowBody(t: TestCleanupScope, port: number): RawClient {
   const client = connect(t, port)
   client.socket.write('POST /login HTTP/1.1\r\nhost: x\r\ncontent-length: 60000\r\n')
   client.socket.write('content-type: application/x-www-form-urlencoded\r\n\r\n')
@@ -57,15 +57,15 @@ function sendSlowBody(t: Scope, port: number): RawClient {
 }
 
 /** Resolves when the server has timed out a new client, which proves that the timeouts of all older connections have passed. */
-async function outlastClientTimeouts(t: Scope, port: number): Promise<void> {
+async function outlastClientTimeouts(t: TestCleanupScope, port: number): Promise<void> {
   assert.ok((await sendSlowBody(t, port).ended) >= REQUEST_MS)
 }
 
 forEachEngine(
   'a slow client',
   engine => {
-    const site = sharedSite(engine, { ...sendTimeouts, CLIENT_READ_MS: String(READ_MS) }, startServer)
-    const connectClient = (t: Scope) => connect(t, site.server.port)
+    const site = setUpSuiteSite(engine, { ...sendTimeouts, CLIENT_READ_MS: String(READ_MS) }, startTestServerProcess)
+    const connectClient = (t: TestCleanupScope) => connect(t, site.server.port)
 
     test('gets 408 when its headers take too long', async t => {
       const client = connectClient(t)
@@ -134,16 +134,16 @@ forEachEngine(
   engine => {
     test('client timeouts do not abort a request that is waiting for the database', async t => {
       const database = await createTestDatabase(t, engine)
-      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port))
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url as string).port))
       for (const TRUST_PROXY of ['', '127.0.0.1']) {
         const longTimeouts = { DB_CONNECT_MS: '60000', DB_STATEMENT_MS: '60000', DB_REQUEST_MS: '60000' }
-        const server = await startServer(t, {
+        const server = await startTestServerProcess(t, {
           ...database.envWithPort(proxy.port),
           ...longTimeouts,
           ...sendTimeouts,
           TRUST_PROXY
         })
-        const client = await signedIn(t, server)
+        const client = await createSignedInBrowser(t, server)
         proxy.freeze()
         const response = client.get('/carrinho/')
         await outlastClientTimeouts(t, server.port)

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { startInProcessSite } from '../helper/in-process.ts'
-import { request } from '../helper.ts'
+import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
+import { sendTestRequest } from '../helper.ts'
 
 const HOUR_MS = 3_600_000
 
 test('a server starts even if a plugin takes longer than the 10 s that Fastify allows by default', async t => {
-  const { url } = await startInProcessSite(t, app => {
+  const { url } = await startInProcessServerWithNewDb(t, app => {
     // Fastify starts a plugin's timer before it calls the plugin, so an earlier plugin installs the fake clock.
     app.register(async () => t.mock.timers.enable({ apis: ['setTimeout'] }))
     app.register(async () => {
@@ -14,5 +14,5 @@ test('a server starts even if a plugin takes longer than the 10 s that Fastify a
       t.mock.timers.reset()
     })
   })
-  assert.equal((await request(`${url}/health/ready`)).status, 200)
+  assert.equal((await sendTestRequest(`${url}/health/ready`)).status, 200)
 })

@@ -3,64 +3,67 @@ import { chmodSync, copyFileSync, readdirSync, readFileSync, statSync, writeFile
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import {
-  assertAddedOnce,
-  backUpAndRestore,
-  Client,
+  assertItemsAddedOnce,
+  cloneDatabaseViaBackup,
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
-  type Env,
   forEachEngine,
   legacyAddForm,
-  request,
-  runCli,
-  signedIn,
-  skipWithoutBackup,
-  startServer
+  runCliInChildProcess,
+  sendTestRequest,
+  skipWithoutDumpProgram,
+  startTestServerProcess,
+  TestBrowser,
+  type TestEnvVariables
 } from '../helper.ts'
 
 const getMode = (file: string) => statSync(file).mode & 0o777
-const dataDir = ({ env }: { env: Env }) => String(env.DATA_DIR)
+const dataDir = ({ env }: { env: TestEnvVariables }) => String(env.DATA_DIR)
 
 /** Starts a server on a copy of this file alone, in a new folder, as after a restore. */
 async function serveCopy(t: Parameters<typeof createTempFolder>[0], file: string) {
   const folder = await createTempFolder(t)
   copyFileSync(file, join(folder, 'carrinho.db'))
-  return startServer(t, { DATA_DIR: folder })
+  return startTestServerProcess(t, { DATA_DIR: folder })
 }
 
 describe('the embedded database', () => {
   test('is complete in its main file after a server or a command exits cleanly', async t => {
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, database.env)
-    const client = await signedIn(t, server)
+    const server = await startTestServerProcess(t, database.env)
+    const client = await createSignedInBrowser(t, server)
     for (let n = 1; n <= 5; n++) await client.addItem({ tipo: `item ${n}` })
     assert.equal(await server.stop(), 0)
 
     const restored = await serveCopy(t, join(dataDir(database), 'carrinho.db'))
-    const restoredClient = new Client(t, restored)
+    const restoredClient = new TestBrowser(t, restored)
     await restoredClient.login(client.account)
     assert.equal((await restoredClient.items()).length, 5)
 
-    const added = await runCli(
+    const added = await runCliInChildProcess(
       ['user', 'add', 'rui@x.pt', '--name', 'Rui', '--password-stdin'],
       database.env,
       'uma palavra comprida'
     )
     assert.equal(added.code, 0, added.stderr)
     const second = await serveCopy(t, join(dataDir(database), 'carrinho.db'))
-    await new Client(t, second).login({ email: 'rui@x.pt', password: 'uma palavra comprida' })
+    await new TestBrowser(t, second).login({ email: 'rui@x.pt', password: 'uma palavra comprida' })
   })
 
   test('is complete in its main file after the last of two servers has stopped', async t => {
     const database = await createTestDatabase(t, 'sqlite')
-    const [firstServer, secondServer] = [await startServer(t, database.env), await startServer(t, database.env)]
-    const client = await signedIn(t, firstServer)
+    const [firstServer, secondServer] = [
+      await startTestServerProcess(t, database.env),
+      await startTestServerProcess(t, database.env)
+    ]
+    const client = await createSignedInBrowser(t, firstServer)
     await client.addItem({ tipo: 'by the first' })
     assert.equal(await firstServer.stop(), 0)
     client.moveTo(secondServer)
     await client.addItem({ tipo: 'by the second' })
     assert.equal(await secondServer.stop(), 0)
-    const restoredClient = new Client(t, await serveCopy(t, join(dataDir(database), 'carrinho.db')))
+    const restoredClient = new TestBrowser(t, await serveCopy(t, join(dataDir(database), 'carrinho.db')))
     await restoredClient.login(client.account)
     assert.equal((await restoredClient.items()).length, 2)
   })
@@ -70,8 +73,8 @@ describe('the embedded database', () => {
     chmodSync(folder, 0o777)
     const umask = process.umask(0)
     t.after(() => process.umask(umask))
-    const server = await startServer(t, { DATA_DIR: folder })
-    const client = await signedIn(t, server)
+    const server = await startTestServerProcess(t, { DATA_DIR: folder })
+    const client = await createSignedInBrowser(t, server)
     await client.addItem()
     const files = readdirSync(folder)
     assert.ok(files.includes('carrinho.db-wal'), `${files}`)
@@ -80,12 +83,12 @@ describe('the embedded database', () => {
 
   test("resets the mode of an older release's files to 0600, even after a crash", async t => {
     const folder = await createTempFolder(t)
-    const crashed = await startServer(t, { DATA_DIR: folder })
-    const client = await signedIn(t, crashed)
+    const crashed = await startTestServerProcess(t, { DATA_DIR: folder })
+    const client = await createSignedInBrowser(t, crashed)
     await crashed.kill()
     const files = readdirSync(folder)
     for (const name of files) chmodSync(join(folder, name), 0o644)
-    const server = await startServer(t, { DATA_DIR: folder })
+    const server = await startTestServerProcess(t, { DATA_DIR: folder })
     client.moveTo(server)
     await client.addItem()
     for (const name of files.filter(name => name.startsWith('carrinho.db'))) {
@@ -97,8 +100,8 @@ describe('the embedded database', () => {
 describe('carrinho backup', () => {
   test('writes a consistent copy with mode 0600 during concurrent writes', async t => {
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, database.env)
-    const client = await signedIn(t, server)
+    const server = await startTestServerProcess(t, database.env)
+    const client = await createSignedInBrowser(t, server)
     await client.addItem({ tipo: 'before' })
     const folder = await createTempFolder(t)
     const file = join(folder, 'copy.db')
@@ -111,7 +114,7 @@ describe('carrinho backup', () => {
       }
     })()
     const umask = process.umask(0)
-    const backup = await runCli(['backup', file], database.env)
+    const backup = await runCliInChildProcess(['backup', file], database.env)
     process.umask(umask)
     isBackupDone = true
     await writing
@@ -121,7 +124,7 @@ describe('carrinho backup', () => {
     assert.deepEqual(readdirSync(folder), ['copy.db'], 'no temporary file is left')
 
     const restored = await serveCopy(t, file)
-    const restoredClient = new Client(t, restored)
+    const restoredClient = new TestBrowser(t, restored)
     await restoredClient.login(client.account)
     const restoredNames = (await restoredClient.items()).map(item => item.tipo)
     assert.ok(restoredNames.includes('before'))
@@ -133,56 +136,64 @@ describe('carrinho backup', () => {
 
   test('never overwrites a file, and leaves nothing behind when it fails', async t => {
     const database = await createTestDatabase(t, 'sqlite')
-    const server = await startServer(t, database.env)
-    await signedIn(t, server)
+    const server = await startTestServerProcess(t, database.env)
+    await createSignedInBrowser(t, server)
     const folder = await createTempFolder(t)
     const existingFile = join(folder, 'taken')
     writeFileSync(existingFile, 'something of value')
-    const ontoExisting = await runCli(['backup', existingFile], database.env)
+    const ontoExisting = await runCliInChildProcess(['backup', existingFile], database.env)
     assert.equal(ontoExisting.code, 1)
     assert.match(ontoExisting.stderr, /exists already/)
     assert.equal(readFileSync(existingFile, 'utf8'), 'something of value')
-    const ontoDatabase = await runCli(['backup', join(dataDir(database), 'carrinho.db')], database.env)
+    const ontoDatabase = await runCliInChildProcess(['backup', join(dataDir(database), 'carrinho.db')], database.env)
     assert.equal(ontoDatabase.code, 1)
-    const intoMissingFolder = await runCli(['backup', join(folder, 'no', 'such', 'folder.db')], database.env)
+    const intoMissingFolder = await runCliInChildProcess(
+      ['backup', join(folder, 'no', 'such', 'folder.db')],
+      database.env
+    )
     assert.equal(intoMissingFolder.code, 1)
     for (const { stderr } of [ontoExisting, ontoDatabase, intoMissingFolder])
       assert.equal(stderr.trim().split('\n').length, 1, stderr)
     assert.deepEqual(readdirSync(folder), ['taken'])
-    assert.equal((await request(`${server.url}/health/ready`)).status, 200)
+    assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200)
   })
 
   test('fails if DATA_DIR has no database or no file is given', async t => {
     const folder = await createTempFolder(t)
-    const { code, stderr } = await runCli(['backup', join(folder, 'copy.db')], { DATA_DIR: join(folder, 'data') })
+    const { code, stderr } = await runCliInChildProcess(['backup', join(folder, 'copy.db')], {
+      DATA_DIR: join(folder, 'data')
+    })
     assert.equal(code, 2)
     assert.match(stderr, /^DATA_DIR: there is no database/)
     assert.deepEqual(readdirSync(folder), [])
-    assert.ok((await runCli(['backup'], { DATA_DIR: folder })).code !== 0, 'the file argument is required')
+    assert.ok(
+      (await runCliInChildProcess(['backup'], { DATA_DIR: folder })).code !== 0,
+      'the file argument is required'
+    )
   })
 })
 
 forEachEngine(
   'backing up a database server with its own tools',
   engine => {
-    const skip = skipWithoutBackup(engine) ?? false
+    const skip = skipWithoutDumpProgram(engine) ?? false
 
     test('a restored dump has every account, item and session, and accepts writes', { skip }, async t => {
       const database = await createTestDatabase(t, engine)
-      const server = await startServer(t, database.env)
-      const client = await signedIn(t, server)
+      const server = await startTestServerProcess(t, database.env)
+      const client = await createSignedInBrowser(t, server)
       const added = ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']
       for (const tipo of added) assert.equal((await client.addItem({ tipo })).status, 303)
       await client.get('/carrinho/')
       const form = legacyAddForm(client, { tipo: 'Ovos' })
       assert.equal((await client.postRaw('/carrinho/', form)).status, 303)
 
-      const restored = await backUpAndRestore(t, database)
-      const migrated = await runCli(['migrate'], restored.env)
+      const restored = await cloneDatabaseViaBackup(t, database)
+      const migrated = await runCliInChildProcess(['migrate'], restored.env)
       assert.equal(migrated.code, 0, migrated.stderr)
       assert.doesNotMatch(migrated.stdout, /applied|adopted/, 'the dump includes the schema')
 
-      client.moveTo(await startServer(t, restored.env))
+      client.moveTo(await startTestServerProcess(t, restored.env))
       assert.deepEqual(
         (await client.items()).map(item => item.tipo),
         ['Ovos', ...added.toReversed()],
@@ -192,17 +203,17 @@ forEachEngine(
       const items = await client.items()
       assert.equal(items.length, 5)
       // The idempotency key from before the backup is still recognised.
-      assertAddedOnce(items, 5)
+      assertItemsAddedOnce(items, 5)
       await client.get('/carrinho/')
       assert.equal((await client.addItem({ tipo: 'after' })).status, 303)
-      const newUser = await signedIn(t, { url: client.url })
+      const newUser = await createSignedInBrowser(t, { url: client.url })
       assert.equal((await newUser.addItem()).status, 303)
     })
 
     test('carrinho backup exits with 2 and names the tool to use', async t => {
       const { env } = await createTestDatabase(t, engine, { migrate: false })
       const folder = await createTempFolder(t)
-      const { code, stderr } = await runCli(['backup', join(folder, 'file')], env)
+      const { code, stderr } = await runCliInChildProcess(['backup', join(folder, 'file')], env)
       assert.equal(code, 2)
       assert.ok(stderr.includes(engine === 'mariadb' ? 'mariadb-dump' : 'pg_dump'), stderr)
       assert.equal(stderr.trim().split('\n').length, 1)

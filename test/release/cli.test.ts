@@ -7,32 +7,32 @@ import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
 import {
-  buildChildEnv,
+  buildChildProcessEnv,
   CLI_PATH,
-  Client,
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
-  type Env,
   eventually,
   forEachEngine,
-  freePort,
-  killOnExit,
-  newAccount,
-  request,
-  runCli,
-  signedIn,
+  generateAccountDetails,
+  killChildOnExit,
+  reserveFreePort,
+  runCliInChildProcess,
+  sendTestRequest,
   skipUnlessInCi,
-  startServer
+  startTestServerProcess,
+  TestBrowser,
+  type TestEnvVariables
 } from '../helper.ts'
 
 const skipWithoutFull = skipUnlessInCi(existsSync('/dev/full') ? undefined : 'there is no /dev/full') ?? false
 
 /** Runs `carrinho` with a stdout that cannot be written: a closed pipe ('left') or a full disk ('full'). */
-async function runWithBrokenStdout(args: string[], env: Env, output: 'left' | 'full') {
+async function runWithBrokenStdout(args: string[], env: TestEnvVariables, output: 'left' | 'full') {
   const devFull = output === 'full' ? await open('/dev/full', 'w') : undefined
-  const child = killOnExit(
+  const child = killChildOnExit(
     spawn(process.execPath, [CLI_PATH, ...args], {
-      env: buildChildEnv(env),
+      env: buildChildProcessEnv(env),
       stdio: ['ignore', devFull?.fd ?? 'pipe', 'pipe']
     })
   )
@@ -47,11 +47,11 @@ const hasScriptCommand = spawnSync('script', ['--version'], { encoding: 'utf8' }
 const needsTerminal = { skip: skipUnlessInCi(hasScriptCommand ? undefined : "util-linux's script is missing") ?? false }
 
 /** Runs `carrinho` on a terminal, and types the next of `inputs` at each prompt. Returns what the terminal showed. */
-async function runOnTerminal(args: string[], env: Env, inputs: string[]) {
+async function runOnTerminal(args: string[], env: TestEnvVariables, inputs: string[]) {
   const command = [process.execPath, CLI_PATH, ...args].map(word => `'${word}'`).join(' ')
-  const child = killOnExit(
+  const child = killChildOnExit(
     spawn('script', ['--quiet', '--return', '--flush', '--command', `exec ${command}`, '/dev/null'], {
-      env: buildChildEnv(env)
+      env: buildChildProcessEnv(env)
     })
   )
   const remaining = [...inputs]
@@ -67,12 +67,12 @@ async function runOnTerminal(args: string[], env: Env, inputs: string[]) {
 forEachEngine('carrinho', engine => {
   test('the password prompt allows corrections and does not echo the password', needsTerminal, async t => {
     const { env } = await createTestDatabase(t, engine)
-    const account = newAccount()
+    const account = generateAccountDetails()
     const inputs = [`${account.password}x\x7f\r`, `${account.password}\r`]
     const { code, screen } = await runOnTerminal(['user', 'add', account.email, '--name', 'Ana'], env, inputs)
     assert.equal(code, 0, screen)
     assert.match(screen, /^password: \r\nagain: \r\n/)
-    await new Client(t, await startServer(t, env)).login(account)
+    await new TestBrowser(t, await startTestServerProcess(t, env)).login(account)
   })
 
   test('Ctrl-C at the password prompt exits with 130', needsTerminal, async t => {
@@ -83,30 +83,30 @@ forEachEngine('carrinho', engine => {
 
   test('user add creates an account that can log in, and rejects a duplicate', async t => {
     const { env } = await createTestDatabase(t, engine)
-    const account = newAccount()
+    const account = generateAccountDetails()
     const args = ['user', 'add', account.email, '--name', account.name, '--password-stdin']
-    const added = await runCli(args, env, `${account.password}\n`)
+    const added = await runCliInChildProcess(args, env, `${account.password}\n`)
     assert.equal(added.code, 0, added.stderr)
-    const duplicate = await runCli(args, env, 'another password\n')
+    const duplicate = await runCliInChildProcess(args, env, 'another password\n')
     assert.equal(duplicate.code, 1)
     assert.ok(duplicate.stderr.includes(account.email), duplicate.stderr)
-    const server = await startServer(t, env)
-    await new Client(t, server).login(account)
+    const server = await startTestServerProcess(t, env)
+    await new TestBrowser(t, server).login(account)
   })
 
   test("user passwd sets the password and ends only that account's sessions", async t => {
     const { env } = await createTestDatabase(t, engine)
-    const server = await startServer(t, env)
-    const client = await signedIn(t, server)
-    const other = await signedIn(t, server)
+    const server = await startTestServerProcess(t, env)
+    const client = await createSignedInBrowser(t, server)
+    const other = await createSignedInBrowser(t, server)
     const args = ['user', 'passwd', client.account.email, '--password-stdin']
-    const changed = await runCli(args, env, 'the new password')
+    const changed = await runCliInChildProcess(args, env, 'the new password')
     assert.equal(changed.code, 0, changed.stderr)
     assert.equal(await client.isSignedIn(), false)
     assert.ok(await other.isSignedIn())
     assert.notEqual((await client.tryLogin(client.account)).status, 303)
     await client.login({ ...client.account, password: 'the new password' })
-    const unknownUser = await runCli(
+    const unknownUser = await runCliInChildProcess(
       ['user', 'passwd', 'nobody@example.org', '--password-stdin'],
       env,
       'the new password'
@@ -117,29 +117,32 @@ forEachEngine('carrinho', engine => {
 
   test('user reset-link prints only a link, which sets a new password', async t => {
     const { env } = await createTestDatabase(t, engine)
-    const server = await startServer(t, env)
-    const client = await signedIn(t, server)
+    const server = await startTestServerProcess(t, env)
+    const client = await createSignedInBrowser(t, server)
     const { email } = client.account
-    const withPublicUrl = await runCli(['user', 'reset-link', email], { ...env, PUBLIC_URL: 'https://lista.example' })
+    const withPublicUrl = await runCliInChildProcess(['user', 'reset-link', email], {
+      ...env,
+      PUBLIC_URL: 'https://lista.example'
+    })
     assert.equal(withPublicUrl.stderr, '')
     assert.match(withPublicUrl.stdout, /^https:\/\/lista\.example\/recuperar\/[\w-]{22}\n$/)
-    const { stdout, stderr } = await runCli(['user', 'reset-link', email], env)
+    const { stdout, stderr } = await runCliInChildProcess(['user', 'reset-link', email], env)
     assert.match(stdout, /^\/recuperar\/[\w-]{22}\n$/)
     assert.match(stderr, /PUBLIC_URL is not set/)
     const link = stdout.trim()
-    const visitor = new Client(t, server)
+    const visitor = new TestBrowser(t, server)
     await visitor.get(link)
     const password = 'uma frase nova e comprida'
     assert.equal((await visitor.post(link, { new_password: password, new_password_again: password })).status, 303)
     assert.equal(await client.isSignedIn(), false)
     await visitor.login({ email, password })
-    const unknownUser = await runCli(['user', 'reset-link', 'nobody@example.org'], env)
+    const unknownUser = await runCliInChildProcess(['user', 'reset-link', 'nobody@example.org'], env)
     assert.deepEqual([unknownUser.code, unknownUser.stdout], [1, ''])
   })
 
   test('status prints the engine, node, role and schema', async t => {
     const { env } = await createTestDatabase(t, engine)
-    const { code, stdout, stderr } = await runCli(['status'], env)
+    const { code, stdout, stderr } = await runCliInChildProcess(['status'], env)
     assert.equal(code, 0, stderr)
     for (const word of [/engine/i, /node/i, /role/i, /schema/i]) assert.match(stdout, word)
     assert.match(stdout, { sqlite: /sqlite/i, mariadb: /mariadb|mysql/i, postgres: /postgres/i }[engine])
@@ -150,7 +153,7 @@ forEachEngine('carrinho', engine => {
     for (const command of ['migrate', 'status', '--help']) {
       assert.deepEqual(await runWithBrokenStdout([command], env, 'left'), { code: 0, stderr: '' }, command)
     }
-    assert.equal((await runCli(['status'], env)).code, 0, 'the migration completed')
+    assert.equal((await runCliInChildProcess(['status'], env)).code, 0, 'the migration completed')
   })
 
   test('a command reports in one line that stdout is on a full disk', { skip: skipWithoutFull }, async t => {
@@ -160,7 +163,7 @@ forEachEngine('carrinho', engine => {
       assert.equal(code, 1, stderr)
       assert.match(stderr, /^standard output cannot be written: ENOSPC[^\n]*\n$/, command)
     }
-    assert.equal((await runCli(['status'], env)).code, 0, 'the migration completed')
+    assert.equal((await runCliInChildProcess(['status'], env)).code, 0, 'the migration completed')
   })
 })
 
@@ -169,10 +172,10 @@ forEachEngine(
   engine => {
     test('starts, serves and shuts down cleanly when its log pipe is closed from the start', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, env, { waitFor: 'none' })
+      const server = await startTestServerProcess(t, env, { waitFor: 'none' })
       server.process.stdout?.destroy()
-      await eventually(async () => assert.equal((await request(`${server.url}/health/ready`)).status, 200))
-      assert.equal((await request(`${server.url}/nowhere`)).status, 404)
+      await eventually(async () => assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200))
+      assert.equal((await sendTestRequest(`${server.url}/nowhere`)).status, 404)
       assert.equal(await server.stop(), 0)
       assert.deepEqual(server.logs, [])
     })
@@ -185,12 +188,12 @@ forEachEngine(
   engine => {
     test('exits with 1 when the database is unusable, and explains why without the password', async t => {
       const { env } = await createTestDatabase(t, engine, { migrate: false })
-      const unmigrated = await runCli(['status'], env)
+      const unmigrated = await runCliInChildProcess(['status'], env)
       assert.equal(unmigrated.code, 1, 'the schema is missing')
       assert.match(`${unmigrated.stdout}${unmigrated.stderr}`, /migrate/)
       const url = new URL(String(env.DB_HOST))
-      url.port = String(await freePort())
-      const unreachable = await runCli(['status'], { ...env, DB_HOST: url.href, DB_REQUEST_MS: '1000' })
+      url.port = String(await reserveFreePort())
+      const unreachable = await runCliInChildProcess(['status'], { ...env, DB_HOST: url.href, DB_REQUEST_MS: '1000' })
       assert.equal(unreachable.code, 1)
       assert.ok(`${unreachable.stdout}${unreachable.stderr}`.length > 0)
       assert.ok(!`${unreachable.stdout}${unreachable.stderr}`.includes(url.password))
@@ -204,17 +207,25 @@ forEachEngine(
   engine => {
     test('exits with 0 while the local server is healthy, and with 1 otherwise', async t => {
       const { env } = await createTestDatabase(t, engine)
-      const server = await startServer(t, { ...env, DRAIN_MS: '60000' })
+      const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '60000' })
       const local = { PORT: String(server.port), HOST: '127.0.0.1' }
-      assert.equal((await runCli(['healthcheck'], local)).code, 0)
-      assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 0)
-      assert.equal((await runCli(['healthcheck'], { PORT: local.PORT })).code, 0, 'also with the wildcard HOST')
+      assert.equal((await runCliInChildProcess(['healthcheck'], local)).code, 0)
+      assert.equal((await runCliInChildProcess(['healthcheck', '--ready'], local)).code, 0)
+      assert.equal(
+        (await runCliInChildProcess(['healthcheck'], { PORT: local.PORT })).code,
+        0,
+        'also with the wildcard HOST'
+      )
       server.process.kill('SIGTERM')
-      await request(`${server.url}/health/live`)
-      assert.equal((await runCli(['healthcheck'], local)).code, 0, 'a draining server is live')
-      assert.equal((await runCli(['healthcheck', '--ready'], local)).code, 1, 'a draining server is not ready')
+      await sendTestRequest(`${server.url}/health/live`)
+      assert.equal((await runCliInChildProcess(['healthcheck'], local)).code, 0, 'a draining server is live')
+      assert.equal(
+        (await runCliInChildProcess(['healthcheck', '--ready'], local)).code,
+        1,
+        'a draining server is not ready'
+      )
       await server.kill()
-      assert.equal((await runCli(['healthcheck'], local)).code, 1)
+      assert.equal((await runCliInChildProcess(['healthcheck'], local)).code, 1)
     })
   },
   { only: ['sqlite'] }
@@ -227,7 +238,11 @@ test('user add rejects an invalid e-mail address or password without a stack tra
     ['new@example.org', 'short'],
     ['new@example.org', '']
   ] as const) {
-    const result = await runCli(['user', 'add', email, '--name', 'Ana', '--password-stdin'], env, `${password}\n`)
+    const result = await runCliInChildProcess(
+      ['user', 'add', email, '--name', 'Ana', '--password-stdin'],
+      env,
+      `${password}\n`
+    )
     assert.ok(result.code !== 0 && result.code !== null, `${email} ${password}`)
     assert.ok(result.stderr.trim().split('\n').length <= 3, `no stack trace: ${result.stderr}`)
   }
@@ -235,12 +250,12 @@ test('user add rejects an invalid e-mail address or password without a stack tra
 
 test('--help lists the commands, and invalid usage exits with 2', async t => {
   const env = { DATA_DIR: await createTempFolder(t) }
-  const help = await runCli(['--help'], env)
+  const help = await runCliInChildProcess(['--help'], env)
   assert.equal(help.code, 0)
   for (const command of ['serve', 'migrate', 'user', 'healthcheck', 'status']) {
     assert.match(help.stdout, new RegExp(`\\b${command}\\b`))
   }
   for (const args of [['frobnicate'], ['backup'], ['user'], ['user', 'add', 'ana@example.org'], ['status', '--loud']]) {
-    assert.equal((await runCli(args, env)).code, 2, args.join(' '))
+    assert.equal((await runCliInChildProcess(args, env)).code, 2, args.join(' '))
   }
 })

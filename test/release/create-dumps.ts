@@ -6,21 +6,32 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { test } from 'node:test'
-import { createInvitationLink, joinList } from '../helper/invitations.ts'
+import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
-  addItemForm,
-  Client,
+  buildAddItemFormFields,
   createTempFolder,
   createTestDatabase,
   forEachEngine,
   installEarlierRelease,
-  runCli,
-  startServer,
-  TEST_SESSION_SECRET
+  runCliInChildProcess,
+  startTestServerProcess,
+  TEST_SESSION_SECRET,
+  TestBrowser
 } from '../helper.ts'
-import { DUMP_TIME_MS, type DumpManifest, getManifestPath, setClock, writeDump } from './dump-files.ts'
+import {
+  getReleaseDumpManifestPath,
+  RELEASE_DUMP_CLOCK_EPOCH_MS,
+  type ReleaseDumpManifest,
+  setFakeTestClock,
+  writeReleaseDump
+} from './dump-files.ts'
 import { EARLIER_RELEASES } from './releases.ts'
-import { addUnusualNames, callApi, createSampleLists, readAccountSnapshot } from './sample-data.ts'
+import {
+  addItemsWithUnusualNames,
+  callApiInReleaseTest,
+  createSampleLists,
+  fetchAccountTestSnapshot
+} from './sample-data.ts'
 
 async function readFiles(folder: string): Promise<Record<string, string>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true })
@@ -33,62 +44,62 @@ async function readFiles(folder: string): Promise<Record<string, string>> {
 for (const { commit, hasApi, hasSharing } of EARLIER_RELEASES) {
   forEachEngine(`the dump of ${commit}`, engine => {
     test("is created from the release's own pages and API", {
-      skip: existsSync(getManifestPath(commit, engine)) && 'it exists'
+      skip: existsSync(getReleaseDumpManifestPath(commit, engine)) && 'it exists'
     }, async t => {
       const cliPath = await installEarlierRelease(commit)
       const database = await createTestDatabase(t, engine, { migrate: false })
       const filesDir = await createTempFolder(t)
       const env = {
         ...database.env,
-        ...setClock(t, DUMP_TIME_MS),
+        ...setFakeTestClock(t, RELEASE_DUMP_CLOCK_EPOCH_MS),
         SESSION_SECRET: TEST_SESSION_SECRET,
         FILES_DIR: filesDir
       }
       const run = async (...args: string[]) => {
-        const { code, stdout, stderr } = await runCli(args, env, '', cliPath)
+        const { code, stdout, stderr } = await runCliInChildProcess(args, env, '', cliPath)
         assert.equal(code, 0, stderr)
         return stdout.trim()
       }
       await run('migrate')
-      const server = await startServer(t, env, { cli: cliPath })
+      const server = await startTestServerProcess(t, env, { cli: cliPath })
       const signUp = async (name: string, email: string) => {
-        const client = new Client(t, server)
+        const client = new TestBrowser(t, server)
         const account = await client.signup({ name, email, password: `palavra-passe de ${name}` })
         return { client, account, token: hasApi ? await run('token', 'add', email, '--scope', 'write') : undefined }
       }
       const owner = await signUp('Ana Sousa', 'ana@example.org')
       const partner = await signUp('Rui Simões', 'rui@example.org')
 
-      await addUnusualNames(owner.client)
+      await addItemsWithUnusualNames(owner.client)
       assert.equal((await partner.client.addItem({ tipo: 'Café' })).status, 303)
       await owner.client.get('/carrinho/')
-      const sentForm = addItemForm(owner.client, { tipo: 'Ovos' })
+      const sentForm = buildAddItemFormFields(owner.client, { tipo: 'Ovos' })
       assert.equal((await owner.client.postRaw('/carrinho/', sentForm)).status, 303)
-      const extras: Pick<DumpManifest, 'sentRequest' | 'links'> = {}
+      const extras: Pick<ReleaseDumpManifest, 'sentRequest' | 'links'> = {}
       if (owner.token) {
         await createSampleLists(server, owner.token)
         const [path, body, key] = ['/lists/first/items', { name: 'Sal' }, 'sent-before-the-dump']
-        const response = await callApi(server, owner.token, 'POST', path, body, key)
+        const response = await callApiInReleaseTest(server, owner.token, 'POST', path, body, key)
         assert.equal(response.status, 201)
         extras.sentRequest = { path, body, key, response: response.json() }
       }
       if (hasSharing) {
-        await joinList(owner.client, partner.client)
+        await shareFirstListViaForms(owner.client, partner.client)
         extras.links = {
-          invitation: await createInvitationLink(owner.client),
-          guest: await createInvitationLink(owner.client, { guest: '1' })
+          invitation: await createInvitationLinkViaForm(owner.client),
+          guest: await createInvitationLinkViaForm(owner.client, { guest: '1' })
         }
       }
 
       const describeUser = async ({ client, account, token }: typeof owner) => ({
         account,
         token,
-        responses: await readAccountSnapshot(client, token),
+        responses: await fetchAccountTestSnapshot(client, token),
         cookies: Object.fromEntries(client.cookies)
       })
-      const users: DumpManifest['users'] = [await describeUser(owner), await describeUser(partner)]
+      const users: ReleaseDumpManifest['users'] = [await describeUser(owner), await describeUser(partner)]
       assert.equal(await server.stop(), 0)
-      await writeDump(t, commit, database, { users, sentForm, ...extras, files: await readFiles(filesDir) })
+      await writeReleaseDump(t, commit, database, { users, sentForm, ...extras, files: await readFiles(filesDir) })
     })
   })
 }

@@ -9,12 +9,12 @@ import { openDialect } from '../../src/store/database.ts'
 import { getRootCause } from '../../src/store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import {
+  createSuiteCleanupScope,
   createTempFolder,
-  type Engine,
   forEachEngine,
-  type Scope,
-  startDedicatedDatabase,
-  suiteScope
+  startPerTestDatabaseServer,
+  type TestCleanupScope,
+  type TestDatabaseEngine
 } from '../helper.ts'
 
 const run = promisify(execFile)
@@ -26,7 +26,11 @@ interface TlsServer {
 }
 
 /** Starts a private database server whose certificate names `hosts`. Without `hosts` it has no TLS. */
-async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts?: string): Promise<TlsServer> {
+async function startTlsServer(
+  t: TestCleanupScope,
+  engine: Exclude<TestDatabaseEngine, 'sqlite'>,
+  hosts?: string
+): Promise<TlsServer> {
   const folder = await createTempFolder(t)
   const [certificate, key] = [join(folder, 'server.pem'), join(folder, 'server.key')]
   if (hosts !== undefined) {
@@ -55,7 +59,7 @@ async function startTlsServer(t: Scope, engine: Exclude<Engine, 'sqlite'>, hosts
     mariadb: hosts === undefined ? ['--skip-ssl'] : [`--ssl-cert=${certificate}`, `--ssl-key=${key}`],
     postgres: hosts === undefined ? [] : ['ssl=on', `ssl_cert_file=${certificate}`, `ssl_key_file=${key}`]
   }[engine]
-  const url = await startDedicatedDatabase(t, engine, folder, {
+  const url = await startPerTestDatabaseServer(t, engine, folder, {
     options: engine === 'postgres' ? options.flatMap(setting => ['-c', setting]) : options
   })
   assert.ok(url, `${engine} is not installed`)
@@ -72,7 +76,7 @@ forEachEngine(
   'TLS to the database',
   engine => {
     if (engine === 'sqlite') return
-    const t = suiteScope()
+    const t = createSuiteCleanupScope()
     let localhostServer: TlsServer
     let ipServer: TlsServer
     let plainServer: TlsServer

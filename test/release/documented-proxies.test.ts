@@ -2,33 +2,33 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import http2 from 'node:http2'
 import { before, describe, test } from 'node:test'
-import { documentedProxies, startDocumentedProxy } from '../helper/documented-proxies.ts'
+import { INSTALL_GUIDE_PROXY_NAMES, startInstallGuideProxy } from '../helper/documented-proxies.ts'
 import {
   ApiClient,
-  type Client,
-  createApiToken,
-  createPhoto,
+  createSignedInBrowser,
+  createSuiteCleanupScope,
   createTempFolder,
+  createTestApiToken,
   createTestDatabase,
+  extractVisibleText,
+  type FaultInjectingTcpProxy,
   forEachEngine,
-  parseAddedPicture,
+  generateTestJpeg,
   parseItemResponse,
-  request,
-  signedIn,
-  signedInWithItem,
+  parsePictureUploadResponse,
+  sendTestRequest,
+  signUpUserForPictureTest,
   skipUnlessInCi,
-  skipWithoutProxy,
-  startServer,
-  startTcpProxy,
+  skipWithoutProxyProgram,
+  sleepMs,
+  startFaultInjectingTcpProxy,
+  startTestServerProcess,
   submitPictureForm,
-  suiteScope,
-  type TcpProxy,
+  type TestBrowser,
   type TestDatabase,
   type TestServer,
   uploadPictureViaApi,
-  Client as Visitor,
-  visibleText,
-  wait
+  TestBrowser as Visitor
 } from '../helper.ts'
 
 /** Headers that only a proxy may set. */
@@ -43,7 +43,7 @@ const FORGED_HEADERS = {
 }
 const MAX_PICTURE_BYTES = 32 * 1024 * 1024
 
-const cookieHeader = ({ cookies }: Client) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+const cookieHeader = ({ cookies }: TestBrowser) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
 /** Requests a page over HTTP/2, as a browser would. */
 async function getByHttp2(url: string, path: string, headers: Record<string, string>) {
@@ -64,15 +64,15 @@ async function getByHttp2(url: string, path: string, headers: Record<string, str
 forEachEngine(
   'behind the proxies configured as in docs/installing.md',
   engine => {
-    const scope = suiteScope()
+    const scope = createSuiteCleanupScope()
     let database: TestDatabase
-    let databaseProxy: TcpProxy
+    let databaseProxy: FaultInjectingTcpProxy
     let server: TestServer
-    const proxies = new Map<string, Awaited<ReturnType<typeof startDocumentedProxy>>>()
+    const proxies = new Map<string, Awaited<ReturnType<typeof startInstallGuideProxy>>>()
     before(async () => {
       database = await createTestDatabase(scope, engine)
-      databaseProxy = await startTcpProxy(scope, Number(new URL(database.url as string).port))
-      server = await startServer(scope, {
+      databaseProxy = await startFaultInjectingTcpProxy(scope, Number(new URL(database.url as string).port))
+      server = await startTestServerProcess(scope, {
         ...database.envWithPort(databaseProxy.port),
         FILES_DIR: await createTempFolder(scope),
         FILES_MS: '60000',
@@ -83,51 +83,51 @@ forEachEngine(
       })
     })
 
-    for (const name of documentedProxies) {
-      describe(name, { skip: skipWithoutProxy(name) ?? false }, () => {
-        let proxy: Awaited<ReturnType<typeof startDocumentedProxy>>
+    for (const name of INSTALL_GUIDE_PROXY_NAMES) {
+      describe(name, { skip: skipWithoutProxyProgram(name) ?? false }, () => {
+        let proxy: Awaited<ReturnType<typeof startInstallGuideProxy>>
         before(async () => {
-          proxy = await startDocumentedProxy(scope, name, server)
+          proxy = await startInstallGuideProxy(scope, name, server)
           proxies.set(name, proxy)
         })
 
         test('login works, and the site sees TLS and the real IP address despite forged headers', async t => {
-          const client = await signedIn(t, proxy)
+          const client = await createSignedInBrowser(t, proxy)
           await client.logout()
           const visitor = new Visitor(t, proxy)
           await visitor.get('/login', FORGED_HEADERS)
           const reply = await visitor.post('/login', { ...client.account }, FORGED_HEADERS)
-          assert.equal(reply.status, 303, visibleText(reply.text))
+          assert.equal(reply.status, 303, extractVisibleText(reply.text))
           assert.equal(new URL(reply.headers.location ?? '', proxy.url).origin, proxy.url)
           assert.ok([...visitor.cookies.keys()].every(cookie => cookie.startsWith('__Host-')))
           const page = await visitor.get('/conta', FORGED_HEADERS)
           assert.ok(page.headers['strict-transport-security'])
           assert.notEqual(page.headers['x-request-id'], 'forged')
-          assert.match(visibleText(page.text), / 127\.0\.0\.1 /)
+          assert.match(extractVisibleText(page.text), / 127\.0\.0\.1 /)
           assert.equal((await visitor.addItem({ tipo: 'Peras' })).status, 303)
         })
 
         test('plain HTTP redirects to the same URL over HTTPS', async () => {
-          const { status, headers } = await request(`${proxy.plainUrl}/carrinho/?a=1&b=%C3%A9`)
+          const { status, headers } = await sendTestRequest(`${proxy.plainUrl}/carrinho/?a=1&b=%C3%A9`)
           assert.equal(status, 308)
           assert.match(headers.location ?? '', /^https:\/\/localhost(:\d+)?\/carrinho\/\?a=1&b=%C3%A9$/)
         })
 
         test('the largest allowed picture is accepted, and a larger one is rejected by the site, not the proxy', async t => {
           const { apiClient, path } = await createApiClientWithItem(proxy, t)
-          const small = await createPhoto()
+          const small = await generateTestJpeg()
           const largest = Buffer.concat([small, Buffer.alloc(MAX_PICTURE_BYTES - small.length)])
-          parseAddedPicture(await uploadPictureViaApi(apiClient, `${path}/pictures`, largest))
-          const { client, id } = await signedInWithItem(t, proxy)
+          parsePictureUploadResponse(await uploadPictureViaApi(apiClient, `${path}/pictures`, largest))
+          const { client, id } = await signUpUserForPictureTest(t, proxy)
           assert.equal((await submitPictureForm(client, id, largest)).status, 303)
           const rejected = await submitPictureForm(client, id, Buffer.alloc(100 * 1024 * 1024))
-          assert.match(visibleText(rejected.text), /32 MB/, 'the error page comes from the site')
+          assert.match(extractVisibleText(rejected.text), /32 MB/, 'the error page comes from the site')
         })
 
         test('conditional PATCH, PUT and DELETE work, with ETags from plain and gzip responses', async t => {
           const { apiClient, path } = await createApiClientWithItem(proxy, t)
           for (const encoding of ['identity', 'gzip']) {
-            const { headers } = await request(`${proxy.url}/api/v1${path}`, {
+            const { headers } = await sendTestRequest(`${proxy.url}/api/v1${path}`, {
               headers: { authorization: `Bearer ${apiClient.token}`, 'accept-encoding': encoding }
             })
             const precondition = { headers: { 'if-match': headers.etag } }
@@ -144,14 +144,14 @@ forEachEngine(
     test('a slow response passes through every proxy, over HTTP/2 and HTTP/1.1', async t => {
       const [first] = proxies.values()
       if (!first) return t.skip(skipUnlessInCi('no documented proxy is installed'))
-      const cookie = cookieHeader(await signedIn(t, first))
+      const cookie = cookieHeader(await createSignedInBrowser(t, first))
       databaseProxy.freeze()
       const pages = [...proxies.values()].flatMap(({ url }) => [
         getByHttp2(url, '/carrinho/', { cookie }),
-        request(`${url}/carrinho/`, { headers: { cookie, accept: 'text/html' } })
+        sendTestRequest(`${url}/carrinho/`, { headers: { cookie, accept: 'text/html' } })
       ])
       // Some proxies tolerate only a few interim responses, which would be sent twice a second.
-      await wait(4_000)
+      await sleepMs(4_000)
       await databaseProxy.restore()
       for (const { status, text } of await Promise.all(pages)) {
         assert.equal(status, 200)
@@ -160,10 +160,10 @@ forEachEngine(
     })
 
     /** Creates an API client for a new user with one item. */
-    const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof signedIn>[0]) => {
+    const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof createSignedInBrowser>[0]) => {
       // Sign up without the proxy, since sign-up is not under test here.
-      const { account } = await signedIn(t, server)
-      const apiClient = new ApiClient(proxy, await createApiToken({ database }, account.email, 'write'))
+      const { account } = await createSignedInBrowser(t, server)
+      const apiClient = new ApiClient(proxy, await createTestApiToken({ database }, account.email, 'write'))
       const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
       return { apiClient, path: `/lists/first/items/${id}` }
     }

@@ -6,29 +6,29 @@ import { dirname, join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import {
-  type Account,
+  buildMariadbClientArgs,
   createTempFolder,
   createTestDatabase,
-  type Engine,
-  type Env,
-  mariadbOptions,
-  runWithRedirects,
-  type Scope,
-  type TestDatabase
+  runCommandWithFileStdio,
+  type TestAccountDetails,
+  type TestCleanupScope,
+  type TestDatabase,
+  type TestDatabaseEngine,
+  type TestEnvVariables
 } from '../helper.ts'
-import type { readAccountSnapshot } from './sample-data.ts'
+import type { fetchAccountTestSnapshot } from './sample-data.ts'
 
-export interface DumpedUser {
-  account: Account
+export interface ReleaseDumpUser {
+  account: TestAccountDetails
   cookies: Record<string, string>
   token?: string | undefined
   /** The responses that the release returned to this user just before the dump. */
-  responses: Awaited<ReturnType<typeof readAccountSnapshot>>
+  responses: Awaited<ReturnType<typeof fetchAccountTestSnapshot>>
 }
 
-export interface DumpManifest {
+export interface ReleaseDumpManifest {
   /** The owner of the sample data comes first. */
-  users: [DumpedUser, ...DumpedUser[]]
+  users: [ReleaseDumpUser, ...ReleaseDumpUser[]]
   /** The fields of a form that the owner has submitted, and may submit again. */
   sentForm: Record<string, string>
   /** An API request of the owner that may be retried, with its response. */
@@ -39,11 +39,11 @@ export interface DumpManifest {
   files: Record<string, string>
 }
 
-/** Sessions, links and history expire, so dumps are written and opened on a clock that is set to this time. */
-export const DUMP_TIME_MS = Date.UTC(2025, 0, 15, 10)
+/** The time that the clock is set to while dumps are written and opened, because sessions, links and history expire. */
+export const RELEASE_DUMP_CLOCK_EPOCH_MS = Date.UTC(2025, 0, 15, 10)
 
 /** Sets the clock of the test, and returns the variables that set the clock of a server or command. */
-export function setClock(t: TestContext, nowMs: number): Env {
+export function setFakeTestClock(t: TestContext, nowMs: number): TestEnvVariables {
   t.mock.timers.enable({ apis: ['Date'], now: nowMs })
   return {
     NODE_OPTIONS: `--import=${new URL('shifted-clock.mjs', import.meta.url)}`,
@@ -52,17 +52,18 @@ export function setClock(t: TestContext, nowMs: number): Env {
 }
 
 const getFolder = (commit: string) => join(import.meta.dirname, 'dumps', commit)
-const getDumpPath = (commit: string, engine: Engine) =>
+const getDumpPath = (commit: string, engine: TestDatabaseEngine) =>
   join(getFolder(commit), engine === 'sqlite' ? 'sqlite.db.gz' : `${engine}.sql`)
-export const getManifestPath = (commit: string, engine: Engine): string => join(getFolder(commit), `${engine}.json`)
+export const getReleaseDumpManifestPath = (commit: string, engine: TestDatabaseEngine): string =>
+  join(getFolder(commit), `${engine}.json`)
 const getEmbeddedPath = ({ env }: TestDatabase) => join(String(env.DATA_DIR), 'carrinho.db')
 
 /** Dumps a database. SQLite may have a write-ahead log, so it is copied with `vacuum into`. */
-export async function writeDump(
-  t: Scope,
+export async function writeReleaseDump(
+  t: TestCleanupScope,
   commit: string,
   database: TestDatabase,
-  manifest: DumpManifest
+  manifest: ReleaseDumpManifest
 ): Promise<void> {
   const { engine } = database
   const copy = join(await createTempFolder(t), 'dump')
@@ -74,23 +75,23 @@ export async function writeDump(
     const url = new URL(String(database.url))
     const command =
       engine === 'mariadb'
-        ? ['mariadb-dump', ...mariadbOptions(url), '--skip-comments', '--hex-blob', url.pathname.slice(1)]
+        ? ['mariadb-dump', ...buildMariadbClientArgs(url), '--skip-comments', '--hex-blob', url.pathname.slice(1)]
         : ['pg_dump', '--no-owner', '--no-privileges', url.href]
-    runWithRedirects(command, { ...process.env, MYSQL_PWD: url.password }, { stdout: copy })
+    runCommandWithFileStdio(command, { ...process.env, MYSQL_PWD: url.password }, { stdout: copy })
     // Older clients reject these lines, which only restrict what the client may execute.
     const sql = (await readFile(copy, 'utf8')).replace(/^(\\(un)?restrict |\/\*M?!999999).*\n/gm, '')
     await writeFile(getDumpPath(commit, engine), sql)
   }
-  await writeFile(getManifestPath(commit, engine), `${JSON.stringify(manifest, undefined, 2)}\n`)
+  await writeFile(getReleaseDumpManifestPath(commit, engine), `${JSON.stringify(manifest, undefined, 2)}\n`)
 }
 
 /** Restores a dump into a new database and a new folder of pictures, without migrating. */
-export async function restoreDump(
-  t: Scope,
+export async function restoreReleaseDump(
+  t: TestCleanupScope,
   commit: string,
-  engine: Engine
-): Promise<{ database: TestDatabase; filesDir: string; manifest: DumpManifest }> {
-  const manifest: DumpManifest = JSON.parse(await readFile(getManifestPath(commit, engine), 'utf8'))
+  engine: TestDatabaseEngine
+): Promise<{ database: TestDatabase; filesDir: string; manifest: ReleaseDumpManifest }> {
+  const manifest: ReleaseDumpManifest = JSON.parse(await readFile(getReleaseDumpManifestPath(commit, engine), 'utf8'))
   const database = await createTestDatabase(t, engine, { migrate: false })
   const dump = getDumpPath(commit, engine)
   if (engine === 'sqlite') {
@@ -100,9 +101,9 @@ export async function restoreDump(
     const url = new URL(database.url)
     const command =
       engine === 'mariadb'
-        ? ['mariadb', ...mariadbOptions(url), url.pathname.slice(1)]
+        ? ['mariadb', ...buildMariadbClientArgs(url), url.pathname.slice(1)]
         : ['psql', '--no-psqlrc', '--set=ON_ERROR_STOP=1', url.href]
-    runWithRedirects(command, { ...process.env, MYSQL_PWD: url.password }, { stdin: dump })
+    runCommandWithFileStdio(command, { ...process.env, MYSQL_PWD: url.password }, { stdin: dump })
   }
   const filesDir = await createTempFolder(t)
   for (const [path, base64] of Object.entries(manifest.files)) {

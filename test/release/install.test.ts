@@ -3,11 +3,16 @@ import { spawnSync } from 'node:child_process'
 import { cp, readFile, symlink, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { describe, test } from 'node:test'
-import { CLI_PATH, createTempFolder, REPO_ROOT, type Scope, skipUnlessInCi } from '../helper.ts'
-import { assertInstallsFrom, assertServes, findOwnWarnings, runNpm } from './npm.ts'
+import { CLI_PATH, createTempFolder, REPO_ROOT, skipUnlessInCi, type TestCleanupScope } from '../helper.ts'
+import {
+  assertCommandStartsServer,
+  assertPackageInstallsAndStarts,
+  findNpmWarningsCausedByRepo,
+  runNpm
+} from './npm.ts'
 
 /** Copies the repository without the files that a fresh clone lacks. */
-async function copyAsFreshClone(t: Scope): Promise<string> {
+async function copyAsFreshClone(t: TestCleanupScope): Promise<string> {
   const folder = await createTempFolder(t)
   const excluded = new Set(['.git', 'node_modules', 'dist', 'data'].map(name => join(REPO_ROOT, name)))
   await cp(REPO_ROOT, folder, { recursive: true, filter: source => !excluded.has(source.replace(/\/$/, '')) })
@@ -28,8 +33,8 @@ describe('a fresh clone', { concurrency: 2 }, () => {
     test(`serves after ${how}, without warnings about this package`, async t => {
       const folder = await copyAsFreshClone(t)
       const { stdout, stderr } = await runNpm(folder, args, env)
-      assert.deepEqual(findOwnWarnings(`${stdout}\n${stderr}`), [])
-      await assertServes(t, folder, env)
+      assert.deepEqual(findNpmWarningsCausedByRepo(`${stdout}\n${stderr}`), [])
+      await assertCommandStartsServer(t, folder, env)
     })
   }
 })
@@ -37,13 +42,13 @@ describe('a fresh clone', { concurrency: 2 }, () => {
 const skipWithoutProgram = (program: string) =>
   skipUnlessInCi(spawnSync(program, ['--help']).error && `not installed: ${program}`) ?? false
 
-test('findOwnWarnings reports npm warnings that this package causes, and ignores others', async t => {
+test('findNpmWarningsCausedByRepo reports npm warnings that this package causes, and ignores others', async t => {
   const folder = await createTempFolder(t)
   await writeFile(join(folder, 'package.json'), JSON.stringify({ name: 'too-new', engines: { node: '>=999' } }))
   const { stderr } = await runNpm(folder, ['install'], {})
-  assert.match(findOwnWarnings(stderr).join('\n'), /Unsupported engine/)
+  assert.match(findNpmWarningsCausedByRepo(stderr).join('\n'), /Unsupported engine/)
   const foreign = 'npm warn deprecated glob@7.2.3: no longer supported\nnpm warn Unknown user config "always-auth".'
-  assert.deepEqual(findOwnWarnings(foreign), [])
+  assert.deepEqual(findNpmWarningsCausedByRepo(foreign), [])
 })
 
 test('the package installs from the URL of a git repository, and serves', {
@@ -59,7 +64,7 @@ test('the package installs from the URL of a git repository, and serves', {
     const { status, stderr } = spawnSync('git', args, { cwd: folder, encoding: 'utf8' })
     assert.equal(status, 0, stderr)
   }
-  await assertInstallsFrom(t, `git+file://${folder}`)
+  await assertPackageInstallsAndStarts(t, `git+file://${folder}`)
 })
 
 test('the shebang line works with BusyBox only, and when Linux truncates it after 127 bytes', {

@@ -4,15 +4,15 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import {
-  buildChildEnv,
+  buildChildProcessEnv,
   createTempFolder,
-  defer,
-  type Env,
   eventually,
-  freePort,
-  killOnExit,
-  request,
-  type Scope,
+  killChildOnExit,
+  registerTestCleanup,
+  reserveFreePort,
+  sendTestRequest,
+  type TestCleanupScope,
+  type TestEnvVariables,
   TIMEOUTS
 } from '../helper.ts'
 
@@ -27,25 +27,25 @@ const npmSettings = Object.fromEntries(
 )
 
 /** Runs npm, and rejects with its output if it fails. */
-export const runNpm = (cwd: string, args: string[], env: Env) =>
+export const runNpm = (cwd: string, args: string[], env: TestEnvVariables) =>
   // Installing this checkout has already put its packages in npm's cache.
   promisify(execFile)('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], {
     cwd,
-    env: { ...buildChildEnv(env), ...npmSettings },
+    env: { ...buildChildProcessEnv(env), ...npmSettings },
     maxBuffer: 2 ** 26
   })
 
-export async function assertServes(
-  t: Scope,
+export async function assertCommandStartsServer(
+  t: TestCleanupScope,
   cwd: string,
-  env: Env,
+  env: TestEnvVariables,
   [program = '', ...args] = ['npm', 'start']
 ): Promise<void> {
-  const port = await freePort()
-  const child = killOnExit(
+  const port = await reserveFreePort()
+  const child = killChildOnExit(
     spawn(program, args, {
       cwd,
-      env: buildChildEnv({
+      env: buildChildProcessEnv({
         ...env,
         HOST: '127.0.0.1',
         PORT: String(port),
@@ -56,26 +56,26 @@ export async function assertServes(
     })
   )
   const exited = once(child, 'exit')
-  defer(t, async () => {
+  registerTestCleanup(t, async () => {
     child.kill('SIGTERM')
     await exited
   })
-  const isUp = async () => assert.equal((await request(`http://127.0.0.1:${port}/health/ready`)).status, 200)
+  const isUp = async () => assert.equal((await sendTestRequest(`http://127.0.0.1:${port}/health/ready`)).status, 200)
   await eventually(isUp, { timeoutMs: TIMEOUTS.start })
 }
 
 /** Installs the package from a file or URL into an empty folder, enforcing each package's `engines`, and starts it. */
-export async function assertInstallsFrom(t: Scope, source: string): Promise<void> {
+export async function assertPackageInstallsAndStarts(t: TestCleanupScope, source: string): Promise<void> {
   const folder = await createTempFolder(t)
   await runNpm(folder, ['install', '--engine-strict', source], {})
-  await assertServes(t, folder, {}, [join(folder, 'node_modules/.bin/carrinho'), 'serve'])
+  await assertCommandStartsServer(t, folder, {}, [join(folder, 'node_modules/.bin/carrinho'), 'serve'])
 }
 
 /**
  * Returns the warnings that this repository causes: engines, peer dependencies, the lock file, unlisted install scripts and the build.
  * Deprecation notices and warnings about the user's npm configuration appear without a change of ours.
  */
-export const findOwnWarnings = (output: string): string[] =>
+export const findNpmWarningsCausedByRepo = (output: string): string[] =>
   output
     .split('\n')
     .filter(line => /^npm warn (EBADENGINE|ERESOLVE|old lockfile|\S+-scripts)\b|\[WARNING\]/i.test(line))

@@ -1,43 +1,49 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { joinList } from '../helper/invitations.ts'
+import { shareFirstListViaForms } from '../helper/invitations.ts'
 import {
-  addItemForm,
-  backUpAndRestore,
+  buildAddItemFormFields,
+  buildWebHaproxyConfig,
   CLI_PATH,
-  Client,
+  cloneDatabaseViaBackup,
+  createSignedInBrowser,
   createTempFolder,
   createTestDatabase,
-  defer,
   eventually,
   forEachEngine,
   installEarlierRelease,
-  runCli,
-  type Scope,
+  registerTestCleanup,
+  runCliInChildProcess,
   scaledTimeout,
-  signedIn,
-  skipWithoutBackup,
   skipWithoutCommit,
+  skipWithoutDumpProgram,
   skipWithoutHaproxy,
-  startHaproxy,
-  startServer,
+  sleepMs,
+  startTestHaproxy,
+  startTestServerProcess,
+  TestBrowser,
+  type TestCleanupScope,
   type TestResponse,
-  wait,
-  waitForRoundRobin,
-  webBalancerConfig
+  waitUntilServersAlternate
 } from '../helper.ts'
 import { EARLIER_RELEASES } from './releases.ts'
-import { addUnusualNames, callApi, createSampleLists, pickKnownProperties, readAccountSnapshot } from './sample-data.ts'
+import {
+  addItemsWithUnusualNames,
+  callApiInReleaseTest,
+  createSampleLists,
+  fetchAccountTestSnapshot,
+  omitNewlyAddedProperties
+} from './sample-data.ts'
 
 const THINK_MS = 50
 
 /** Keeps adding items through the list page and the API, retrying each until a server responds without a 5xx. */
-function startWriting(t: Scope, site: { url: string }, client: Client, token: string | undefined) {
+function startWriting(t: TestCleanupScope, site: { url: string }, client: TestBrowser, token: string | undefined) {
   const written: string[] = []
   const failures: string[] = []
   let isStopped = false
-  defer(t, () => {
+  registerTestCleanup(t, () => {
     isStopped = true
   })
   const sendWithRetry = async (send: () => Promise<TestResponse>): Promise<TestResponse> => {
@@ -46,7 +52,7 @@ function startWriting(t: Scope, site: { url: string }, client: Client, token: st
       if (response.status > 0 && response.status < 500) return response as TestResponse
       failures.push(`${response.status} ${response.text.slice(0, 200)}`)
       assert.ok(!isStopped, failures.at(-1))
-      await wait(THINK_MS)
+      await sleepMs(THINK_MS)
     }
   }
   const write = async (name: string, prepare: (tipo: string) => Promise<() => Promise<TestResponse>>) => {
@@ -55,12 +61,12 @@ function startWriting(t: Scope, site: { url: string }, client: Client, token: st
       const { status, text } = await sendWithRetry(await prepare(tipo))
       assert.ok([201, 303].includes(status), `${tipo}: ${status} ${text}`)
       written.push(tipo)
-      await wait(THINK_MS)
+      await sleepMs(THINK_MS)
     }
   }
   const pageWriter = write('page', async tipo => {
     await sendWithRetry(() => client.get('/carrinho/'))
-    const form = addItemForm(client, { tipo })
+    const form = buildAddItemFormFields(client, { tipo })
     return () => client.postRaw('/carrinho/', form)
   })
   const apiWriter =
@@ -68,7 +74,7 @@ function startWriting(t: Scope, site: { url: string }, client: Client, token: st
       ? undefined
       : write('program', async name => {
           const key = randomUUID()
-          return () => callApi(site, token, 'POST', '/lists/first/items', { name }, key)
+          return () => callApiInReleaseTest(site, token, 'POST', '/lists/first/items', { name }, key)
         })
   const finished = Promise.all([pageWriter, apiWriter])
   finished.catch(() => {})
@@ -88,7 +94,7 @@ function startWriting(t: Scope, site: { url: string }, client: Client, token: st
 
 for (const { commit, hasApi } of EARLIER_RELEASES) {
   forEachEngine(`a rolling upgrade from ${commit}`, engine => {
-    const skip = skipWithoutCommit(commit) ?? skipWithoutBackup(engine) ?? skipWithoutHaproxy() ?? false
+    const skip = skipWithoutCommit(commit) ?? skipWithoutDumpProgram(engine) ?? skipWithoutHaproxy() ?? false
     test('preserves data, backups, open pages and API retries, and loses no concurrent write', { skip }, async t => {
       const oldCli = await installEarlierRelease(commit)
       const database = await createTestDatabase(t, engine, { migrate: false })
@@ -100,36 +106,45 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
       }
       const env = { ...database.env, ...timeouts, FILES_DIR: files, DRAIN_MS: '1000' }
       const run = async (args: string[], cliPath = CLI_PATH, targetDatabase = database) => {
-        const { code, stdout, stderr } = await runCli(args, { ...targetDatabase.env, ...timeouts }, '', cliPath)
+        const { code, stdout, stderr } = await runCliInChildProcess(
+          args,
+          { ...targetDatabase.env, ...timeouts },
+          '',
+          cliPath
+        )
         assert.equal(code, 0, stderr)
         return stdout
       }
       await run(['migrate'], oldCli)
-      const servers = await Promise.all([1, 2].map(() => startServer(t, env, { cli: oldCli })))
-      const site = await startHaproxy(t, webBalancerConfig(servers))
-      await waitForRoundRobin(site)
+      const servers = await Promise.all([1, 2].map(() => startTestServerProcess(t, env, { cli: oldCli })))
+      const site = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
+      await waitUntilServersAlternate(site)
 
       const signUp = async () => {
-        const client = await signedIn(t, site)
+        const client = await createSignedInBrowser(t, site)
         const token = hasApi && (await run(['token', 'add', client.account.email, '--scope', 'write'], oldCli))
         return { client, token: token ? token.trim() : undefined }
       }
       const [ana, rui, writer] = [await signUp(), await signUp(), await signUp()]
-      await addUnusualNames(ana.client)
+      await addItemsWithUnusualNames(ana.client)
       if (ana.token) await createSampleLists(site, ana.token)
       const key = randomUUID()
       const addSalt = async () =>
-        ana.token && (await callApi(site, ana.token, 'POST', '/lists/first/items', { name: 'Sal' }, key)).json()
+        ana.token &&
+        (await callApiInReleaseTest(site, ana.token, 'POST', '/lists/first/items', { name: 'Sal' }, key)).json()
       const salt = await addSalt()
       await ana.client.get('/carrinho/')
-      const openForm = addItemForm(ana.client, { tipo: 'Ovos' })
+      const openForm = buildAddItemFormFields(ana.client, { tipo: 'Ovos' })
       const readAll = async (server: { url: string }) => {
         for (const { client } of [ana, rui]) client.moveTo(server)
-        return [await readAccountSnapshot(ana.client, ana.token), await readAccountSnapshot(rui.client, rui.token)]
+        return [
+          await fetchAccountTestSnapshot(ana.client, ana.token),
+          await fetchAccountTestSnapshot(rui.client, rui.token)
+        ]
       }
       const before = await readAll(site)
       if (hasApi) assert.ok(before[0]?.pictures?.length)
-      const backup = await backUpAndRestore(t, database, hasApi ? oldCli : CLI_PATH)
+      const backup = await cloneDatabaseViaBackup(t, database, hasApi ? oldCli : CLI_PATH)
 
       const writing = startWriting(t, site, writer.client, writer.token)
       await writing.waitForProgress()
@@ -137,7 +152,7 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
       if (hasApi) await writing.waitForProgress()
       for (const server of servers) {
         assert.equal(await server.stop(), 0)
-        await startServer(t, { ...env, PORT: String(server.port), SERVER_NAME: server.name })
+        await startTestServerProcess(t, { ...env, PORT: String(server.port), SERVER_NAME: server.name })
         await writing.waitForProgress()
       }
       assert.doesNotMatch(await run(['migrate']), /held back/)
@@ -147,30 +162,30 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
       assert.deepEqual((await writer.client.items()).map(({ tipo }) => tipo).sort(), writing.written.sort())
 
       assert.deepEqual(
-        pickKnownProperties(salt, await addSalt()),
+        omitNewlyAddedProperties(salt, await addSalt()),
         salt,
         'retrying an API request sent to the old release returns the same response'
       )
-      assert.deepEqual(pickKnownProperties(before, await readAll(site)), before)
-      await new Client(t, site).login(ana.client.account)
+      assert.deepEqual(omitNewlyAddedProperties(before, await readAll(site)), before)
+      await new TestBrowser(t, site).login(ana.client.account)
       for (let attempt = 1; attempt <= 2; attempt++) {
         assert.equal((await ana.client.postRaw('/carrinho/', openForm)).status, 303)
       }
       assert.equal((await ana.client.items()).filter(({ tipo }) => tipo === 'Ovos').length, 1)
 
       // Roll back after sharing a list, which releases before 1.0 do not support.
-      await joinList(ana.client, rui.client)
-      const downgrade = await runCli(['migrate'], env, '', oldCli)
+      await shareFirstListViaForms(ana.client, rui.client)
+      const downgrade = await runCliInChildProcess(['migrate'], env, '', oldCli)
       assert.equal(downgrade.code, hasApi ? 0 : 1, downgrade.stderr)
       if (hasApi) {
-        await readAll(await startServer(t, env, { cli: oldCli }))
+        await readAll(await startTestServerProcess(t, env, { cli: oldCli }))
         assert.equal((await ana.client.addItem({ tipo: 'Mel' })).status, 303)
         assert.equal((await ana.client.get('/carrinho/historico')).status, 200)
       }
 
       await run(['migrate'], CLI_PATH, backup)
       assert.deepEqual(
-        pickKnownProperties(before, await readAll(await startServer(t, { ...env, ...backup.env }))),
+        omitNewlyAddedProperties(before, await readAll(await startTestServerProcess(t, { ...env, ...backup.env }))),
         before
       )
     })

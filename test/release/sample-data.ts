@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { type Client, createPhoto, request } from '../helper.ts'
+import { generateTestJpeg, sendTestRequest, type TestBrowser } from '../helper.ts'
 
 /** Returns `current` without the properties that `before` lacks, because later releases add properties. */
-export function pickKnownProperties(before: unknown, current: unknown): unknown {
+export function omitNewlyAddedProperties(before: unknown, current: unknown): unknown {
   if (Array.isArray(before) && Array.isArray(current))
-    return current.map((element, index) => pickKnownProperties(before[index], element))
+    return current.map((element, index) => omitNewlyAddedProperties(before[index], element))
   if (before === null || typeof before !== 'object' || current === null || typeof current !== 'object') return current
   return Object.fromEntries(
-    Object.keys(before).map(key => [key, pickKnownProperties(before[key as never], current[key as never])])
+    Object.keys(before).map(key => [key, omitNewlyAddedProperties(before[key as never], current[key as never])])
   )
 }
 
@@ -18,11 +18,11 @@ export function pickKnownProperties(before: unknown, current: unknown): unknown 
  * Reads everything that the pages and the API show of an account. The result's keys are stored in the dumps: do not
  * rename them.
  */
-export async function readAccountSnapshot(client: Client, token: string | undefined) {
+export async function fetchAccountTestSnapshot(client: TestBrowser, token: string | undefined) {
   const list = await client.items()
   if (token === undefined) return { list }
   const read = async (path: string) => {
-    const response = await callApi(client, token, 'GET', path)
+    const response = await callApiInReleaseTest(client, token, 'GET', path)
     assert.equal(response.status, 200, `${path}: ${response.text}`)
     return response
   }
@@ -37,7 +37,7 @@ export async function readAccountSnapshot(client: Client, token: string | undefi
   return { list, lists, each: responses, pictures }
 }
 
-export const callApi = (
+export const callApiInReleaseTest = (
   site: { url: string },
   token: string,
   method: string,
@@ -45,7 +45,7 @@ export const callApi = (
   body?: object | Buffer,
   key: string = randomUUID()
 ) =>
-  request(`${site.url}/api/v1${path}`, {
+  sendTestRequest(`${site.url}/api/v1${path}`, {
     method,
     headers: {
       authorization: `Bearer ${token}`,
@@ -58,7 +58,7 @@ export const callApi = (
 /** Creates a list with items, a picture and a shop order through the API. */
 export async function createSampleLists(site: { url: string }, token: string): Promise<void> {
   const call = async (method: string, path: string, body?: object | Buffer) => {
-    const response = await callApi(site, token, method, path, body)
+    const response = await callApiInReleaseTest(site, token, method, path, body)
     assert.ok([200, 201].includes(response.status), `${path}: ${response.text}`)
     return response.json() as { id: string }
   }
@@ -72,12 +72,12 @@ export async function createSampleLists(site: { url: string }, token: string): P
   })
   const { id: ticked } = await call('POST', `/lists/${id}/items`, { name: 'Bolo', shop: 'Padaria' })
   await call('PATCH', `/lists/${id}/items/${ticked}`, { done: true })
-  await call('POST', `/lists/${id}/items/${ticked}/pictures`, await createPhoto())
+  await call('POST', `/lists/${id}/items/${ticked}/pictures`, await generateTestJpeg())
   await call('PUT', '/shops', { shops: ['Padaria', 'Straße'] })
 }
 
 /** Adds items through the form that every release has, with names that a wrong encoding or quoting would damage. */
-export async function addUnusualNames(client: Client): Promise<void> {
+export async function addItemsWithUnusualNames(client: TestBrowser): Promise<void> {
   for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
     assert.equal((await client.addItem({ tipo })).status, 303)
   }

@@ -4,22 +4,22 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { parseEnv } from 'node:util'
-import { readDocumentedFile } from '../helper/documented-files.ts'
+import { readInstallGuideFile } from '../helper/documented-files.ts'
 import {
   CLI_PATH,
   createTempFolder,
   createTestDatabase,
   eventually,
   forEachEngine,
-  freePort,
-  killOnExit,
-  request,
+  killChildOnExit,
+  reserveFreePort,
+  sendTestRequest,
   skipUnlessInCi,
-  skipWithoutMount,
+  skipWithoutTmpfs,
   TIMEOUTS
 } from '../helper.ts'
 
-const unit = await readDocumentedFile('/etc/systemd/system/carrinho.service')
+const unit = await readInstallGuideFile('/etc/systemd/system/carrinho.service')
 /** Returns all space-separated values of a unit setting. */
 const getSettingValues = (setting: string) =>
   [...unit.matchAll(new RegExp(`^${setting}=(.*)$`, 'gm'))].flatMap(([, words = '']) => words.split(' '))
@@ -51,11 +51,11 @@ forEachEngine(
   'the documented systemd unit',
   engine => {
     test("starts in a sandbox where only the unit's paths are writable", {
-      skip: skipUnlessInCi(skipWithoutMount()) ?? false
+      skip: skipUnlessInCi(skipWithoutTmpfs()) ?? false
     }, async t => {
       const database = await createTestDatabase(t, engine)
-      const port = await freePort()
-      const documentedEnv = parseEnv(await readDocumentedFile('/etc/carrinho.env'))
+      const port = await reserveFreePort()
+      const documentedEnv = parseEnv(await readInstallGuideFile('/etc/carrinho.env'))
       const unitEnv = parseEnv(getSettingValues('Environment').join('\n'))
       // Drop DATA_DIR, so that the embedded database goes where the unit puts it.
       const { DATA_DIR: _, ...databaseEnv } = database.env
@@ -63,7 +63,7 @@ forEachEngine(
         ...getSettingValues('StateDirectory').map(name => `/var/lib/${name}`),
         ...getSettingValues('ReadWritePaths').map(path => path.replace(/^-/, ''))
       ]
-      const child = killOnExit(
+      const child = killChildOnExit(
         spawn('unshare', ['--mount', 'sh', '-c', SANDBOX_SCRIPT, 'sh', process.execPath, CLI_PATH, 'serve'], {
           env: {
             PATH: process.env.PATH,
@@ -83,7 +83,7 @@ forEachEngine(
       t.after(() => child.kill('SIGKILL'))
       const assertReadyOrExited = async () => {
         if (child.exitCode !== null) return
-        assert.equal((await request(`http://127.0.0.1:${port}/health/ready`)).status, 200)
+        assert.equal((await sendTestRequest(`http://127.0.0.1:${port}/health/ready`)).status, 200)
       }
       await eventually(assertReadyOrExited, { timeoutMs: TIMEOUTS.start })
       assert.equal(child.exitCode, null, logs.join(''))

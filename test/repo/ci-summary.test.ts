@@ -3,21 +3,21 @@ import { spawnSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { buildChildEnv, createTempFolder, REPO_ROOT, type Scope } from '../helper.ts'
+import { buildChildProcessEnv, createTempFolder, REPO_ROOT, type TestCleanupScope } from '../helper.ts'
 
 /** Runs stages as `.ci/run` does, and returns the exit code and the last 40 lines. */
 function runStages(stages: string) {
   const script = `source .ci/stages.sh; CARRINHO_TEST_SEED=7\n${stages}\nfinish`
   const { status, stdout } = spawnSync('bash', ['-uc', script], {
     cwd: REPO_ROOT,
-    env: buildChildEnv({}),
+    env: buildChildProcessEnv({}),
     encoding: 'utf8'
   })
   return { status, tail: stdout.trimEnd().split('\n').slice(-40).join('\n') }
 }
 
 /** Returns the command that runs a test file with this content through the test runner. */
-async function createTestCommand(t: Scope, source: string): Promise<string> {
+async function createTestCommand(t: TestCleanupScope, source: string): Promise<string> {
   const file = join(await createTempFolder(t), 'example.test.mjs')
   await writeFile(file, `import { before, describe, test } from 'node:test'\n${source}`)
   return `'${process.execPath}' scripts/test.mjs --fast '${file}'`

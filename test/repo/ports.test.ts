@@ -13,7 +13,7 @@ const ALLOCATE_PORTS_SCRIPT = `
   await new Promise(resolve => setTimeout(resolve, 1_000_000))
 `
 
-test('freePort never returns the same port twice, within or across test processes', async t => {
+test('reserveFreePort never returns the same port twice, within or across test processes', async t => {
   const lists = await Promise.all(
     [1, 2, 3, 4].map(
       () =>

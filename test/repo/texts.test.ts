@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import type { MessageTemplate } from '../../src/i18n/catalogue.ts'
+import type { I18nMessageTemplate } from '../../src/i18n/catalogue.ts'
 import { enCatalogue } from '../../src/i18n/en/index.ts'
 import { esCatalogue } from '../../src/i18n/es/index.ts'
 import { ptCatalogue } from '../../src/i18n/pt/index.ts'
@@ -22,11 +22,11 @@ test('each message key is defined in exactly one texts file', () => {
   assert.deepEqual(keys.sort(), Object.keys(ptCatalogue).sort())
 })
 
-const getVariants = (message: MessageTemplate): string[] =>
+const getVariants = (message: I18nMessageTemplate): string[] =>
   typeof message === 'string' ? [message] : [message.one, message.other]
 
 test('each message has the same placeholders in every language', () => {
-  const params = (message: MessageTemplate) =>
+  const params = (message: I18nMessageTemplate) =>
     [
       ...new Set(
         getVariants(message)
@@ -44,7 +44,7 @@ test('each message has the same placeholders in every language', () => {
 
 test('messages use consistent terms, and Spanish uses the informal tú', () => {
   // Each banned pattern is listed under the term to use instead.
-  const bannedTerms: [texts: Record<string, MessageTemplate>, words: Record<string, RegExp>][] = [
+  const bannedTerms: [texts: Record<string, I18nMessageTemplate>, words: Record<string, RegExp>][] = [
     [
       ptCatalogue,
       { adicionar: /\bjunt(ar|e|ou|a)\b/i, anular: /desfa[zç]/i, guardar: /\bgrav/i, navegador: /browser/i }

@@ -2,9 +2,9 @@
 
 import { appendFileSync } from 'node:fs'
 import { Command, InvalidArgumentError } from 'commander'
-import { shrinkPlan } from './shrink.ts'
+import { minimizeFailingSimulationPlan } from './shrink.ts'
 import { type SimulationResult, startSimulation } from './simulation.ts'
-import { createPlan, type SimulationPlan } from './steps.ts'
+import { generateSimulationPlan, type SimulationPlan } from './steps.ts'
 
 function parseCount(text: string): number {
   if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
@@ -36,7 +36,7 @@ const end = performance.now() + (options.minutes ?? 0) * 60_000
 const totals = { runs: 0, actions: 0 }
 try {
   while (options.minutes === undefined ? totals.runs < options.runs : performance.now() < end) {
-    const plan = createPlan(options.seed + totals.runs)
+    const plan = generateSimulationPlan(options.seed + totals.runs)
     if (options.steps) plan.steps = plan.steps.filter(({ index }) => options.steps?.includes(index))
     const result = await simulation.run(plan, options.verbose)
     const [violation] = result.violations
@@ -45,7 +45,7 @@ try {
     if (options.steps) print(plan, result)
     else if (violation) {
       console.log(`Seed ${plan.seed} violates "${violation.invariant}": ${violation.message}\nShrinking…`)
-      const smallest = await shrinkPlan(simulation, plan, violation.invariant)
+      const smallest = await minimizeFailingSimulationPlan(simulation, plan, violation.invariant)
       print(smallest, await simulation.run(smallest, options.verbose))
     }
     if (violation) {

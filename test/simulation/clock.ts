@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 
-export const START_TIME_MS = Date.UTC(2030, 0, 1)
+export const SIMULATION_START_EPOCH_MS = Date.UTC(2030, 0, 1)
 
 interface Timer {
   id: number
@@ -12,9 +12,9 @@ interface Timer {
  * A clock with virtual time. Timers run one at a time, in a fixed order, and each runs to completion before the next.
  */
 export class VirtualClock {
-  now = START_TIME_MS
+  now = SIMULATION_START_EPOCH_MS
   /** The time at which the devices last woke from `suspend`. */
-  wokeAt = START_TIME_MS
+  wokeAt = SIMULATION_START_EPOCH_MS
   private timers: Timer[] = []
   private lastId = 0
 
@@ -33,12 +33,12 @@ export class VirtualClock {
 
   async advance(durationMs: number): Promise<void> {
     const end = this.now + durationMs
-    await flushTasks()
+    await drainEventLoop()
     while (this.timers[0] && this.timers[0].at <= end) {
       const { at, callback } = this.timers.shift() as Timer
       this.now = Math.max(this.now, at)
       await callback()
-      await flushTasks()
+      await drainEventLoop()
     }
     this.now = end
   }
@@ -52,7 +52,7 @@ export class VirtualClock {
 }
 
 /** Waits for pending promises and for fake-indexeddb, which schedules its work with `setImmediate`. */
-export async function flushTasks(): Promise<void> {
+export async function drainEventLoop(): Promise<void> {
   do await nextTurn()
   while (process.getActiveResourcesInfo().includes('Immediate'))
 }

@@ -1,21 +1,23 @@
 import assert from 'node:assert/strict'
-import type { Page } from './browser/page.ts'
-import { CookieJar, createRequest, type HttpResponse } from './http.ts'
+import type { SimulatedPage } from './browser/page.ts'
+import { createSimulatedRequest, SimulatedCookieJar, type SimulatedResponse } from './http.ts'
 import type { SimulatedSite } from './site.ts'
-import { formatLine, USERS, type User } from './steps.ts'
+import { formatSimulatedQuickEntry, SIMULATED_USER_NAMES, type SimulatedUserName } from './steps.ts'
 
-const getCredentials = (user: User) => ({
+const getCredentials = (user: SimulatedUserName) => ({
   email: `${user.toLowerCase()}@example.org`,
   password: 'a long password 2030'
 })
-const getAccountId = (user: User): number => USERS.indexOf(user) + 1
+const getAccountId = (user: SimulatedUserName): number => SIMULATED_USER_NAMES.indexOf(user) + 1
 
 /** The ids of Ana's first list and of her second list. All users start with write access to both. */
-export const LIST_IDS = [1, 2] as const
+export const SIMULATED_LIST_IDS = [1, 2] as const
 
 /** Performs the users' actions on their desktop computers, which run no scripts and have no faults. */
-export class DesktopUsers {
-  private readonly jars = new Map<User, CookieJar>(USERS.map(user => [user, new CookieJar()]))
+export class SimulatedDesktopUsers {
+  private readonly jars = new Map<SimulatedUserName, SimulatedCookieJar>(
+    SIMULATED_USER_NAMES.map(user => [user, new SimulatedCookieJar()])
+  )
   private readonly site: SimulatedSite
 
   constructor(site: SimulatedSite) {
@@ -23,42 +25,48 @@ export class DesktopUsers {
   }
 
   async createAccountsAndLists(): Promise<void> {
-    for (const user of USERS) await this.post(user, '/signup', { name: user, ...getCredentials(user) })
-    const lines = (...names: string[]) => names.map(name => formatLine(name, 2)).join('\n')
+    for (const user of SIMULATED_USER_NAMES) await this.post(user, '/signup', { name: user, ...getCredentials(user) })
+    const lines = (...names: string[]) => names.map(name => formatSimulatedQuickEntry(name, 2)).join('\n')
     await this.post('Ana', '/carrinho/', { entry: lines('milk', 'bread', 'jam', 'salt') })
     await this.post('Ana', '/listas/', { name: 'Party' })
     await this.post('Ana', '/listas/2/', { entry: lines('eggs', 'tea') })
-    for (const listId of LIST_IDS) for (const user of ['Rui', 'Eva'] as const) await this.invite(listId, user)
+    for (const listId of SIMULATED_LIST_IDS) for (const user of ['Rui', 'Eva'] as const) await this.invite(listId, user)
     assert.equal(this.site.items().length, 6)
     assert.equal(this.site.query('select * from list_members').length, 4)
   }
 
   /** Signs in on a device, whose session is replaced. */
-  async signIn(jar: CookieJar, user: User, userAgent: string): Promise<void> {
+  async signIn(jar: SimulatedCookieJar, user: SimulatedUserName, userAgent: string): Promise<void> {
     jar.cookies.clear()
     const { status } = await this.send(jar, '/login', getCredentials(user), userAgent)
     assert.ok(status < 400, `signing in: ${status}`)
   }
 
-  post(user: User, path: string, fields: Record<string, string | number> = {}): Promise<HttpResponse> {
-    return this.send(this.jars.get(user) as CookieJar, path, fields, 'computer')
+  post(
+    user: SimulatedUserName,
+    path: string,
+    fields: Record<string, string | number> = {}
+  ): Promise<SimulatedResponse> {
+    return this.send(this.jars.get(user) as SimulatedCookieJar, path, fields, 'computer')
   }
 
-  async invite(listId: number, user: User): Promise<void> {
+  async invite(listId: number, user: SimulatedUserName): Promise<void> {
     const { content } = await this.post(this.getOwner(listId), `/listas/${listId}/partilhar`, { role: 'writer' })
     const [link] = /\/convite\/[\w-]+/.exec(content) ?? []
     if (link) await this.post(user, link)
   }
 
-  async setRole(listId: number, user: User, role: string): Promise<void> {
+  async setRole(listId: number, user: SimulatedUserName, role: string): Promise<void> {
     await this.post(this.getOwner(listId), `/listas/${listId}/partilhar/papel`, { id: getAccountId(user), role })
   }
 
-  getOwner(listId: number): User {
-    return USERS[Number(this.site.query('select owner_id from lists where id = ?', listId)[0]?.owner_id) - 1] as User
+  getOwner(listId: number): SimulatedUserName {
+    return SIMULATED_USER_NAMES[
+      Number(this.site.query('select owner_id from lists where id = ?', listId)[0]?.owner_id) - 1
+    ] as SimulatedUserName
   }
 
-  findRole(listId: number, user: User): string | undefined {
+  findRole(listId: number, user: SimulatedUserName): string | undefined {
     if (this.getOwner(listId) === user) return 'owner'
     const sql = 'select role from list_members where list_id = ? and account_id = ?'
     return this.site.query(sql, listId, getAccountId(user))[0]?.role as string | undefined
@@ -68,7 +76,7 @@ export class DesktopUsers {
    * Returns a list's id, name and writability for a user. Id 0 means the user's first list, which had no id when the
    * page was rendered.
    */
-  describeList(listId: number, user: User): { id: number; name: string; isWritable: boolean } {
+  describeList(listId: number, user: SimulatedUserName): { id: number; name: string; isWritable: boolean } {
     const [list] = this.site.query(
       'select * from lists where id = ? or (? = 0 and first_of = ?)',
       listId,
@@ -81,23 +89,28 @@ export class DesktopUsers {
   }
 
   /** Returns the path at which the site links to a list for this user. */
-  getListPath(listId: number, user: User): string {
+  getListPath(listId: number, user: SimulatedUserName): string {
     const isFirst = this.site.query('select 1 from lists where id = ? and first_of = ?', listId, getAccountId(user))
     return isFirst.length > 0 ? '/carrinho/' : `/listas/${listId}/`
   }
 
-  findUser({ document }: Page): User {
-    return USERS[Number(document.body.dataset.user) - 1] as User
+  findUser({ document }: SimulatedPage): SimulatedUserName {
+    return SIMULATED_USER_NAMES[Number(document.body.dataset.user) - 1] as SimulatedUserName
   }
 
-  private async send(jar: CookieJar, path: string, fields: object, userAgent: string): Promise<HttpResponse> {
-    const page = await this.site.handle(createRequest('/servidor'), jar.header, userAgent)
+  private async send(
+    jar: SimulatedCookieJar,
+    path: string,
+    fields: object,
+    userAgent: string
+  ): Promise<SimulatedResponse> {
+    const page = await this.site.handle(createSimulatedRequest('/servidor'), jar.header, userAgent)
     jar.store(page)
     const [, token = ''] = /name="csrf_token" value="([^"]+)"/.exec(page.content) ?? []
     const body = new URLSearchParams({ ...fields, csrf_token: token })
     const headers = new Headers({ accept: 'text/html' })
     const response = await this.site.handle(
-      createRequest(path, { method: 'POST', headers, body }),
+      createSimulatedRequest(path, { method: 'POST', headers, body }),
       jar.header,
       userAgent
     )

@@ -1,6 +1,6 @@
-export const ORIGIN = 'https://carrinho.test'
+export const SIMULATED_SITE_ORIGIN = 'https://carrinho.test'
 
-export interface HttpRequest {
+export interface SimulatedRequest {
   url: string
   method: string
   headers: Headers
@@ -9,13 +9,20 @@ export interface HttpRequest {
   body?: URLSearchParams | FormData
 }
 
-export function createRequest(url: string, options: Partial<HttpRequest> = {}): HttpRequest {
+export function createSimulatedRequest(url: string, options: Partial<SimulatedRequest> = {}): SimulatedRequest {
   const { method = 'GET', mode = 'cors', credentials, body } = options
-  return { url: new URL(url, ORIGIN).href, method, mode, credentials, body, headers: new Headers(options.headers) }
+  return {
+    url: new URL(url, SIMULATED_SITE_ORIGIN).href,
+    method,
+    mode,
+    credentials,
+    body,
+    headers: new Headers(options.headers)
+  }
 }
 
 /** The part of `Response` that the client uses. Node's own cannot report a redirect that it did not follow itself. */
-export class HttpResponse {
+export class SimulatedResponse {
   /** The body as text. It is not called `body`, which is a stream in a real response. */
   readonly content: string
   readonly status: number
@@ -33,12 +40,12 @@ export class HttpResponse {
     if (status >= 300 && status < 400) this.location = this.headers.get('location') ?? undefined
   }
 
-  static redirect(location: string): HttpResponse {
-    return new HttpResponse('', { status: 302, headers: { location } })
+  static redirect(location: string): SimulatedResponse {
+    return new SimulatedResponse('', { status: 302, headers: { location } })
   }
 
-  static error(): HttpResponse {
-    return Object.assign(new HttpResponse('', { status: 0 }), { type: 'error' })
+  static error(): SimulatedResponse {
+    return Object.assign(new SimulatedResponse('', { status: 0 }), { type: 'error' })
   }
 
   get ok(): boolean {
@@ -49,12 +56,12 @@ export class HttpResponse {
     return this.content
   }
 
-  clone(): HttpResponse {
+  clone(): SimulatedResponse {
     return this
   }
 }
 
-export class CookieJar {
+export class SimulatedCookieJar {
   readonly cookies: Map<string, string>
 
   constructor(cookies: Iterable<[string, string]> = []) {
@@ -65,7 +72,7 @@ export class CookieJar {
     return Array.from(this.cookies, ([name, value]) => `${name}=${value}`).join('; ')
   }
 
-  store(response: HttpResponse): void {
+  store(response: SimulatedResponse): void {
     for (const line of response.headers.getSetCookie()) {
       const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(line) ?? []
       if (value === '' || /max-age=0\b/i.test(line)) this.cookies.delete(name)

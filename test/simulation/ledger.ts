@@ -1,11 +1,11 @@
-import type { Device } from './browser/device.ts'
-import type { Page } from './browser/page.ts'
+import type { SimulatedDevice } from './browser/device.ts'
+import type { SimulatedPage } from './browser/page.ts'
 import type { VirtualClock } from './clock.ts'
-import type { DisplayedRow } from './screen.ts'
-import type { SimulatedSite, StoredChange, StoredItem } from './site.ts'
-import type { RowActionKind, User } from './steps.ts'
+import type { DisplayedItemRow } from './screen.ts'
+import type { SimulatedSite, SimulationDbChange, SimulationDbItem } from './site.ts'
+import type { SimulatedItemActionKind, SimulatedUserName } from './steps.ts'
 
-export type Invariant =
+export type SimulationInvariantName =
   | 'one state'
   | 'right target'
   | 'saved is true'
@@ -15,47 +15,47 @@ export type Invariant =
   | 'convergence'
   | 'no script error'
 
-export interface Violation {
-  invariant: Invariant
+export interface SimulationInvariantViolation {
+  invariant: SimulationInvariantName
   message: string
 }
 
 /** An item's identity. The id cannot serve as one, because a restored database may issue it again. */
 interface Item {
   name: string
-  createdBy?: RecordedAction
+  createdBy?: SimulatedActionWithOutcome
 }
 
-export type RowState = Omit<DisplayedRow, 'element'>
+export type DisplayedItemValues = Omit<DisplayedItemRow, 'element'>
 
 /** An action as the user performed it on a page, before its outcome is known. */
-export interface UserIntent {
-  kind: RowActionKind | 'add' | 'clear' | 'undo' | 'accept offer'
+export interface SimulatedUserAction {
+  kind: SimulatedItemActionKind | 'add' | 'clear' | 'undo' | 'accept offer'
   description: string
   key: string
-  device: Device
-  page: Page
-  user: User
+  device: SimulatedDevice
+  page: SimulatedPage
+  user: SimulatedUserName
   listId: number
   names: string[]
   /** The rows that the action was aimed at, as they were shown. */
-  rows: RowState[]
+  rows: DisplayedItemValues[]
   /** The lines of an addition. */
   lines?: { name: string; quantity: number }[]
   text?: string
   /** The addition that created the unsent row, or the action that is undone. */
-  parent?: RecordedAction
+  parent?: SimulatedActionWithOutcome
   /** The state that the row must show afterwards. */
-  expected?: Partial<RowState>
+  expected?: Partial<DisplayedItemValues>
 }
 
 /** A user's action, together with its outcome on the server and in the browser. */
-export interface RecordedAction extends UserIntent {
+export interface SimulatedActionWithOutcome extends SimulatedUserAction {
   sequence: number
   at: number
   items: (Item | undefined)[]
   /** The change that the action committed, unless a restore lost it. */
-  change?: StoredChange
+  change?: SimulationDbChange
   /** True if the action's whole effect is in the database. */
   isFulfilled?: boolean
   /** True if the server processed the action at least once without its whole effect. */
@@ -72,24 +72,24 @@ export interface RecordedAction extends UserIntent {
   mayOvertake?: boolean
 }
 
-export const isSameSender = (a: RecordedAction, b: RecordedAction): boolean =>
+export const haveSameDeviceAndUser = (a: SimulatedActionWithOutcome, b: SimulatedActionWithOutcome): boolean =>
   a.device === b.device && a.user === b.user
 
 /** Compares by item identity, or by name for additions and unsent rows, which have no item yet. */
-function isSameItem(a: RecordedAction, b: RecordedAction): boolean {
-  const hasIds = ({ items }: RecordedAction) => items.length > 0 && items.every(Boolean)
+function isSameItem(a: SimulatedActionWithOutcome, b: SimulatedActionWithOutcome): boolean {
+  const hasIds = ({ items }: SimulatedActionWithOutcome) => items.length > 0 && items.every(Boolean)
   if (hasIds(a) && hasIds(b)) return a.items.some(item => b.items.includes(item))
   return a.names.some(name => b.names.includes(name))
 }
 
 /** Records each action, follows it through the server, and checks the invariants that concern the server's data. */
-export class Ledger {
-  readonly actions: RecordedAction[] = []
-  readonly violations: Violation[] = []
+export class SimulationActionLedger {
+  readonly actions: SimulatedActionWithOutcome[] = []
+  readonly violations: SimulationInvariantViolation[] = []
   /** Every change of an item, by name. `by` is undefined if no simulated device made it. */
-  readonly touches: { name: string; at: number; by: RecordedAction | undefined }[] = []
+  readonly touches: { name: string; at: number; by: SimulatedActionWithOutcome | undefined }[] = []
   private readonly items = new Map<number, Item>()
-  private changedBeforeBackup = new Set<RecordedAction>()
+  private changedBeforeBackup = new Set<SimulatedActionWithOutcome>()
   private readonly site: SimulatedSite
   private readonly clock: VirtualClock
 
@@ -99,11 +99,11 @@ export class Ledger {
     for (const { id, name } of site.items()) this.items.set(id, { name })
   }
 
-  report(invariant: Invariant, message: string): void {
+  report(invariant: SimulationInvariantName, message: string): void {
     if (!this.violations.some(existing => existing.message === message)) this.violations.push({ invariant, message })
   }
 
-  record(intent: UserIntent): RecordedAction {
+  record(intent: SimulatedUserAction): SimulatedActionWithOutcome {
     const items = intent.rows.map(({ id }) => this.items.get(Number(id)))
     const action = { ...intent, items, sequence: this.actions.length, at: this.clock.now }
     this.actions.push(action)
@@ -111,7 +111,7 @@ export class Ledger {
   }
 
   /** Finds an action by its idempotency key, or by the random bytes that the key was built from. */
-  find(key: string): RecordedAction | undefined {
+  find(key: string): SimulatedActionWithOutcome | undefined {
     return this.actions.find(action => action.key.slice(0, 12) === key.replace('-', '').slice(0, 12))
   }
 
@@ -134,7 +134,7 @@ export class Ledger {
    * Records the changes that a request committed. `action` is undefined if the request did not come from a simulated
    * device.
    */
-  observe(changes: readonly StoredChange[], action: RecordedAction | undefined): void {
+  observe(changes: readonly SimulationDbChange[], action: SimulatedActionWithOutcome | undefined): void {
     // Undoing a move changes two lists.
     const change = changes.find(({ listId }) => listId === action?.listId) ?? changes[0]
     if (action && change) {
@@ -152,7 +152,7 @@ export class Ledger {
   }
 
   /** Decides from the database, not from the response, whether a processed request had its whole effect. */
-  evaluateOutcome(action: RecordedAction): void {
+  evaluateOutcome(action: SimulatedActionWithOutcome): void {
     action.isFulfilled = this.hasEffect(action)
     action.wasRejected ||= !action.isFulfilled
   }
@@ -190,8 +190,8 @@ export class Ledger {
   }
 
   /** Returns true if the action was withdrawn, or withdraws one that had no effect. */
-  private isCancelled(action: RecordedAction): boolean {
-    const withdraws = ({ kind, parent }: RecordedAction) =>
+  private isCancelled(action: SimulatedActionWithOutcome): boolean {
+    const withdraws = ({ kind, parent }: SimulatedActionWithOutcome) =>
       parent !== undefined && (kind === 'undo' || kind === 'delete')
     if (this.actions.some(other => other.parent === action && withdraws(other))) return true
     const { kind, parent, names } = action
@@ -201,12 +201,12 @@ export class Ledger {
     return !putOnList?.some(({ id }) => this.items.get(id)?.name === names[0])
   }
 
-  private hasEffect({ kind, lines = [], listId, change, rows }: RecordedAction): boolean {
+  private hasEffect({ kind, lines = [], listId, change, rows }: SimulatedActionWithOutcome): boolean {
     const changed = change?.detail.items ?? []
     if (kind === 'clear' || (kind === 'delete' && !change)) {
       // Another user may have removed the items first.
       const remaining = this.site.items().filter(item => item.listId === listId)
-      const isTargeted = (item: StoredItem) =>
+      const isTargeted = (item: SimulationDbItem) =>
         rows.some(({ id, name }) => (id.includes('_') ? name === item.name : id === String(item.id)))
       return !remaining.some(isTargeted)
     }
@@ -217,11 +217,11 @@ export class Ledger {
     )
   }
 
-  private checkOnce({ change, description }: RecordedAction): void {
+  private checkOnce({ change, description }: SimulatedActionWithOutcome): void {
     if (change) this.report('one state', `${description}: applied twice`)
   }
 
-  private checkTarget(action: RecordedAction, { listId, kind, detail }: StoredChange): void {
+  private checkTarget(action: SimulatedActionWithOutcome, { listId, kind, detail }: SimulationDbChange): void {
     const { description, parent } = action
     if (action.listId !== 0 && listId !== action.listId)
       this.report('right target', `${description}: reached another list`)
@@ -241,7 +241,7 @@ export class Ledger {
     }
   }
 
-  private checkOrder(action: RecordedAction): void {
+  private checkOrder(action: SimulatedActionWithOutcome): void {
     // A rejection does not use up the key, so another tab's duplicate may still be applied. The manual states this limit.
     if (action.wasLostInRestore || action.wasRejectionDelivered) return
     const overtaker = this.actions.find(
@@ -249,7 +249,7 @@ export class Ledger {
         other.sequence > action.sequence &&
         other.change &&
         !other.mayOvertake &&
-        isSameSender(other, action) &&
+        haveSameDeviceAndUser(other, action) &&
         other.listId === action.listId &&
         isSameItem(other, action) &&
         (other.page === action.page || this.wasStoredInTime(action, other))
@@ -261,13 +261,13 @@ export class Ledger {
    * Returns true if the action was stored before the later one. Another tab cannot know of an action that was not
    * stored.
    */
-  private wasStoredInTime(action: RecordedAction, later: RecordedAction): boolean {
-    return (findStoredAt(action) ?? Number.POSITIVE_INFINITY) <= later.at
+  private wasStoredInTime(action: SimulatedActionWithOutcome, later: SimulatedActionWithOutcome): boolean {
+    return (findTimeStoredInBrowser(action) ?? Number.POSITIVE_INFINITY) <= later.at
   }
 }
 
 /** Returns the time at which the browser first stored the action, or undefined if it never did. */
-export function findStoredAt({ device, key }: RecordedAction): number | undefined {
+export function findTimeStoredInBrowser({ device, key }: SimulatedActionWithOutcome): number | undefined {
   for (const [stored, at] of device.storage.storedAt) if (stored?.startsWith(key.slice(0, 8))) return at
   return undefined
 }

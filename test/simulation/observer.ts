@@ -1,13 +1,19 @@
-import type { Device } from './browser/device.ts'
-import type { Page } from './browser/page.ts'
+import type { SimulatedDevice } from './browser/device.ts'
+import type { SimulatedPage } from './browser/page.ts'
 import type { VirtualClock } from './clock.ts'
-import type { DesktopUsers } from './desktop-users.ts'
-import { findStoredAt, isSameSender, type Ledger, type RecordedAction, type RowState } from './ledger.ts'
+import type { SimulatedDesktopUsers } from './desktop-users.ts'
+import {
+  type DisplayedItemValues,
+  findTimeStoredInBrowser,
+  haveSameDeviceAndUser,
+  type SimulatedActionWithOutcome,
+  type SimulationActionLedger
+} from './ledger.ts'
 import * as screen from './screen.ts'
 import type { SimulatedSite } from './site.ts'
-import { SHOP_BY_ITEM_NAME } from './steps.ts'
+import { SIMULATED_SHOP_BY_ITEM_NAME } from './steps.ts'
 
-/** Longer than the client's timeouts, after which it must show that a change is pending. */
+/** The time within which a page must show an action, at least as pending. It is longer than the client's timeouts. */
 const SHOWN_WITHIN_MS = 15_000
 const UNLOCKED_WITHIN_MS = 5_000
 /** The time that a page gets to read its storage after it starts. */
@@ -16,35 +22,40 @@ const STARTUP_GRACE_MS = 500
 interface PageRecord {
   savedCount: number
   /** The actions that account for the counts that the page has shown. */
-  credited: Set<RecordedAction>
+  credited: Set<SimulatedActionWithOutcome>
   lockedSince?: number
 }
 
 /** Checks the invariants about what the pages display. */
-export class Observer {
-  private readonly records = new WeakMap<Page, PageRecord>()
-  private readonly storageFaultAt = new Map<Device, number>()
-  private readonly accountChangedAt = new Map<Device, number>()
-  private readonly ledger: Ledger
+export class SimulatedPageChecker {
+  private readonly records = new WeakMap<SimulatedPage, PageRecord>()
+  private readonly storageFaultAt = new Map<SimulatedDevice, number>()
+  private readonly accountChangedAt = new Map<SimulatedDevice, number>()
+  private readonly ledger: SimulationActionLedger
   private readonly site: SimulatedSite
   private readonly clock: VirtualClock
-  private readonly desktopUsers: DesktopUsers
+  private readonly desktopUsers: SimulatedDesktopUsers
 
-  constructor(ledger: Ledger, site: SimulatedSite, clock: VirtualClock, desktopUsers: DesktopUsers) {
+  constructor(
+    ledger: SimulationActionLedger,
+    site: SimulatedSite,
+    clock: VirtualClock,
+    desktopUsers: SimulatedDesktopUsers
+  ) {
     this.ledger = ledger
     this.site = site
     this.clock = clock
     this.desktopUsers = desktopUsers
   }
 
-  check(device: Device): void {
+  check(device: SimulatedDevice): void {
     if (device.storage.mode !== 'working') this.storageFaultAt.set(device, this.clock.now)
-    for (const page of device.pages.filter(candidate => screen.findListId(candidate) !== undefined)) {
+    for (const page of device.pages.filter(candidate => screen.findDisplayedListId(candidate) !== undefined)) {
       const record = this.records.get(page) ?? { savedCount: 0, credited: new Set() }
       this.records.set(page, record)
       this.checkSavedCount(device, page, record)
       this.checkControls(device, page, record)
-      const rejectedText = screen.readRejectedText(page)
+      const rejectedText = screen.readRejectedQuickEntryText(page)
       const rejected = this.ledger.actions.findLast(action => action.page === page && action.kind === 'add')
       if (rejected?.wasRejected && rejected.text === rejectedText) rejected.isDismissed = true
     }
@@ -53,7 +64,7 @@ export class Observer {
   }
 
   /** Records a documented exception: logging out, or another account's login, deletes the offline copy. */
-  recordAccountChange(device: Device): void {
+  recordAccountChange(device: SimulatedDevice): void {
     this.accountChangedAt.set(device, this.clock.now)
   }
 
@@ -61,12 +72,12 @@ export class Observer {
    * Records a documented exception: an action that could not be stored may be lost with its page, if the page warned
    * about it.
    */
-  recordPageEnd(page: Page): void {
-    const hasWarned = screen.showsText(page, screen.translate('list.js.notLasting'))
+  recordPageEnd(page: SimulatedPage): void {
+    const hasWarned = screen.hasNoticeWithText(page, screen.translateToEnglish('list.js.notLasting'))
     for (const action of this.ledger.actions) {
       // Without virtual time in between, the page died before the browser could respond to the write.
       const isExcused = hasWarned || action.at === this.clock.now
-      if (action.page === page && findStoredAt(action) === undefined && isExcused) action.diedWithPage = true
+      if (action.page === page && findTimeStoredInBrowser(action) === undefined && isExcused) action.diedWithPage = true
     }
   }
 
@@ -74,26 +85,26 @@ export class Observer {
    * Checks that a page matches the server. Use it on a visible page that has been online for a while and has nothing
    * left to send.
    */
-  checkConvergence(page: Page): void {
-    const listId = screen.findListId(page)
+  checkConvergence(page: SimulatedPage): void {
+    const listId = screen.findDisplayedListId(page)
     if (listId === undefined || page.document.querySelector('#questions a[href^="/login"]')) return
     const user = this.desktopUsers.findUser(page)
-    const format = (rows: readonly RowState[] | ReturnType<SimulatedSite['items']>) =>
+    const format = (rows: readonly DisplayedItemValues[] | ReturnType<SimulatedSite['items']>) =>
       rows.map(({ name, quantity, isTicked }) => `${isTicked ? '✓ ' : ''}${quantity} ${name}`).sort()
     const shop = page.url.searchParams.get('loja')
     const list = this.desktopUsers.describeList(listId, user)
     const isInView = (item: { shop: string }) => shop === null || item.shop === '' || item.shop === shop
     const stored = this.site.items().filter(item => item.listId === list.id && isInView(item))
     const heading = page.document.querySelector('h1')?.textContent ?? ''
-    const [shown, expected] = [format(screen.readRows(page)).join(', '), format(stored).join(', ')]
+    const [shown, expected] = [format(screen.readDisplayedItemRows(page)).join(', '), format(stored).join(', ')]
     const report = (message: string) => this.ledger.report('convergence', `${user}'s tab ${message}`)
     if (shown !== expected) report(`shows [${shown}], and the server has [${expected}]`)
     if (!heading.includes(list.name)) report('shows an old name')
-    if (screen.isWritable(page) !== list.isWritable) report('shows an old role')
+    if (screen.hasAddItemForm(page) !== list.isWritable) report('shows an old role')
   }
 
-  private checkSavedCount(device: Device, page: Page, record: PageRecord): void {
-    const count = screen.readSavedCount(page)
+  private checkSavedCount(device: SimulatedDevice, page: SimulatedPage, record: PageRecord): void {
+    const count = screen.readDisplayedSavedCount(page)
     if (count === undefined) return
     // While the storage fails, another tab or the worker may hold a confirmation in memory for a long time.
     const since = this.storageFaultAt.has(device) ? 1 : (page.startedAt ?? 0) - 1_000
@@ -107,8 +118,8 @@ export class Observer {
     record.savedCount = count
   }
 
-  private checkControls(device: Device, page: Page, record: PageRecord): void {
-    const isLocked = device.network.mode !== 'online' && screen.hasLockedControl(page)
+  private checkControls(device: SimulatedDevice, page: SimulatedPage, record: PageRecord): void {
+    const isLocked = device.network.mode !== 'online' && screen.hasDisabledFormControl(page)
     const lastAction = this.ledger.actions.findLast(action => action.page === page)?.at ?? 0
     record.lockedSince = isLocked
       ? Math.max(record.lockedSince ?? this.clock.now, lastAction, this.clock.wokeAt)
@@ -119,16 +130,16 @@ export class Observer {
   }
 
   /** Checks that the latest action on each item is visible offline, unless another user has changed the item since. */
-  private checkOfflineView(device: Device, page: Page): void {
+  private checkOfflineView(device: SimulatedDevice, page: SimulatedPage): void {
     const { now } = this.clock
-    const listId = screen.findListId(page)
+    const listId = screen.findDisplayedListId(page)
     if (listId === undefined || now - (page.startedAt ?? now) < STARTUP_GRACE_MS) return
     const isStorageHealthy = now - (this.storageFaultAt.get(device) ?? 0) > SHOWN_WITHIN_MS
     const user = this.desktopUsers.findUser(page)
     const own = this.ledger.actions.filter(
       candidate => candidate.device === device && candidate.user === user && candidate.listId === listId
     )
-    for (const name of Object.keys(SHOP_BY_ITEM_NAME)) {
+    for (const name of Object.keys(SIMULATED_SHOP_BY_ITEM_NAME)) {
       const onItem = own.filter(({ names }) => names.includes(name))
       const action = onItem.at(-1)
       if (
@@ -139,11 +150,11 @@ export class Observer {
         )
       )
         continue
-      if (action.page !== page && !(isStorageHealthy && onItem.every(findStoredAt))) continue
+      if (action.page !== page && !(isStorageHealthy && onItem.every(findTimeStoredInBrowser))) continue
       if (action.at <= (this.accountChangedAt.get(device) ?? 0) && action.isFulfilled) continue
       if (now - action.at < SHOWN_WITHIN_MS && action.at >= (page.startedAt ?? 0)) continue
       const isOvertaken = this.ledger.touches.some(
-        touch => touch.name === name && touch.at >= action.at && !(touch.by && isSameSender(touch.by, action))
+        touch => touch.name === name && touch.at >= action.at && !(touch.by && haveSameDeviceAndUser(touch.by, action))
       )
       if (!isOvertaken && !this.isShown(action, name, page)) {
         this.ledger.report('offline view', `${action.description}: missing from the list shown offline`)
@@ -151,8 +162,8 @@ export class Observer {
     }
   }
 
-  private isShown(action: RecordedAction, name: string, page: Page): boolean {
-    const rows = screen.readRows(page).filter(row => row.name === name)
+  private isShown(action: SimulatedActionWithOutcome, name: string, page: SimulatedPage): boolean {
+    const rows = screen.readDisplayedItemRows(page).filter(row => row.name === name)
     const { kind, expected = {}, parent } = action
     if (kind === 'delete' || kind === 'clear') {
       return !rows.some(
@@ -168,8 +179,11 @@ export class Observer {
       const isOwnRow = kind === 'add' || (kind === 'undo' && parent?.kind === 'delete')
       return !isOwnRow || page.url.searchParams.has('loja')
     }
-    const states: Partial<Record<keyof RowState, unknown>>[] = [expected, ...(action.isFulfilled ? stored : [])]
-    const aspects = Object.keys(expected) as (keyof RowState)[]
+    const states: Partial<Record<keyof DisplayedItemValues, unknown>>[] = [
+      expected,
+      ...(action.isFulfilled ? stored : [])
+    ]
+    const aspects = Object.keys(expected) as (keyof DisplayedItemValues)[]
     return rows.some(row => states.some(state => aspects.every(aspect => row[aspect] === state[aspect])))
   }
 }

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 
 /** A random number generator whose sequence depends only on its seed. */
-export class Random {
+export class SeededRandomGenerator {
   private readonly seed: string
   private count = 0
 

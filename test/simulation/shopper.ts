@@ -1,30 +1,35 @@
-import type { Device } from './browser/device.ts'
-import type { Page } from './browser/page.ts'
-import { flushTasks } from './clock.ts'
-import type { Ledger, RecordedAction, UserIntent } from './ledger.ts'
-import type { Random } from './random.ts'
+import type { SimulatedDevice } from './browser/device.ts'
+import type { SimulatedPage } from './browser/page.ts'
+import { drainEventLoop } from './clock.ts'
+import type { SimulatedActionWithOutcome, SimulatedUserAction, SimulationActionLedger } from './ledger.ts'
+import type { SeededRandomGenerator } from './random.ts'
 import * as screen from './screen.ts'
-import { formatLine, ITEM_NAMES, type RowActionKind, type User } from './steps.ts'
+import {
+  formatSimulatedQuickEntry,
+  SIMULATED_ITEM_NAMES,
+  type SimulatedItemActionKind,
+  type SimulatedUserName
+} from './steps.ts'
 
-type Details = Omit<UserIntent, 'key' | 'device' | 'page' | 'user' | 'listId'>
+type Details = Omit<SimulatedUserAction, 'key' | 'device' | 'page' | 'user' | 'listId'>
 
 interface Context {
-  device: Device
-  page: Page
-  user: User
-  ledger: Ledger
-  random: Random
+  device: SimulatedDevice
+  page: SimulatedPage
+  user: SimulatedUserName
+  ledger: SimulationActionLedger
+  random: SeededRandomGenerator
   /** Prefixes descriptions, so that each names its step. */
   label: string
 }
 
 /** The toast that was visible when a page's latest action began. */
-const earlierToasts = new WeakMap<Page, Element | null>()
+const earlierToasts = new WeakMap<SimulatedPage, Element | null>()
 
 /** Operates a list's page through its controls. Each method returns what it did, or undefined if the page did not allow it. */
-export class Shopper {
+export class SimulatedShopper {
   private readonly context: Context
-  private readonly page: Page
+  private readonly page: SimulatedPage
 
   constructor(context: Context) {
     this.context = context
@@ -33,9 +38,9 @@ export class Shopper {
 
   add(name: string): Promise<string | undefined> {
     const { random } = this.context
-    const names = [...new Set([name, ...(random.chance(0.25) ? [random.pick(ITEM_NAMES)] : [])])]
+    const names = [...new Set([name, ...(random.chance(0.25) ? [random.pick(SIMULATED_ITEM_NAMES)] : [])])]
     const lines = names.map(lineName => ({ name: lineName, quantity: random.pick([1, 1, 3, 12]) }))
-    const text = lines.map(line => formatLine(line.name, line.quantity)).join('\n')
+    const text = lines.map(line => formatSimulatedQuickEntry(line.name, line.quantity)).join('\n')
     const description = `add ${JSON.stringify(text)}`
     return this.perform(
       { kind: 'add', description, names, rows: [], lines, text, expected: { isTicked: false } },
@@ -50,9 +55,9 @@ export class Shopper {
     )
   }
 
-  async tap(kind: RowActionKind, name: string): Promise<string | undefined> {
+  async tap(kind: SimulatedItemActionKind, name: string): Promise<string | undefined> {
     const { random, ledger, device } = this.context
-    const rows = screen.readRows(this.page)
+    const rows = screen.readDisplayedItemRows(this.page)
     const found = rows.find(candidate => candidate.name === name) ?? random.pick(rows)
     if (!found) return undefined
     const { element, ...row } = found
@@ -80,7 +85,7 @@ export class Shopper {
     // Online, the link leads to the item's own page, which has no outbox.
     if (device.isOnline()) return undefined
     press('.panel a')
-    await flushTasks()
+    await drainEventLoop()
     const input = element.querySelector<HTMLInputElement>(kind === 'edit' ? '.editor > input' : '.editor [type="file"]')
     if (!input) return undefined
     if (kind === 'photograph') {
@@ -93,7 +98,9 @@ export class Shopper {
   }
 
   async clear(): Promise<string | undefined> {
-    const inBasket = screen.readRows(this.page).filter(({ element, isTicked }) => isTicked && element.closest('.done'))
+    const inBasket = screen
+      .readDisplayedItemRows(this.page)
+      .filter(({ element, isTicked }) => isTicked && element.closest('.done'))
     const rows = inBasket.map(({ element: _, ...row }) => row)
     const names = rows.map(({ name }) => name)
     if (rows.length === 0) return undefined
@@ -109,8 +116,9 @@ export class Shopper {
     const toast = this.page.document.querySelector('toast-region .note')
     const button = toast?.querySelector<HTMLElement>('.undo')
     if (!parent || !button || toast === earlierToasts.get(this.page) || parent.kind === 'undo') return undefined
-    const isUnsettled = (action: RecordedAction) => (action.confirmedAt ?? Number.POSITIVE_INFINITY) >= parent.at
-    const mentions = ({ names }: RecordedAction) => names.some(name => toast?.textContent?.includes(name))
+    const isUnsettled = (action: SimulatedActionWithOutcome) =>
+      (action.confirmedAt ?? Number.POSITIVE_INFINITY) >= parent.at
+    const mentions = ({ names }: SimulatedActionWithOutcome) => names.some(name => toast?.textContent?.includes(name))
     if (!mentions(parent) || parent.wasRejected) return undefined
     if (own.some(other => other !== parent && isUnsettled(other) && mentions(other))) return undefined
     const { names, rows, expected = {}, description } = parent
@@ -123,11 +131,11 @@ export class Shopper {
   async decide(button: HTMLButtonElement | undefined): Promise<string | undefined> {
     if (!button) return undefined
     const { ledger } = this.context
-    const keys = screen.readActionKeys(button)
+    const keys = screen.readNoticeIdempotencyKeys(button)
     const actions = keys.flatMap(key => ledger.find(key) ?? [])
     const label = button.textContent ?? ''
     const description = `press "${label}" for ${actions.map(action => action.description).join(', ')}`
-    if (label === screen.translate('list.js.sendAnyway')) {
+    if (label === screen.translateToEnglish('list.js.sendAnyway')) {
       for (const action of ledger.actions) action.mayOvertake ||= action.page === this.page
       overtakingPages.add(this.page)
     } else if (!isSendButton(button)) ledger.dismiss(keys, isSendButton(button.previousElementSibling))
@@ -143,9 +151,9 @@ export class Shopper {
     const { generatedKeys } = page.realm
     const count = generatedKeys.length
     const toast = page.document.querySelector('toast-region .note')
-    const shownListId = screen.findListId(page) ?? 0
+    const shownListId = screen.findDisplayedListId(page) ?? 0
     operate()
-    await flushTasks()
+    await drainEventLoop()
     const key = generatedKeys[count]
     if (key === undefined) return undefined
     earlierToasts.set(page, toast)
@@ -163,6 +171,8 @@ export class Shopper {
 }
 
 const isSendButton = (button: Element | null): boolean =>
-  [screen.translate('list.js.send'), screen.translate('list.js.retry')].includes(button?.textContent ?? '')
+  [screen.translateToEnglish('list.js.send'), screen.translateToEnglish('list.js.retry')].includes(
+    button?.textContent ?? ''
+  )
 
-const overtakingPages = new WeakSet<Page>()
+const overtakingPages = new WeakSet<SimulatedPage>()

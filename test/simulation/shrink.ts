@@ -1,12 +1,12 @@
-import type { Invariant } from './ledger.ts'
+import type { SimulationInvariantName } from './ledger.ts'
 import type { Simulation } from './simulation.ts'
 import type { SimulationPlan } from './steps.ts'
 
 /** Removes steps for as long as the plan still violates the invariant, in halves first and one by one at the end. */
-export async function shrinkPlan(
+export async function minimizeFailingSimulationPlan(
   simulation: Simulation,
   plan: SimulationPlan,
-  invariant: Invariant
+  invariant: SimulationInvariantName
 ): Promise<SimulationPlan> {
   let { steps } = plan
   for (let size = Math.ceil(steps.length / 2); size > 0; size = Math.floor(size / 2)) {

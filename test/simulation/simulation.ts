@@ -1,19 +1,22 @@
-import type { Device } from './browser/device.ts'
-import { flushTasks, START_TIME_MS } from './clock.ts'
-import { DesktopUsers } from './desktop-users.ts'
-import type { Violation } from './ledger.ts'
-import { Random } from './random.ts'
+import type { SimulatedDevice } from './browser/device.ts'
+import { drainEventLoop, SIMULATION_START_EPOCH_MS } from './clock.ts'
+import { SimulatedDesktopUsers } from './desktop-users.ts'
+import type { SimulationInvariantViolation } from './ledger.ts'
+import { SeededRandomGenerator } from './random.ts'
 import * as screen from './screen.ts'
-import { startSite } from './site.ts'
-import { createShopper, DEVICE_OWNERS, runStep } from './step-runner.ts'
-import type { SimulationPlan, User } from './steps.ts'
-import { World } from './world.ts'
+import { startSimulatedSite } from './site.ts'
+import { createSimulatedShopper, runSimulationStep, SIMULATED_DEVICE_OWNER_NAMES } from './step-runner.ts'
+import type { SimulatedUserName, SimulationPlan } from './steps.ts'
+import { SimulationWorld } from './world.ts'
 
-/** Longer than the client's longest delay between retries. */
+/**
+ * The virtual time that devices get to send their pending changes at the end of a run. It is longer than the client's
+ * longest delay between retries.
+ */
 const RECOVERY_MS = 80_000
 
 export interface SimulationResult {
-  violations: Violation[]
+  violations: SimulationInvariantViolation[]
   /** A line for each step that had an effect. */
   trace: string[]
   actionCount: number
@@ -23,11 +26,11 @@ export type Simulation = Awaited<ReturnType<typeof startSimulation>>
 
 /** Starts the server. From here on `Date.now` is the virtual time, for the server and the client alike. */
 export async function startSimulation() {
-  let current: World | undefined
+  let current: SimulationWorld | undefined
   const realNow = Date.now
-  Date.now = () => current?.clock.now ?? START_TIME_MS
-  const site = await startSite()
-  const desktopUsers = new DesktopUsers(site)
+  Date.now = () => current?.clock.now ?? SIMULATION_START_EPOCH_MS
+  const site = await startSimulatedSite()
+  const desktopUsers = new SimulatedDesktopUsers(site)
   await desktopUsers.createAccountsAndLists()
   const initial = site.backUp()
   const onRejection = (error: unknown) => current?.reportError(error)
@@ -37,25 +40,26 @@ export async function startSimulation() {
     /** Runs a plan. The result is deterministic. With `isVerbose`, the trace includes requests. */
     async run(plan: SimulationPlan, isVerbose = false): Promise<SimulationResult> {
       site.restore(initial)
-      const world = new World(site, desktopUsers, initial, plan)
+      const world = new SimulationWorld(site, desktopUsers, initial, plan)
       current = world
       const trace: string[] = []
       const log = (line: string) => trace.push(`${(world.elapsedMs / 1000).toFixed(2).padStart(9)} s  ${line}`)
       if (isVerbose) world.onRequest = line => log(`      ${line}`)
 
-      for (const [index, device] of world.devices.entries()) await openList(world, device, DEVICE_OWNERS[index] as User)
+      for (const [index, device] of world.devices.entries())
+        await openList(world, device, SIMULATED_DEVICE_OWNER_NAMES[index] as SimulatedUserName)
       await world.wait(3_000)
       for (const step of plan.steps) {
-        world.random = new Random(`${plan.seed} ${step.index}`)
-        const description = await runStep(world, step)
+        world.random = new SeededRandomGenerator(`${plan.seed} ${step.index}`)
+        const description = await runSimulationStep(world, step)
         if (description !== undefined) log(`#${step.index} ${description}`)
         await world.wait(step.pauseMs)
       }
-      world.random = new Random(`${plan.seed} end`)
+      world.random = new SeededRandomGenerator(`${plan.seed} end`)
       log('all faults end')
       await recover(world)
       for (const device of world.devices) device.shutDown()
-      await flushTasks()
+      await drainEventLoop()
       return { violations: world.ledger.violations, trace, actionCount: world.ledger.actions.length }
     },
 
@@ -68,9 +72,9 @@ export async function startSimulation() {
 }
 
 async function openList(
-  world: World,
-  device: Device,
-  user: User,
+  world: SimulationWorld,
+  device: SimulatedDevice,
+  user: SimulatedUserName,
   path = world.desktopUsers.getListPath(1, user)
 ): Promise<void> {
   await world.signIn(device, user)
@@ -78,7 +82,7 @@ async function openList(
 }
 
 /** Ends all faults, lets each user send their pending changes, and checks the final state. */
-async function recover(world: World): Promise<void> {
+async function recover(world: SimulationWorld): Promise<void> {
   const { devices, ledger, observer } = world
   const notDone: string[] = []
   const sendEverything = async () => {
@@ -87,16 +91,18 @@ async function recover(world: World): Promise<void> {
     for (const device of devices) {
       const { page } = device.activeTab
       const buttons = page
-        ? (['list.js.send', 'list.js.retry'] as const).flatMap(key => screen.findButtons(page, screen.translate(key)))
+        ? (['list.js.send', 'list.js.retry'] as const).flatMap(key =>
+            screen.findNoticeButtons(page, screen.translateToEnglish(key))
+          )
         : []
-      for (const button of buttons) await createShopper(world, device, 'at the end')?.decide(button)
+      for (const button of buttons) await createSimulatedShopper(world, device, 'at the end')?.decide(button)
       hasSent ||= buttons.length > 0
     }
     if (hasSent) await world.wait(RECOVERY_MS)
     for (const { activeTab } of devices) {
       if (!activeTab.page) continue
       observer.checkConvergence(activeTab.page)
-      notDone.push(...screen.readNotDoneKeys(activeTab.page))
+      notDone.push(...screen.readFailedActionKeys(activeTab.page))
     }
   }
 

@@ -8,14 +8,14 @@ import { openStore } from '../../src/open-store.ts'
 import { advanceCountersAfterRestore } from '../../src/store/after-restore.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import '../helper/light-hashes.mjs'
-import { DEFAULT_SERVER_ENV, REPO_ROOT } from '../helper/processes.ts'
-import { buildMultipartForm, createPhoto } from '../helper/uploads.ts'
-import { type HttpRequest, HttpResponse, ORIGIN } from './http.ts'
+import { DEFAULT_TEST_SERVER_ENV, REPO_ROOT } from '../helper/processes.ts'
+import { buildMultipartForm, generateTestJpeg } from '../helper/uploads.ts'
+import { SIMULATED_SITE_ORIGIN, type SimulatedRequest, SimulatedResponse } from './http.ts'
 
 type Row = Record<string, string | number | null>
-export type DatabaseBackup = Map<string, Row[]>
+export type SimulationDatabaseBackup = Map<string, Row[]>
 
-export interface StoredItem {
+export interface SimulationDbItem {
   id: number
   listId: number
   name: string
@@ -24,26 +24,26 @@ export interface StoredItem {
   isTicked: boolean
 }
 
-export interface StoredChange {
+export interface SimulationDbChange {
   listId: number
   version: number
   kind: string
   detail: ChangeDetail
 }
 
-export type SimulatedSite = Awaited<ReturnType<typeof startSite>>
+export type SimulatedSite = Awaited<ReturnType<typeof startSimulatedSite>>
 
 /** Starts the built server in this process, on a SQLite database that the simulation can read and restore. */
-export async function startSite() {
+export async function startSimulatedSite() {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'carrinho-simulation-'))
-  const config = readConfig({ ...DEFAULT_SERVER_ENV, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
+  const config = readConfig({ ...DEFAULT_TEST_SERVER_ENV, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
   const { createWebServer }: typeof import('../../src/server.ts') = await import(`${REPO_ROOT}/dist/server.js`)
   const { app, serverState, close } = await createWebServer(config, process.stderr)
   await app.ready()
   serverState.markServing()
   const store = await openStore(config, NOOP_STORE_EVENTS)
   const database = new DatabaseSync(join(folder, 'carrinho.db'))
-  const picture = await createPhoto({ width: 16, height: 16 })
+  const picture = await generateTestJpeg({ width: 16, height: 16 })
 
   const query = (sql: string, ...params: (string | number | null)[]): Row[] => database.prepare(sql).all(...params)
   // The server's heartbeats are not part of a run. `sqlite_sequence` comes last, because inserts advance its counters.
@@ -52,7 +52,7 @@ export async function startSite() {
      order by name = 'sqlite_sequence'`
   ).map(({ name }) => String(name))
 
-  function encode(body: HttpRequest['body']): { type: string; body: string | Buffer } | undefined {
+  function encode(body: SimulatedRequest['body']): { type: string; body: string | Buffer } | undefined {
     if (!(body instanceof FormData)) return body && { type: 'application/x-www-form-urlencoded', body: String(body) }
     const fields = [...body].flatMap(([name, value]) => (typeof value === 'string' ? [[name, value]] : []))
     return buildMultipartForm(Object.fromEntries(fields), [{ bytes: picture }])
@@ -61,11 +61,11 @@ export async function startSite() {
   return {
     query,
 
-    async handle({ url, method, headers, body }: HttpRequest, cookie: string, userAgent: string) {
+    async handle({ url, method, headers, body }: SimulatedRequest, cookie: string, userAgent: string) {
       const encoded = encode(body)
       const reply = await app.inject({
         method: method as 'GET' | 'POST',
-        url: url.slice(ORIGIN.length),
+        url: url.slice(SIMULATED_SITE_ORIGIN.length),
         headers: {
           'accept-language': 'en',
           'user-agent': userAgent,
@@ -78,10 +78,10 @@ export async function startSite() {
       const lines = Object.entries(reply.headers).flatMap(([name, values]) =>
         [values].flat().map((value): [string, string] => [name, String(value)])
       )
-      return new HttpResponse(reply.body, { status: reply.statusCode, headers: lines })
+      return new SimulatedResponse(reply.body, { status: reply.statusCode, headers: lines })
     },
 
-    items: (): StoredItem[] =>
+    items: (): SimulationDbItem[] =>
       query(
         `select id_compras, lists.id, tipo, quantidade, local, done_at from compras
          join lists on lists.id = list_id or (list_id = 0 and first_of = id_cliente)`
@@ -95,7 +95,7 @@ export async function startSite() {
       })),
 
     /** Runs `work`, and returns the changes that it committed. */
-    async recordChanges(work: () => Promise<void>): Promise<StoredChange[]> {
+    async recordChanges(work: () => Promise<void>): Promise<SimulationDbChange[]> {
       const [{ last = 0 } = {}] = query('select coalesce(max(rowid), 0) as last from changes')
       await work()
       return query('select list_id, version, kind, detail from changes where rowid > ?', last).map(row => ({
@@ -106,9 +106,9 @@ export async function startSite() {
       }))
     },
 
-    backUp: (): DatabaseBackup => new Map(tables.map(table => [table, query(`select * from ${table}`)])),
+    backUp: (): SimulationDatabaseBackup => new Map(tables.map(table => [table, query(`select * from ${table}`)])),
 
-    restore(backup: DatabaseBackup): void {
+    restore(backup: SimulationDatabaseBackup): void {
       database.exec('pragma foreign_keys = off; begin immediate')
       for (const [table, rows] of backup) {
         database.exec(`delete from ${table}`)

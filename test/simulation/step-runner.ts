@@ -1,61 +1,75 @@
 // Executes the steps of a plan.
 
-import type { Device } from './browser/device.ts'
-import { LIST_IDS } from './desktop-users.ts'
+import type { SimulatedDevice } from './browser/device.ts'
+import { SIMULATED_LIST_IDS } from './desktop-users.ts'
 import * as screen from './screen.ts'
-import { Shopper } from './shopper.ts'
-import { formatLine, isRowAction, type SimulationStep, USERS, type User } from './steps.ts'
-import type { World } from './world.ts'
+import { SimulatedShopper } from './shopper.ts'
+import {
+  formatSimulatedQuickEntry,
+  isSimulatedItemAction,
+  SIMULATED_USER_NAMES,
+  type SimulatedUserName,
+  type SimulationStep
+} from './steps.ts'
+import type { SimulationWorld } from './world.ts'
 
 const HOUR_MS = 3_600_000
 
 /** The users who own the two devices. */
-export const DEVICE_OWNERS = ['Ana', 'Rui'] as const
+export const SIMULATED_DEVICE_OWNER_NAMES = ['Ana', 'Rui'] as const
 
 /** Executes one step. Returns a description of what happened, or undefined if the step was not possible. */
-export async function runStep(world: World, step: SimulationStep): Promise<string | undefined> {
-  const device = world.devices[step.device] as Device
+export async function runSimulationStep(world: SimulationWorld, step: SimulationStep): Promise<string | undefined> {
+  const device = world.devices[step.device] as SimulatedDevice
   const onDevice = (await runListStep(world, device, step)) ?? (await runDeviceStep(world, device, step))
   return onDevice === undefined ? runServerStep(world, step) : `${device.options.name}: ${onDevice}`
 }
 
-export function createShopper(world: World, device: Device, label: string): Shopper | undefined {
+export function createSimulatedShopper(
+  world: SimulationWorld,
+  device: SimulatedDevice,
+  label: string
+): SimulatedShopper | undefined {
   const { page } = device.activeTab
-  if (!page || screen.findListId(page) === undefined) return undefined
+  if (!page || screen.findDisplayedListId(page) === undefined) return undefined
   const { ledger, random, desktopUsers } = world
-  return new Shopper({ device, page, user: desktopUsers.findUser(page), ledger, random, label })
+  return new SimulatedShopper({ device, page, user: desktopUsers.findUser(page), ledger, random, label })
 }
 
 async function runListStep(
-  world: World,
-  device: Device,
+  world: SimulationWorld,
+  device: SimulatedDevice,
   { kind, name, index }: SimulationStep
 ): Promise<string | undefined> {
-  if (!isRowAction(kind) && !['add', 'clear', 'undo', 'decide'].includes(kind)) return undefined
+  if (!isSimulatedItemAction(kind) && !['add', 'clear', 'undo', 'decide'].includes(kind)) return undefined
   const { page, target } = device.activeTab
-  const shopper = createShopper(world, device, `#${index}`)
+  const shopper = createSimulatedShopper(world, device, `#${index}`)
   if (!page || !shopper) return target === undefined ? returnToList(world, device) : undefined
-  if (kind === 'decide') return shopper.decide(world.random.pick(screen.findButtons(page)))
-  if (!screen.isWritable(page)) return undefined
-  if (isRowAction(kind)) return shopper.tap(kind, name)
+  if (kind === 'decide') return shopper.decide(world.random.pick(screen.findNoticeButtons(page)))
+  if (!screen.hasAddItemForm(page)) return undefined
+  if (isSimulatedItemAction(kind)) return shopper.tap(kind, name)
   if (kind === 'add') return shopper.add(name)
   return kind === 'clear' ? shopper.clear() : shopper.undo()
 }
 
-async function returnToList(world: World, device: Device): Promise<string> {
-  const user = world.users.get(device) as User
+async function returnToList(world: SimulationWorld, device: SimulatedDevice): Promise<string> {
+  const user = world.users.get(device) as SimulatedUserName
   const needsLogin = device.activeTab.page?.url.pathname === '/login' && device.network.mode === 'online'
   if (needsLogin) await world.signIn(device, user)
-  const listId = LIST_IDS.find(id => world.desktopUsers.findRole(id, user) !== undefined)
+  const listId = SIMULATED_LIST_IDS.find(id => world.desktopUsers.findRole(id, user) !== undefined)
   const path = listId === undefined ? '/carrinho/' : world.desktopUsers.getListPath(listId, user)
   world.open(device, path)
   return `${needsLogin ? `sign in as ${user}, ` : ''}open ${path}`
 }
 
-async function runDeviceStep(world: World, device: Device, step: SimulationStep): Promise<string | undefined> {
+async function runDeviceStep(
+  world: SimulationWorld,
+  device: SimulatedDevice,
+  step: SimulationStep
+): Promise<string | undefined> {
   const { random, desktopUsers, site } = world
   const { activeTab, storage, worker, network } = device
-  const user = world.users.get(device) as User
+  const user = world.users.get(device) as SimulatedUserName
   const { kind } = step
   switch (kind) {
     case 'open': {
@@ -73,7 +87,7 @@ async function runDeviceStep(world: World, device: Device, step: SimulationStep)
     case 'sign in':
     case 'other account signs in': {
       if (network.mode !== 'online') return undefined
-      const next = kind === 'sign in' ? (DEVICE_OWNERS[step.device] as User) : 'Eva'
+      const next = kind === 'sign in' ? (SIMULATED_DEVICE_OWNER_NAMES[step.device] as SimulatedUserName) : 'Eva'
       await world.signIn(device, next)
       world.open(device, desktopUsers.getListPath(1, next))
       return `sign in as ${next}`
@@ -116,7 +130,7 @@ async function runDeviceStep(world: World, device: Device, step: SimulationStep)
 }
 
 /** Presses the logout button twice, because the first press may only warn about pending changes. */
-async function signOut(world: World, device: Device): Promise<string> {
+async function signOut(world: SimulationWorld, device: SimulatedDevice): Promise<string> {
   world.open(device, '/logout')
   for (let presses = 0; presses < 2; presses++) {
     await world.wait(1_000)
@@ -128,11 +142,11 @@ async function signOut(world: World, device: Device): Promise<string> {
   return 'sign out'
 }
 
-async function runServerStep(world: World, { kind, name }: SimulationStep): Promise<string | undefined> {
+async function runServerStep(world: SimulationWorld, { kind, name }: SimulationStep): Promise<string | undefined> {
   const { random, desktopUsers, site, ledger, clock } = world
   const listId = random.pick([1, 1, 1, 2])
   const owner = desktopUsers.getOwner(listId)
-  const member = random.pick(USERS.filter(user => user !== owner)) as User
+  const member = random.pick(SIMULATED_USER_NAMES.filter(user => user !== owner)) as SimulatedUserName
   const item = site.items().find(candidate => candidate.listId === listId && candidate.name === name)
   const post = async (action: string, fields: Record<string, string | number>, description: string) => {
     await world.change(() => desktopUsers.post(owner, `/listas/${listId}/${action}`, fields))
@@ -147,7 +161,7 @@ async function runServerStep(world: World, { kind, name }: SimulationStep): Prom
   }
   switch (kind) {
     case 'other adds': {
-      const entry = formatLine(name, random.pick([1, 2, 3]))
+      const entry = formatSimulatedQuickEntry(name, random.pick([1, 2, 3]))
       return post('', { entry }, `add "${entry}"`)
     }
     case 'other ticks':

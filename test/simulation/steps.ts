@@ -1,19 +1,22 @@
-import { NETWORK_FAULTS, type NetworkMode } from './browser/network.ts'
-import { Random } from './random.ts'
+import { SIMULATED_NETWORK_FAULTS, type SimulatedNetworkMode } from './browser/network.ts'
+import { SeededRandomGenerator } from './random.ts'
 
-export const USERS = ['Ana', 'Rui', 'Eva'] as const
-export type User = (typeof USERS)[number]
+export const SIMULATED_USER_NAMES = ['Ana', 'Rui', 'Eva'] as const
+export type SimulatedUserName = (typeof SIMULATED_USER_NAMES)[number]
 
 /**
  * The shop of each item that a run can use. There are few names, so that actions collide, and none contains another.
  */
-export const SHOP_BY_ITEM_NAME = { milk: 'Lidl', eggs: 'Lidl', bread: 'Aldi', jam: '', tea: '', salt: '' }
-export const ITEM_NAMES = Object.keys(SHOP_BY_ITEM_NAME) as [string, ...string[]]
+export const SIMULATED_SHOP_BY_ITEM_NAME = { milk: 'Lidl', eggs: 'Lidl', bread: 'Aldi', jam: '', tea: '', salt: '' }
+export const SIMULATED_ITEM_NAMES = Object.keys(SIMULATED_SHOP_BY_ITEM_NAME) as [string, ...string[]]
 
 const ROW_ACTIONS = ['tick', 'more', 'less', 'delete', 'edit', 'photograph'] as const
 const USER_STEPS = { add: 6, tick: 7, more: 3, less: 1, delete: 3, edit: 1, photograph: 1, clear: 1, undo: 3 }
 const BROWSING_STEPS = { decide: 3, open: 4, 'close tab': 1, 'switch tab': 2, 'sign in': 1, 'network back': 5 }
-/** A run enables only some of these, because one fault often hides another (swarm testing). */
+/**
+ * The kinds of fault step, each with its weight. A run enables only some of them, because one fault often hides another
+ * (swarm testing).
+ */
 const FAULT_STEPS = {
   'network fault': 7,
   'storage closed': 2,
@@ -45,8 +48,9 @@ const COMPANIONS = {
   'operator restores': 'operator backs up'
 } as const
 
-export type RowActionKind = (typeof ROW_ACTIONS)[number]
-export const isRowAction = (kind: string): kind is RowActionKind => ROW_ACTIONS.includes(kind as RowActionKind)
+export type SimulatedItemActionKind = (typeof ROW_ACTIONS)[number]
+export const isSimulatedItemAction = (kind: string): kind is SimulatedItemActionKind =>
+  ROW_ACTIONS.includes(kind as SimulatedItemActionKind)
 
 type StepKind =
   | keyof typeof USER_STEPS
@@ -63,7 +67,7 @@ export interface SimulationStep {
   kind: StepKind
   device: number
   name: string
-  network: NetworkMode
+  network: SimulatedNetworkMode
   /** The virtual time until the next step. A short pause puts the next step between a request and its response. */
   pauseMs: number
 }
@@ -78,8 +82,8 @@ export interface SimulationPlan {
 const STEPS_PER_RUN = 60
 const PAUSES_MS = [30, 60, 120, 400, 1_000, 1_000, 4_000, 4_000, 20_000] as const
 
-export function createPlan(seed: number): SimulationPlan {
-  const random = new Random(seed)
+export function generateSimulationPlan(seed: number): SimulationPlan {
+  const random = new SeededRandomGenerator(seed)
   const faults = Object.entries(FAULT_STEPS).filter(([kind]) => random.chance(kind === 'network fault' ? 0.9 : 0.4))
   const companions = faults.flatMap(([kind]) =>
     kind in COMPANIONS ? [[COMPANIONS[kind as keyof typeof COMPANIONS], 3] as const] : []
@@ -87,22 +91,26 @@ export function createPlan(seed: number): SimulationPlan {
   const kinds = [...Object.entries({ ...USER_STEPS, ...BROWSING_STEPS }), ...faults, ...companions].flatMap(
     ([kind, weight]) => Array<StepKind>(weight).fill(kind as StepKind)
   )
-  const networks: NetworkMode[] = ['offline', 'offline', ...NETWORK_FAULTS.filter(() => random.chance(0.3))]
-  const names = ITEM_NAMES.filter((_, index) => index < 2 || random.chance(0.6))
+  const networks: SimulatedNetworkMode[] = [
+    'offline',
+    'offline',
+    ...SIMULATED_NETWORK_FAULTS.filter(() => random.chance(0.3))
+  ]
+  const names = SIMULATED_ITEM_NAMES.filter((_, index) => index < 2 || random.chance(0.6))
   const secondDeviceShare = random.pick([0.1, 0.5, 0.9])
   const steps = Array.from({ length: STEPS_PER_RUN }, (_, index) => ({
     index,
     kind: random.pick(kinds) as StepKind,
     device: Number(random.chance(secondDeviceShare)),
     name: random.pick(names) as string,
-    network: random.pick(networks) as NetworkMode,
+    network: random.pick(networks) as SimulatedNetworkMode,
     pauseMs: random.pick(PAUSES_MS)
   }))
   return { seed, hasHttps: [random.chance(0.85), random.chance(0.85)], steps }
 }
 
 /** Formats the quick-entry line that a user types for an item. */
-export function formatLine(name: string, quantity: number): string {
-  const shop = SHOP_BY_ITEM_NAME[name as keyof typeof SHOP_BY_ITEM_NAME]
+export function formatSimulatedQuickEntry(name: string, quantity: number): string {
+  const shop = SIMULATED_SHOP_BY_ITEM_NAME[name as keyof typeof SIMULATED_SHOP_BY_ITEM_NAME]
   return `${quantity > 1 ? `${quantity} ` : ''}${name}${shop && ` @${shop}`}`
 }

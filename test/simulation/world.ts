@@ -1,44 +1,49 @@
 import { inspect } from 'node:util'
-import { Device } from './browser/device.ts'
-import { START_TIME_MS, VirtualClock } from './clock.ts'
-import type { DesktopUsers } from './desktop-users.ts'
-import { createRequest, type HttpRequest } from './http.ts'
-import { Ledger } from './ledger.ts'
-import { Observer } from './observer.ts'
-import { Random } from './random.ts'
-import type { DatabaseBackup, SimulatedSite } from './site.ts'
-import type { SimulationPlan, User } from './steps.ts'
+import { SimulatedDevice } from './browser/device.ts'
+import { SIMULATION_START_EPOCH_MS, VirtualClock } from './clock.ts'
+import type { SimulatedDesktopUsers } from './desktop-users.ts'
+import { createSimulatedRequest, type SimulatedRequest } from './http.ts'
+import { SimulationActionLedger } from './ledger.ts'
+import { SimulatedPageChecker } from './observer.ts'
+import { SeededRandomGenerator } from './random.ts'
+import type { SimulatedSite, SimulationDatabaseBackup } from './site.ts'
+import type { SimulatedUserName, SimulationPlan } from './steps.ts'
 
 /** How often the pages are checked while time passes. */
 const CHECK_INTERVAL_MS = 1_000
 
 /** The state of one run: the clock, the devices, and the record of what happened. */
-export class World {
+export class SimulationWorld {
   readonly clock = new VirtualClock()
   readonly site: SimulatedSite
-  readonly desktopUsers: DesktopUsers
-  readonly ledger: Ledger
-  readonly observer: Observer
-  readonly devices: Device[]
+  readonly desktopUsers: SimulatedDesktopUsers
+  readonly ledger: SimulationActionLedger
+  readonly observer: SimulatedPageChecker
+  readonly devices: SimulatedDevice[]
   /** The user who last signed in on each device. */
-  readonly users = new Map<Device, User>()
+  readonly users = new Map<SimulatedDevice, SimulatedUserName>()
   /** The random number generator of the current step. */
-  random: Random
-  backup: DatabaseBackup
+  random: SeededRandomGenerator
+  backup: SimulationDatabaseBackup
   /** Receives a line for each request. */
   onRequest = (_line: string): void => {}
   private writeCount = 0
 
-  constructor(site: SimulatedSite, desktopUsers: DesktopUsers, backup: DatabaseBackup, plan: SimulationPlan) {
+  constructor(
+    site: SimulatedSite,
+    desktopUsers: SimulatedDesktopUsers,
+    backup: SimulationDatabaseBackup,
+    plan: SimulationPlan
+  ) {
     this.site = site
     this.desktopUsers = desktopUsers
     this.backup = backup
-    this.random = new Random(`${plan.seed} start`)
-    this.ledger = new Ledger(site, this.clock)
-    this.observer = new Observer(this.ledger, site, this.clock, desktopUsers)
+    this.random = new SeededRandomGenerator(`${plan.seed} start`)
+    this.ledger = new SimulationActionLedger(site, this.clock)
+    this.observer = new SimulatedPageChecker(this.ledger, site, this.clock, desktopUsers)
     this.devices = plan.hasHttps.map((hasHttps, index) => {
       const name = `phone ${index + 1}`
-      return new Device({
+      return new SimulatedDevice({
         name,
         hasHttps,
         clock: this.clock,
@@ -52,7 +57,7 @@ export class World {
   }
 
   get elapsedMs(): number {
-    return this.clock.now - START_TIME_MS
+    return this.clock.now - SIMULATION_START_EPOCH_MS
   }
 
   reportError(error: unknown): void {
@@ -73,17 +78,17 @@ export class World {
     this.writeCount += 1
   }
 
-  async signIn(device: Device, user: User): Promise<void> {
+  async signIn(device: SimulatedDevice, user: SimulatedUserName): Promise<void> {
     if (this.users.get(device) !== user) this.observer.recordAccountChange(device)
     this.users.set(device, user)
     await this.change(() => this.desktopUsers.signIn(device.network.cookies, user, device.options.name))
   }
 
-  open(device: Device, path: string): void {
-    void device.activeTab.navigate(createRequest(path))
+  open(device: SimulatedDevice, path: string): void {
+    void device.activeTab.navigate(createSimulatedRequest(path))
   }
 
-  private async serve(request: HttpRequest, cookie: string, deviceName: string) {
+  private async serve(request: SimulatedRequest, cookie: string, deviceName: string) {
     const { ledger, site, clock } = this
     const key = request.body?.get('operation')
     const action = typeof key === 'string' ? ledger.find(key) : undefined

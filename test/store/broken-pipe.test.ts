@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createStoreFixture } from '../helper/store-fixture.ts'
-import { createTestDatabase, forEachEngine, getDatabasePort, startTcpProxy } from '../helper.ts'
+import { createTestDatabase, forEachEngine, getTestDatabasePort, startFaultInjectingTcpProxy } from '../helper.ts'
 
 forEachEngine(
   'a transaction',
   engine => {
     test('is retried when its connection closes while a statement is being sent', async t => {
       const database = await createTestDatabase(t, engine)
-      const proxy = await startTcpProxy(t, getDatabasePort(database))
+      const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database))
       const { store } = await createStoreFixture(t, database.envWithPort(proxy.port))
       // Too long for one write: the first gets a TCP reset, and the second fails with EPIPE.
       const sql = `select 1 /* ${'.'.repeat(8_000_000)} */`

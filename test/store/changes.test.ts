@@ -3,28 +3,32 @@ import { describe, test } from 'node:test'
 import type { ChangeOutcome } from '../../src/lists/changes/change-log.ts'
 import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import {
-  applyAddChange,
-  applyRemoveChange,
-  buildItemContent,
+  addTestItemViaChangeLog,
+  buildTestItemContent,
   forEachEngine,
-  scaledCaseCount,
-  sharedTwoStores
+  reduceCaseCountInQuickRun,
+  removeTestItemViaChangeLog,
+  setUpTwoDbStoresFixture
 } from '../helper.ts'
 
-const ROUNDS = scaledCaseCount(30)
+const ROUNDS = reduceCaseCountInQuickRun(30)
 
 forEachEngine('the change log', engine => {
-  const site = sharedTwoStores(engine)
-  const milk = buildItemContent({ note: 'meio gordo' })
+  const site = setUpTwoDbStoresFixture(engine)
+  const milk = buildTestItemContent({ note: 'meio gordo' })
   const changeRequest = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
   const summarise = (outcome: ChangeOutcome<{ status: string }>) => ({
     status: outcome.status,
     found: 'detail' in outcome && outcome.detail.items.length > 0
   })
   const add = async (accountId: number, key: string, item = milk, server: 0 | 1 = 0) =>
-    summarise(await applyAddChange(site.stores[server], site.dbSessions[server], changeRequest(accountId, key), item))
+    summarise(
+      await addTestItemViaChangeLog(site.stores[server], site.dbSessions[server], changeRequest(accountId, key), item)
+    )
   const remove = async (accountId: number, key: string, id: number, server: 0 | 1 = 0) =>
-    summarise(await applyRemoveChange(site.stores[server], site.dbSessions[server], changeRequest(accountId, key), id))
+    summarise(
+      await removeTestItemViaChangeLog(site.stores[server], site.dbSessions[server], changeRequest(accountId, key), id)
+    )
   const listItems = (accountId: number) =>
     site.stores[1].items.findNewestOnFirstList(site.dbSessions[1], accountId, 1000)
   const readChangeLog = async (accountId: number) => {
@@ -63,7 +67,12 @@ forEachEngine('the change log', engine => {
   test('the same key with different content is rejected as "reused"', async () => {
     const account = await site.addAccount()
     await add(account, 'k')
-    const other = await applyAddChange(site.stores[1], site.dbSessions[1], changeRequest(account, 'k', 'e'), milk)
+    const other = await addTestItemViaChangeLog(
+      site.stores[1],
+      site.dbSessions[1],
+      changeRequest(account, 'k', 'e'),
+      milk
+    )
     assert.equal(other.status, 'reused')
     assert.equal((await listItems(account)).length, 1)
     assert.equal((await readChangeLog(account))[0]?.latest, 1)
@@ -76,7 +85,7 @@ forEachEngine('the change log', engine => {
 
   test('a removal records the removed item and reports whether it existed', async () => {
     const account = await site.addAccount()
-    const trickyItem = buildItemContent({
+    const trickyItem = buildTestItemContent({
       name: '🥑 "aspas"',
       thousandths: 9_999_000,
       unit: 'çã',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, scaledCaseCount } from '../helper.ts'
+import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
+import { forEachEngine, reduceCaseCountInQuickRun } from '../helper.ts'
 
 /** Actions that two devices take on one item: 2 Leite, whose quantity has just been incremented from 1. */
 const actions = ['tick', 'untick', 'edit', 'plus', 'delete', 'undo', 'move', 'clear'] as const
@@ -97,7 +97,7 @@ const expected: Record<Action, Record<Action, [state: string, result?: string]>>
   }
 }
 
-const ROUNDS = scaledCaseCount(3)
+const ROUNDS = reduceCaseCountInQuickRun(3)
 
 forEachEngine('two devices acting on one item', engine => {
   const { deviceA, deviceB, site, add, getItem, describeItems, createList } = twoServerFixture(engine)
@@ -105,7 +105,7 @@ forEachEngine('two devices acting on one item', engine => {
   let other: ListAccess
 
   before(async () => {
-    where = createOwnerAccess(await site.addAccount())
+    where = createOwnerListAccess(await site.addAccount())
     other = await createList(where.ownerId, 'Outra')
   })
 
@@ -119,7 +119,7 @@ forEachEngine('two devices acting on one item', engine => {
   const addTestItem = async (isDone: boolean): Promise<ItemSnapshot> => {
     const [id = 0] = await add(where, buildItem('Leite', { thousandths: 1000 }))
     if (isDone) await deviceA.itemService.tick(deviceA.db, where, { done: [id] })
-    const incrementVersion = getChangeVersion(await deviceB.itemService.adjust(deviceB.db, where, id, 1000))
+    const incrementVersion = assertAppliedAndGetVersion(await deviceB.itemService.adjust(deviceB.db, where, id, 1000))
     return { id, incrementVersion, version: (await getItem(where, id)).version }
   }
 
@@ -200,7 +200,9 @@ forEachEngine('two devices acting on one item', engine => {
     for (const [action, state] of Object.entries(statesAfterRestore)) {
       for (let round = 0; round < 2 * ROUNDS; round++) {
         const snapshot = await addTestItem(false)
-        const removal = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, where, [snapshot.id]))
+        const removal = assertAppliedAndGetVersion(
+          await deviceA.itemService.removeItems(deviceA.db, where, [snapshot.id])
+        )
         const [undone, secondResult] = await Promise.all([
           deviceA.history.undo(deviceA.db, where, removal),
           act(action as Action, deviceB, 'B', snapshot)

@@ -10,13 +10,13 @@ import type { Db, DbSession } from '../../src/store/db-session.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import {
-  applyAddChange,
-  applyRemoveChange,
-  buildItemContent,
+  addTestItemViaChangeLog,
+  buildTestItemContent,
   createTestDatabase,
   forEachEngine,
+  removeTestItemViaChangeLog,
   scaledTimeout,
-  sharedTwoStores,
+  setUpTwoDbStoresFixture,
   TEST_SESSION_SECRET
 } from '../helper.ts'
 
@@ -26,14 +26,14 @@ const DAY_MS = 86_400_000
 forEachEngine(
   'the store',
   engine => {
-    const site = sharedTwoStores(engine)
+    const site = setUpTwoDbStoresFixture(engine)
     let store: Store
     let db: DbSession
     before(() => {
       store = site.stores[0]
       db = site.dbSessions[0]
     })
-    const milk = (accountId: number) => ({ accountId, ...buildItemContent() })
+    const milk = (accountId: number) => ({ accountId, ...buildTestItemContent() })
     const listItems = (accountId: number) => store.items.findNewestOnFirstList(db, accountId, 1000)
     const changeRequest = (actorId: number, key: string = randomUUID(), at = Date.now()) => ({
       actorId,
@@ -42,9 +42,9 @@ forEachEngine(
       at
     })
     const add = ({ accountId, ...item }: ReturnType<typeof milk>) =>
-      applyAddChange(store, db, changeRequest(accountId), item)
+      addTestItemViaChangeLog(store, db, changeRequest(accountId), item)
     const remove = async (accountId: number, id: number) => {
-      const outcome = await applyRemoveChange(store, db, changeRequest(accountId), id)
+      const outcome = await removeTestItemViaChangeLog(store, db, changeRequest(accountId), id)
       return 'detail' in outcome && outcome.detail.items.length > 0
     }
 
@@ -135,7 +135,7 @@ forEachEngine(
           '100%_',
           'ñ́'
         ]) {
-          const trickyItem = buildItemContent({
+          const trickyItem = buildTestItemContent({
             name,
             thousandths: 9_999_000,
             shop: name,
@@ -153,7 +153,7 @@ forEachEngine(
         const name = '🥑'.repeat(140)
         await add({
           accountId,
-          ...buildItemContent({ name, shop: name, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) })
+          ...buildTestItemContent({ name, shop: name, note: '🥑'.repeat(500), unit: '🥑'.repeat(12) })
         })
         assert.equal((await listItems(accountId))[0]?.name, name)
       })
@@ -301,7 +301,7 @@ forEachEngine(
           ['old', limits.changes - 1],
           ['kept', limits.changes]
         ] as const) {
-          await applyAddChange(store, db, changeRequest(accountId, key, createdAt), buildItemContent())
+          await addTestItemViaChangeLog(store, db, changeRequest(accountId, key, createdAt), buildTestItemContent())
         }
         await store.loginFailures.add(db, { id: 'old', subject: 'p', failedAt: limits.loginFailures - 1 })
         await store.loginFailures.add(db, { id: 'kept', subject: 'p', failedAt: limits.loginFailures })
@@ -321,7 +321,7 @@ forEachEngine(
         assert.equal(await store.sessions.findLive(db, 'old-0', 0), undefined)
         assert.ok(await store.sessions.findLive(db, 'kept', 0))
         const replay = async (key: string) =>
-          (await applyAddChange(store, db, changeRequest(accountId, key), buildItemContent())).status
+          (await addTestItemViaChangeLog(store, db, changeRequest(accountId, key), buildTestItemContent())).status
         assert.equal(await replay('kept'), 'already')
         assert.equal(await replay('old'), 'done')
         assert.equal(await store.tokens.findByHash(db, 'old-token'), undefined)
@@ -393,7 +393,7 @@ forEachEngine(
             await listWriter.add(
               tx,
               list,
-              Array.from({ length: 20 }, () => buildItemContent())
+              Array.from({ length: 20 }, () => buildTestItemContent())
             )
           })
         }
@@ -434,9 +434,12 @@ forEachEngine(
       test('rejects work after its deadline as unavailable, without running it', async () => {
         const accountId = await site.addAccount()
         const expired = store.createSession(0)
-        await assert.rejects(applyAddChange(store, expired, changeRequest(accountId), buildItemContent()), {
-          code: 'database_unavailable'
-        })
+        await assert.rejects(
+          addTestItemViaChangeLog(store, expired, changeRequest(accountId), buildTestItemContent()),
+          {
+            code: 'database_unavailable'
+          }
+        )
         assert.deepEqual(await listItems(accountId), [])
       })
     })

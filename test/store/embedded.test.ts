@@ -9,18 +9,18 @@ import { openDialect } from '../../src/store/database.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { mountFakeNetworkDrive } from '../helper/network-drive.ts'
 import {
-  buildChildEnv,
+  buildChildProcessEnv,
   CLI_PATH,
   createTempFolder,
   createTestDatabase,
   needsOwnProcess,
   REPO_ROOT,
-  type Scope,
   skipUnlessInCi,
-  skipWithoutFuse
+  skipWithoutFuse,
+  type TestCleanupScope
 } from '../helper.ts'
 
-const openEmbedded = async (t: Scope, folder: string) => {
+const openEmbedded = async (t: TestCleanupScope, folder: string) => {
   const dialect = await openDialect(readAdminCommandConfig({ DATA_DIR: folder }), NOOP_STORE_EVENTS)
   t.after(() => dialect.close(0))
   return dialect
@@ -95,7 +95,7 @@ describe('the embedded database', () => {
     const DATA_DIR = await createTempFolder(t)
     const withoutProc = ['--mount', 'sh', '-c', 'mount --bind "$DATA_DIR" /proc && exec "$@"', 'sh']
     const { stdout } = await promisify(execFile)('unshare', [...withoutProc, process.execPath, CLI_PATH, 'status'], {
-      env: buildChildEnv({ DATA_DIR })
+      env: buildChildProcessEnv({ DATA_DIR })
     })
     assert.match(stdout, /^accounts: 0$/m)
   })

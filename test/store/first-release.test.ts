@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
 import { backUpSqliteDatabase } from '../../src/store/drivers/sqlite-file.ts'
-import { createTempFolder, createTestDatabase, migrate, REPO_ROOT } from '../helper.ts'
+import { createTempFolder, createTestDatabase, migrateTestDatabase, REPO_ROOT } from '../helper.ts'
 
 /**
  * `test/store/release-0.1.0` holds that release's database files after a clean shutdown: one account and three items.
@@ -19,7 +19,7 @@ test('a 0.1.0 embedded database with data left in its WAL is backed up and migra
   }
   const { accounts, items } = backUpSqliteDatabase(file, join(await createTempFolder(t), 'copy.db'))
   assert.deepEqual({ accounts, items }, { accounts: 1, items: 3 })
-  await migrate(database.env)
+  await migrateTestDatabase(database.env)
   const rows = await database.query('select tipo from compras order by id_compras')
   assert.deepEqual(
     rows.map(({ tipo }) => tipo),

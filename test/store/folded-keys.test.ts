@@ -2,16 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { foldItemName } from '../../src/lists/items/known-names.ts'
 import { createShopService } from '../../src/lists/shops/service.ts'
-import { foldText } from '../../src/shared/text.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine, sharedTwoStores } from '../helper.ts'
+import { forEachEngine, setUpTwoDbStoresFixture } from '../helper.ts'
 
 /** Keys as stored by an older release, which did not fold these characters. */
 const keys = [...'ßæœøłđðþı‘ʼ′`„−'].map(char => `a${char}b 1`)
 const shopKeys = [...keys, ...[...'’“”‐–—'].map(char => `a${char}b 1`)]
 
 forEachEngine('name keys folded by an older release', engine => {
-  const site = sharedTwoStores(engine)
+  const site = setUpTwoDbStoresFixture(engine)
 
   test('are refolded by migration 0012, which keeps the row that already has the new key', async () => {
     const { database } = site
@@ -41,7 +41,7 @@ forEachEngine('name keys folded by an older release', engine => {
         row => row[key]
       )
     assert.deepEqual(await readKeys('remembered', 'folded'), keys.map(foldItemName))
-    assert.deepEqual(await readKeys('shop_orders', 'shop'), shopKeys.map(foldText))
+    assert.deepEqual(await readKeys('shop_orders', 'shop'), shopKeys.map(foldCaseAndAccents))
     const names = await database.query('select name from remembered where account_id = 1 order by folded')
     assert.deepEqual(
       names.map(({ name }) => name),

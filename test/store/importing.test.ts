@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createImportService } from '../../src/lists/import-export/service.ts'
-import type { ItemData, ListData } from '../../src/lists/import-export/types.ts'
-import { MAX_LISTS } from '../../src/lists/limits.ts'
+import type { ImportExportItem, ListData } from '../../src/lists/import-export/types.ts'
+import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
 import { twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
-const item = (name: string, overrides: Partial<ItemData> = {}): ItemData => ({
+const item = (name: string, overrides: Partial<ImportExportItem> = {}): ImportExportItem => ({
   name,
   thousandths: 1500,
   unit: 'kg',
@@ -15,7 +15,11 @@ const item = (name: string, overrides: Partial<ItemData> = {}): ItemData => ({
   done: false,
   ...overrides
 })
-const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })
+const list = (name: string, items: ImportExportItem[] = [], isTemplate = false): ListData => ({
+  name,
+  isTemplate,
+  items
+})
 
 forEachEngine('importing lists', engine => {
   const { site, deviceA, deviceB, view } = twoServerFixture(engine)
@@ -71,9 +75,9 @@ forEachEngine('importing lists', engine => {
   test('is atomic when the list limit would be exceeded', async () => {
     const owner = await site.addAccount()
     const buildLists = (count: number) => Array.from({ length: count }, (_, n) => list(`L${n}`))
-    assert.equal((await importLists(owner, buildLists(MAX_LISTS - 1))).status, 'done')
+    assert.equal((await importLists(owner, buildLists(MAX_OWNED_LISTS - 1))).status, 'done')
     assert.deepEqual(await importLists(owner, [list('Casa', [item('Pão')]), list('Festa')]), { status: 'tooManyLists' })
-    assert.equal((await listNames(owner)).length, MAX_LISTS - 1)
+    assert.equal((await listNames(owner)).length, MAX_OWNED_LISTS - 1)
   })
 
   test('can be undone in one step, and only by the owner', async () => {

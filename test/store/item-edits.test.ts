@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('editing items', engine => {
@@ -131,7 +131,7 @@ forEachEngine('adding items', engine => {
       items: outcome.items.map(({ shop: _, ...rest }) => rest),
       status: 'already'
     })
-    assert.equal((await deviceB.history.undo(deviceB.db, access, getChangeVersion(outcome))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(outcome))).status, 'done')
     assert.deepEqual(await describeItems(access), before)
   })
 
@@ -171,7 +171,7 @@ forEachEngine('adding items', engine => {
     const found = await deviceB.itemService.find(deviceB.db, access, 'u-1')
     assert.equal(found?.name, 'a')
     await deviceA.itemService.removeItems(deviceA.db, access, [found?.id ?? 0])
-    await deviceA.history.undo(deviceA.db, access, getChangeVersion(added) + 1)
+    await deviceA.history.undo(deviceA.db, access, assertAppliedAndGetVersion(added) + 1)
     assert.deepEqual((await getItem(access, found?.id ?? 0)).uid, 'u-1')
   })
 })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
 import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { buildItemContent, forEachEngine } from '../helper.ts'
+import { buildTestItemContent, forEachEngine } from '../helper.ts'
 
 forEachEngine('item operations', engine => {
   const { site, deviceA, deviceB, add, view, getItem, createAccountWithItems } = twoServerFixture(engine)
@@ -37,7 +37,7 @@ forEachEngine('item operations', engine => {
             insert into tries values (1);
             if (select count(*) from tries) < 4 then set new.${id} = (select min(${id}) from ${table}); end if;
           end`)
-          const fresh: ListAccess = createOwnerAccess(await site.addAccount())
+          const fresh: ListAccess = createOwnerListAccess(await site.addAccount())
           const where = table === 'lists' ? fresh : earlier.access
           await add(where, buildItem('Leite'))
           if (table === 'compras')
@@ -116,7 +116,7 @@ forEachEngine('item operations', engine => {
     assert.equal((await deviceA.itemService.adjust(deviceA.db, access, id, 9_998_999)).status, 'done')
     assert.deepEqual(
       { ...(await getItem(access, id)), version: 0 },
-      { ...buildItemContent(), id, version: 0, quantity: 9999, shop: 'Praça', thousandths: 9_999_000 }
+      { ...buildTestItemContent(), id, version: 0, quantity: 9999, shop: 'Praça', thousandths: 9_999_000 }
     )
   })
 
@@ -200,7 +200,7 @@ forEachEngine('item operations', engine => {
   test('another account cannot read or change the items', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const otherAccount: ListAccess = createOwnerAccess(await site.addAccount())
+    const otherAccount: ListAccess = createOwnerListAccess(await site.addAccount())
     const { list } = await view(access)
     const before = await getItem(access, id)
     for (const access of [otherAccount, { ...otherAccount, id: list.id }]) {

@@ -4,7 +4,7 @@ import mysql from 'mysql2/promise'
 import { withLeaseLock } from '../../src/store/drivers/lease-lock.ts'
 import { classifyMysqlError } from '../../src/store/drivers/mysql-errors.ts'
 import { ManualClock } from '../helper/manual-clock.ts'
-import { createTestDatabase, forEachEngine, type Scope, type TestDatabase } from '../helper.ts'
+import { createTestDatabase, forEachEngine, type TestCleanupScope, type TestDatabase } from '../helper.ts'
 
 forEachEngine(
   'the migration lease lock',
@@ -13,7 +13,7 @@ forEachEngine(
     const pendingQueries = new Set<Promise<unknown>>()
 
     /** Simulates one host, which calls `withLeaseLock` over its own connection to the real database. */
-    const connectHost = async (t: Scope, { url }: TestDatabase, clock: ManualClock) => {
+    const connectHost = async (t: TestCleanupScope, { url }: TestDatabase, clock: ManualClock) => {
       const connection = await mysql.createConnection({ uri: String(url), rowsAsArray: true })
       t.after(() => connection.end())
       const messages: string[] = []

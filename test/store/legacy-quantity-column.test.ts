@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createSearchService } from '../../src/lists/search/service.ts'
 import { ACCOUNT_TABLES } from '../../src/store/tables.ts'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 /**
@@ -119,18 +119,18 @@ forEachEngine('a manual edit of the legacy quantity column', engine => {
     assert.deepEqual('conflicts' in edit && edit.conflicts, [
       { field: 'thousandths', seen: 7000, theirs: 4000, yours: 8000 }
     ])
-    const removal = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, where, [id]))
+    const removal = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, where, [id]))
     assert.equal((await deviceB.history.undo(deviceB.db, where, removal)).status, 'done')
     assert.deepEqual(await describeItems(where), ['Leite 4'])
   })
 
   test('blocks the undo of an earlier quantity change, but not of a later one', async () => {
     const { where, id, setLegacyQuantity } = await createItem(1500)
-    const before = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
+    const before = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
     await setLegacyQuantity(7)
     assert.notEqual((await deviceA.history.undo(deviceA.db, where, before)).status, 'done')
     assert.deepEqual(await describeItems(where), ['Leite 7'])
-    const after = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
+    const after = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
     assert.equal((await deviceB.history.undo(deviceB.db, where, after)).status, 'done')
     assert.deepEqual(await describeItems(where), ['Leite 7'])
   })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createOwnerAccess } from '../../src/lists/access.ts'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 
 forEachEngine('undo', engine => {
@@ -17,11 +17,11 @@ forEachEngine('undo', engine => {
     const original = await getItem(access, id)
     const removal = await deviceA.itemService.removeItems(deviceA.db, access, [id])
     assert.equal(await find(access, id), undefined)
-    const undone = await undo(access, getChangeVersion(removal), 'u')
+    const undone = await undo(access, assertAppliedAndGetVersion(removal), 'u')
     assert.equal('kind' in undone && undone.kind, 'remove')
     assert.deepEqual({ ...(await getItem(access, id)), version: 0 }, { ...original, version: 0 })
-    assert.deepEqual(await undo(access, getChangeVersion(removal), 'u'), { ...undone, status: 'already' })
-    assert.deepEqual(await undo(access, getChangeVersion(removal)), { status: 'undone' })
+    assert.deepEqual(await undo(access, assertAppliedAndGetVersion(removal), 'u'), { ...undone, status: 'already' })
+    assert.deepEqual(await undo(access, assertAppliedAndGetVersion(removal)), { status: 'undone' })
     assert.deepEqual(await describeItems(access), ['Pão 2', '✓Leite 2'])
   })
 
@@ -29,7 +29,7 @@ forEachEngine('undo', engine => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c')
     const [a = 0, b = 0, c = 0] = ids
     const tick = async (done: number[]) =>
-      getChangeVersion(await deviceA.itemService.tick(deviceA.db, access, { done }))
+      assertAppliedAndGetVersion(await deviceA.itemService.tick(deviceA.db, access, { done }))
     const [first, , last] = [await tick([a]), await tick([a]), await tick([b])]
     const range = { first: first ?? 0, last: last ?? 0 }
     await tick([c])
@@ -41,7 +41,7 @@ forEachEngine('undo', engine => {
     assert.deepEqual(await describeItems(access), ['b 2', 'a 2', '✓c 2'])
     assert.deepEqual(await undoTicks(range, 'k'), { ...undone, status: 'already' })
     assert.deepEqual(await undoTicks(range), { status: 'undone' })
-    assert.equal((await undo(access, getChangeVersion(undone))).status, 'done')
+    assert.equal((await undo(access, assertAppliedAndGetVersion(undone))).status, 'done')
     assert.deepEqual((await describeItems(access)).sort(), ['✓a 2', '✓b 2', '✓c 2'])
     await deviceB.itemService.tick(deviceB.db, access, { open: [a] })
     assert.deepEqual(await undoTicks(range), { status: 'overtaken' })
@@ -67,12 +67,12 @@ forEachEngine('undo', engine => {
     const versions: number[] = []
     for (const step of steps) {
       before.push(await describeItems(access))
-      versions.push(getChangeVersion(await step()))
+      versions.push(assertAppliedAndGetVersion(await step()))
     }
     const finalNames = await describeItems(access)
     const undos: number[] = []
     for (const [n, version] of [...versions.entries()].reverse()) {
-      undos.push(getChangeVersion(await undo(access, version)))
+      undos.push(assertAppliedAndGetVersion(await undo(access, version)))
       assert.deepEqual(await describeItems(access), before[n])
     }
     for (const version of undos.reverse()) await undo(access, version)
@@ -83,10 +83,10 @@ forEachEngine('undo', engine => {
   test('rejects a change that was overtaken, is too old or does not exist', async () => {
     const { access, ids } = await createAccountWithItems('a')
     const [a = 0] = ids
-    const increment = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
+    const increment = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceA.itemService.tick(deviceA.db, access, { done: [a] })
     assert.equal((await undo(access, increment)).status, 'done', 'a tick does not block undoing an adjustment')
-    const overtakenChange = getChangeVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
+    const overtakenChange = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceB.itemService.adjust(deviceB.db, access, a, 1000)
     const before = await view(access)
     assert.deepEqual(await undo(access, overtakenChange, 'k'), { status: 'overtaken' })
@@ -95,7 +95,7 @@ forEachEngine('undo', engine => {
     await site.database.query(`update changes set at = at - ${31 * 24 * 3600 * 1000} where list_id = ${before.list.id}`)
     assert.deepEqual(await undo(access, overtakenChange), { status: 'tooOld' })
     assert.deepEqual(await view(access), before)
-    const otherAccount = createOwnerAccess(await site.addAccount(), before.list.id)
+    const otherAccount = createOwnerListAccess(await site.addAccount(), before.list.id)
     assert.deepEqual(await undo(otherAccount, overtakenChange), { status: 'noList' })
     assert.deepEqual(await undo({ ...otherAccount, id: 'first' }, overtakenChange), { status: 'notThere' })
   })
@@ -104,7 +104,7 @@ forEachEngine('undo', engine => {
     const { access, ids } = await createAccountWithItems('a')
     const [a = 0] = ids
     for (let round = 0; round < 10; round++) {
-      const removal = getChangeVersion(await deviceA.itemService.removeItems(deviceA.db, access, [a]))
+      const removal = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, access, [a]))
       const outcomes = await Promise.all([deviceA, deviceB].map(({ history, db }) => history.undo(db, access, removal)))
       assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['done', 'undone'])
       assert.deepEqual(await describeItems(access), ['a 2'])
@@ -123,7 +123,7 @@ forEachEngine('undo', engine => {
     const after = await describeItems(access)
     const reverted = await deviceA.history.undoSince(deviceA.db, access, startVersion)
     assert.deepEqual((await describeItems(access)).sort(), before.sort())
-    assert.equal((await undo(access, getChangeVersion(reverted))).status, 'done')
+    assert.equal((await undo(access, assertAppliedAndGetVersion(reverted))).status, 'done')
     assert.deepEqual(await describeItems(access), after)
     assert.deepEqual(await deviceA.history.undoSince(deviceA.db, access, (await view(access)).list.version), {
       status: 'notThere'
@@ -153,7 +153,7 @@ forEachEngine('undo', engine => {
     }
     // Undo the changes after the move, then the move itself. After that undoSince can restore the original state.
     assert.equal((await deviceA.history.undoSince(deviceA.db, other, targetVersion + 1)).status, 'done')
-    assert.equal((await undo(access, getChangeVersion(moved))).status, 'done')
+    assert.equal((await undo(access, assertAppliedAndGetVersion(moved))).status, 'done')
     assert.equal((await deviceA.history.undoSince(deviceA.db, access, sourceVersion)).status, 'done')
     assert.deepEqual(await describeItems(access), ['b 2', 'a 2'])
     assert.deepEqual(await describeItems(other), [])
@@ -168,7 +168,8 @@ forEachEngine('undo', engine => {
       assert.deepEqual('missing' in moved && moved.missing, [999_999])
       assert.deepEqual(await describeItems(other), ['b 2', 'a 2'])
       assert.deepEqual(await describeItems(access), [])
-      const version = from === access ? getChangeVersion(moved) : (moved as { to: { version: number } }).to.version
+      const version =
+        from === access ? assertAppliedAndGetVersion(moved) : (moved as { to: { version: number } }).to.version
       assert.equal((await undo(from, version)).status, 'done')
       assert.deepEqual(await describeItems(access), ['b 2', 'a 2'])
       assert.deepEqual(await describeItems(other), [])
@@ -196,7 +197,7 @@ forEachEngine('list history', engine => {
     )
     assert.equal(rest.older, undefined)
     assert.deepEqual(rest.entries.at(-1)?.detail.items[0]?.after?.name, 'a')
-    const otherAccount = createOwnerAccess(await site.addAccount(), (await view(access)).list.id)
+    const otherAccount = createOwnerListAccess(await site.addAccount(), (await view(access)).list.id)
     assert.deepEqual((await deviceB.history.getPage(deviceB.db, otherAccount)).entries, [])
   })
 

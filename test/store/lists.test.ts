@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createOwnerAccess } from '../../src/lists/access.ts'
-import { MAX_LISTS } from '../../src/lists/limits.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
+import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
 import { createListService } from '../../src/lists/service.ts'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, scaledCaseCount } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
+import { forEachEngine, reduceCaseCountInQuickRun } from '../helper.ts'
 
 forEachEngine('lists', engine => {
   const { deviceA, deviceB, site, add, createAccountWithItems, createList, describeItems, view } =
@@ -25,7 +25,7 @@ forEachEngine('lists', engine => {
     })
     assert.deepEqual(await deviceB.lists.create(deviceB.db, accountId, { name: 'Feira' }, 'm'), { status: 'reused' })
     assert.ok('listId' in created)
-    const party = createOwnerAccess(accountId, created.listId)
+    const party = createOwnerListAccess(accountId, created.listId)
     await deviceA.itemService.addItems(deviceA.db, party, [buildItem('bolo'), buildItem('velas')])
     assert.deepEqual(await summariseLists(accountId), [
       ['', true, 2, 1],
@@ -33,7 +33,7 @@ forEachEngine('lists', engine => {
     ])
 
     const renamed = await deviceA.lists.rename(deviceA.db, party, 'Anos')
-    assert.equal((await deviceB.history.undo(deviceB.db, party, getChangeVersion(renamed))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, party, assertAppliedAndGetVersion(renamed))).status, 'done')
     assert.equal((await view(party)).list.name, 'Festa')
     await deviceA.lists.rename(deviceA.db, access, 'Casa')
     await deviceA.lists.archive(deviceA.db, party, 'away')
@@ -69,7 +69,7 @@ forEachEngine('lists', engine => {
   test('the first list exists before any write, and cannot be archived or deleted', async () => {
     const accountId = await site.addAccount()
     assert.deepEqual(await summariseLists(accountId), [['', true, 0, 0]])
-    const first = createOwnerAccess(accountId)
+    const first = createOwnerListAccess(accountId)
     for (const operation of [deviceA.lists.archive, deviceA.lists.unarchive, deviceA.lists.remove]) {
       assert.deepEqual(await operation(deviceA.db, first, 'k'), { status: 'firstList' })
     }
@@ -83,7 +83,7 @@ forEachEngine('lists', engine => {
   test('cannot be read or changed by another account', async () => {
     const { access } = await createAccountWithItems('a')
     const ownersList = await createList(access.ownerId, 'Festa')
-    const intruderAccess = createOwnerAccess(await site.addAccount(), ownersList.id)
+    const intruderAccess = createOwnerListAccess(await site.addAccount(), ownersList.id)
     const intrudersList = await createList(intruderAccess.ownerId, 'Minha')
     const [id = 0] = await add(intrudersList, buildItem('m'))
     const noList = { status: 'noList' }
@@ -148,7 +148,7 @@ forEachEngine('lists', engine => {
       ...filled,
       status: 'already'
     })
-    assert.equal((await deviceB.history.undo(deviceB.db, access, getChangeVersion(filled))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(filled))).status, 'done')
     assert.deepEqual(await describeItems(access), ['Leite 2'])
     assert.deepEqual(await describeItems(template), ['Ovos 12', 'leite 2'])
     assert.deepEqual(await deviceA.itemService.fill(deviceA.db, template, template.id), { status: 'sameList' })
@@ -157,7 +157,7 @@ forEachEngine('lists', engine => {
   test('concurrent moves in both directions neither lose nor duplicate an item', async () => {
     const { access, ids } = await createAccountWithItems('a', 'b', 'c', 'd')
     const other = await createList(access.ownerId, 'Outra')
-    for (let round = 0; round < scaledCaseCount(8); round++) {
+    for (let round = 0; round < reduceCaseCountInQuickRun(8); round++) {
       await Promise.all([
         deviceA.itemService.move(deviceA.db, access, ids, other.id),
         deviceB.itemService.move(deviceB.db, other, ids, 'first'),
@@ -172,18 +172,18 @@ forEachEngine('lists', engine => {
     }
   })
 
-  test(`are limited to ${MAX_LISTS} per account, except when restoring one`, async () => {
+  test(`are limited to ${MAX_OWNED_LISTS} per account, except when restoring one`, async () => {
     const accountId = await site.addAccount()
-    for (let n = 0; n < MAX_LISTS; n += 50) {
+    for (let n = 0; n < MAX_OWNED_LISTS; n += 50) {
       const rows = Array.from({ length: 50 }, (_, i) => `(${accountId}, 'l${n + i}', 1, 1)`).join()
       await site.database.query(`insert into lists (owner_id, name, version, created_at) values ${rows}`)
     }
     assert.deepEqual(await deviceA.lists.create(deviceA.db, accountId, { name: 'x' }, 'k'), { status: 'tooManyLists' })
     const anyList = (await deviceB.lists.findAll(deviceB.db, accountId)).find(({ isFirst }) => !isFirst)
-    await deviceA.lists.remove(deviceA.db, createOwnerAccess(accountId, anyList?.id ?? 0))
+    await deviceA.lists.remove(deviceA.db, createOwnerListAccess(accountId, anyList?.id ?? 0))
     assert.equal((await deviceA.lists.create(deviceA.db, accountId, { name: 'x' }, 'k')).status, 'done')
     assert.equal(
-      (await deviceA.lists.restore(deviceA.db, createOwnerAccess(accountId, anyList?.id ?? 0))).status,
+      (await deviceA.lists.restore(deviceA.db, createOwnerListAccess(accountId, anyList?.id ?? 0))).status,
       'done',
       'restoring ignores the limit'
     )

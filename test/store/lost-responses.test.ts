@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createOwnerAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createListService } from '../../src/lists/service.ts'
-import { buildItem, getChangeVersion } from '../helper/list-fixtures.ts'
+import { assertAppliedAndGetVersion, buildItem } from '../helper/list-fixtures.ts'
 import { createStoreFixture } from '../helper/store-fixture.ts'
-import { createTestDatabase, forEachEngine, startTcpProxy } from '../helper.ts'
+import { createTestDatabase, forEachEngine, startFaultInjectingTcpProxy } from '../helper.ts'
 
 forEachEngine(
   'a change whose database response is lost',
@@ -18,7 +18,7 @@ forEachEngine(
       let losesCommit = false
       const connectionsWithKey = new WeakSet<object>()
       let lostCount = 0
-      const proxy = await startTcpProxy(t, port, (chunk, connection) => {
+      const proxy = await startFaultInjectingTcpProxy(t, port, (chunk, connection) => {
         if (key === '') return undefined
         const isKey = chunk.includes(key)
         const isHit = losesCommit ? connectionsWithKey.has(connection) && !isKey : isKey
@@ -35,7 +35,7 @@ forEachEngine(
         createListService(store)
       ]
       const db = () => store.createSession(20_000)
-      const where = createOwnerAccess(accountId)
+      const where = createOwnerListAccess(accountId)
       const otherList = await lists.create(db(), accountId, { name: 'Outra' })
       assert.ok('listId' in otherList)
 
@@ -52,7 +52,7 @@ forEachEngine(
         const added = await itemService.addItems(db(), where, [buildItem('Leite')])
         assert.ok('items' in added)
         const [{ id } = assert.fail()] = added.items
-        return { id, tickVersion: getChangeVersion(await itemService.tick(db(), where, { done: [id] })) }
+        return { id, tickVersion: assertAppliedAndGetVersion(await itemService.tick(db(), where, { done: [id] })) }
       }
       const simpleChanges: Record<string, (item: TickedItem, key: string) => Promise<{ status: string }>> = {
         add: (_, k) => itemService.addItems(db(), where, [buildItem('Pão')], { key: k }),

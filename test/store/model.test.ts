@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { fc } from '../helper/fast-check.ts'
 import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { scaledCaseCount } from '../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../helper/quick-run.ts'
 import { forEachEngine } from '../helper.ts'
 
 /** An item as the model tracks it. */
@@ -93,7 +93,11 @@ function revertChange(state: State, before: State, after: State): Map<number, Mo
   return next
 }
 
-const RUNS = { sqlite: scaledCaseCount(800), mariadb: scaledCaseCount(100), postgres: scaledCaseCount(100) }
+const RUNS = {
+  sqlite: reduceCaseCountInQuickRun(800),
+  mariadb: reduceCaseCountInQuickRun(100),
+  postgres: reduceCaseCountInQuickRun(100)
+}
 
 forEachEngine('random operations by two devices on two servers', engine => {
   const { deviceA, deviceB, site, add, createList } = twoServerFixture(engine)

@@ -3,19 +3,19 @@ import { readFile, rename, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { openFileStore } from '../../src/files/files.ts'
-import { createOwnerAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { parsePictureHashes } from '../../src/lists/pictures/hashes.ts'
 import { createPictureService } from '../../src/lists/pictures/service.ts'
-import { sweepPictures } from '../../src/lists/pictures/sweep.ts'
+import { sweepUnusedPictures } from '../../src/lists/pictures/sweep.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
-import { getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { assertAppliedAndGetVersion, twoServerFixture } from '../helper/list-fixtures.ts'
 import {
-  createFilesDir,
-  createPhoto,
+  createTempPictureFolder,
   forEachEngine,
-  hashPicture,
-  listPictureFiles,
-  scaledCaseCount,
+  generateTestJpeg,
+  hashTestPicture,
+  listPictureFileNames,
+  reduceCaseCountInQuickRun,
   TEST_SESSION_SECRET
 } from '../helper.ts'
 
@@ -23,7 +23,7 @@ const DAY_MS = 24 * 60 * 60_000
 
 forEachEngine('pictures and their files', engine => {
   const { site, deviceA, deviceB, createAccountWithItems, getItem } = twoServerFixture(engine)
-  const folder = createFilesDir()
+  const folder = createTempPictureFolder()
   const openSharedFolder = () =>
     openFileStore({ path: folder, isOwn: true, limitMs: 60_000 }, { onStatusChange() {}, onCorruptFile() {} })
   /** Two web servers that share one folder. */
@@ -32,12 +32,12 @@ forEachEngine('pictures and their files', engine => {
     for (const fileStore of files) fileStore.close()
   })
   const pictureServiceOn = (server: 0 | 1) => createPictureService(site.stores[server], files[server])
-  const sweepOn = (server: 0 | 1) => sweepPictures(site.stores[server], files[server], { whole: true })
+  const sweepOn = (server: 0 | 1) => sweepUnusedPictures(site.stores[server], files[server], { whole: true })
 
   const filePath = (hash: string) => join(folder, hash.slice(0, 2), hash)
   const ageFiles = async () => {
     const twoDaysAgo = new Date(Date.now() - 2 * DAY_MS)
-    for (const name of await listPictureFiles(folder))
+    for (const name of await listPictureFileNames(folder))
       await utimes(join(folder, name.slice(0, 2), name), twoDaysAgo, twoDaysAgo)
   }
   const addPhoto = async (where: Parameters<typeof getItem>[0], id: number, jpeg?: Buffer, server: 0 | 1 = 0) => {
@@ -45,22 +45,22 @@ forEachEngine('pictures and their files', engine => {
       site.dbSessions[server],
       where,
       id,
-      jpeg ?? (await createPhoto())
+      jpeg ?? (await generateTestJpeg())
     )
     assert.ok('hash' in outcome && outcome.hash, JSON.stringify(outcome))
     return { hash: outcome.hash, version: outcome.version }
   }
-  const isIntact = async (hash: string) => hashPicture(await readFile(filePath(hash))) === hash
+  const isIntact = async (hash: string) => hashTestPicture(await readFile(filePath(hash))) === hash
 
   test('the sweep never deletes a referenced file, and deletes an unreferenced one after a day', async () => {
     const { access, ids } = await createAccountWithItems('iogurte')
     const { hash } = await addPhoto(access, ids[0] as number)
     const orphan = (await files[0].write([Buffer.from('of a write that failed')]))[0] ?? ''
     assert.equal(await sweepOn(1), 0)
-    assert.ok((await listPictureFiles(folder)).includes(orphan), 'a new unreferenced file is kept')
+    assert.ok((await listPictureFileNames(folder)).includes(orphan), 'a new unreferenced file is kept')
     await ageFiles()
     assert.equal(await sweepOn(1), 1)
-    const remaining = await listPictureFiles(folder)
+    const remaining = await listPictureFileNames(folder)
     assert.ok(remaining.includes(hash) && !remaining.includes(orphan))
     assert.ok(await isIntact(hash))
     // Leftovers of crashes: a writer's draft is deleted, and a file that a sweep set aside is restored if it is
@@ -71,7 +71,7 @@ forEachEngine('pictures and their files', engine => {
     await ageFiles()
     await sweepOn(0)
     assert.ok(await files[1].read(hash))
-    assert.ok(!(await listPictureFiles(folder)).some(name => name.endsWith('.draft')))
+    assert.ok(!(await listPictureFileNames(folder)).some(name => name.endsWith('.draft')))
   })
 
   test('a removed picture is kept while the removal can be undone, and then deleted', async () => {
@@ -86,7 +86,7 @@ forEachEngine('pictures and their files', engine => {
     await site.database.query(`update pictures set unnamed_since = 1 where hash = '${hash}'`)
     await sweepOn(1)
     assert.equal((await rows()).length, 1)
-    const undone = await deviceB.history.undo(deviceB.db, access, getChangeVersion(removed))
+    const undone = await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(removed))
     assert.equal(undone.status, 'done')
     assert.deepEqual(parsePictureHashes((await getItem(access, id)).pictures), [hash])
     await sweepOn(1)
@@ -99,14 +99,14 @@ forEachEngine('pictures and their files', engine => {
     await ageFiles()
     await sweepOn(1)
     assert.deepEqual(await rows(), [])
-    assert.ok(!(await listPictureFiles(folder)).includes(hash))
+    assert.ok(!(await listPictureFileNames(folder)).includes(hash))
   })
 
   test('a picture that is uploaded again during a sweep is not lost', async () => {
     const { access, ids } = await createAccountWithItems(
-      ...Array.from({ length: scaledCaseCount(12) }, (_, n) => `artigo ${n}`)
+      ...Array.from({ length: reduceCaseCountInQuickRun(12) }, (_, n) => `artigo ${n}`)
     )
-    const jpeg = await createPhoto({ width: 60, height: 40 })
+    const jpeg = await generateTestJpeg({ width: 60, height: 40 })
     for (const id of ids) {
       const { hash } = await addPhoto(access, id, jpeg)
       // Make the file old and unreferenced, so that the sweep targets it, and then upload it concurrently.
@@ -139,7 +139,7 @@ forEachEngine('pictures and their files', engine => {
     const id = ids[0] as number
     await addPhoto(access, id)
     await addPhoto(access, id)
-    const jpegs = await Promise.all([createPhoto(), createPhoto()])
+    const jpegs = await Promise.all([generateTestJpeg(), generateTestJpeg()])
     const outcomes = await Promise.all(
       jpegs.map((bytes, n) => pictureServiceOn(n as 0 | 1).add(site.dbSessions[n as 0 | 1], access, id, bytes))
     )
@@ -153,7 +153,7 @@ forEachEngine('pictures and their files', engine => {
     const { hash } = await addPhoto(access, id)
     const created = await deviceA.lists.create(deviceA.db, access.ownerId, { name: 'Outra' })
     assert.ok('listId' in created)
-    const other = createOwnerAccess(access.ownerId, created.listId)
+    const other = createOwnerListAccess(access.ownerId, created.listId)
     assert.equal((await deviceA.itemService.copy(deviceA.db, access, [id], other.id)).status, 'done')
     const copied = (await deviceB.itemService.findListView(deviceB.db, other))?.items[0]
     assert.deepEqual(parsePictureHashes(copied?.pictures), [hash])
@@ -167,9 +167,9 @@ forEachEngine('pictures and their files', engine => {
       otherHash,
       second
     ])
-    assert.equal((await deviceB.history.undo(deviceB.db, other, getChangeVersion(merged))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, other, assertAppliedAndGetVersion(merged))).status, 'done')
     assert.deepEqual(parsePictureHashes((await getItem(other, copied?.id as number)).pictures), [hash, otherHash])
-    const otherAccount = createOwnerAccess(await site.addAccount(), created.listId)
+    const otherAccount = createOwnerListAccess(await site.addAccount(), created.listId)
     assert.equal(await pictureServiceOn(1).findFileName(deviceB.db, otherAccount, hash, false), undefined)
     assert.equal((await deviceA.itemService.move(deviceA.db, access, [id], other.id)).status, 'done')
     assert.deepEqual(parsePictureHashes((await getItem(other, id)).pictures), [hash, second])
@@ -184,7 +184,7 @@ forEachEngine('pictures and their files', engine => {
     const accountId = await site.addAccount()
     await deviceA.store.members.add(deviceA.db, { listId, accountId, role: 'writer', joinedAt: 1 })
     await createSharingService(deviceA.store, [TEST_SESSION_SECRET]).handOver(deviceA.db, access, accountId)
-    const newOwnerAccess = createOwnerAccess(accountId, listId)
+    const newOwnerAccess = createOwnerListAccess(accountId, listId)
     assert.equal((await deviceA.history.undo(deviceA.db, newOwnerAccess, version)).status, 'done')
     assert.equal(await pictureServiceOn(0).findFileName(deviceA.db, newOwnerAccess, hash, false), hash)
   })

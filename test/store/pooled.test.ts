@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { DbConnection } from '../../src/store/connection.ts'
-import type { QueryRunner } from '../../src/store/db.ts'
+import type { SqlRunnerFn } from '../../src/store/db.ts'
 import { DbSession } from '../../src/store/db-session.ts'
-import type { Dialect } from '../../src/store/dialect.ts'
-import { PooledDriver } from '../../src/store/drivers/pooled-driver.ts'
-import { NOOP_STORE_EVENTS, type StoreEvents } from '../../src/store/events.ts'
+import type { DatabaseDialect } from '../../src/store/dialect.ts'
+import { PooledDbDriver } from '../../src/store/drivers/pooled-driver.ts'
+import { NOOP_STORE_EVENTS, type StoreEventListener } from '../../src/store/events.ts'
 import { ConnectionLost, NoConnection } from '../../src/store/pool/errors.ts'
 import { sessions } from '../../src/store/tables.ts'
 
@@ -23,7 +23,7 @@ function createSession(
     (...details: unknown[]) => {
       eventLog.push([name, ...details.map(detail => (detail instanceof DbSession ? detail.requestId : detail))])
     }
-  const events: StoreEvents = {
+  const events: StoreEventListener = {
     ...NOOP_STORE_EVENTS,
     retried: recordEvent('retried'),
     unknownOutcomeResolved: recordEvent('unknownResolved'),
@@ -40,7 +40,7 @@ function createSession(
     destroy,
     onClose() {}
   }
-  const pooled = new PooledDriver({
+  const pooled = new PooledDbDriver({
     connect: async () => connection,
     isConnectionReusableAfter: error => error === causalTimeout,
     isCausalTimeout: error => error === causalTimeout,
@@ -50,10 +50,10 @@ function createSession(
   t.after(() => pooled.pool.close(0))
   const dialect = {
     run: pooled.run.bind(pooled),
-    flavor: { createBuilder: (run: QueryRunner) => ({ delete: () => ({ where: () => run('delete', [], false) }) }) },
+    flavor: { createBuilder: (run: SqlRunnerFn) => ({ delete: () => ({ where: () => run('delete', [], false) }) }) },
     awaitDurability: async () => void eventLog.push(['settled']),
     classifyError: (error: unknown) => (error instanceof ConnectionLost ? 'unknown' : 'retryable')
-  } as unknown as Dialect
+  } as unknown as DatabaseDialect
   return { db: new DbSession(dialect, events, 5000, 'request-1'), pooled, eventLog }
 }
 

@@ -1,21 +1,27 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createStoreFixture } from '../helper/store-fixture.ts'
-import { applyAddChange, buildItemContent, createTestDatabase, forEachEngine, type Scope } from '../helper.ts'
+import {
+  addTestItemViaChangeLog,
+  buildTestItemContent,
+  createTestDatabase,
+  forEachEngine,
+  type TestCleanupScope
+} from '../helper.ts'
 
 /** A prepared statement may have been dropped or invalidated before its next execution. */
 forEachEngine(
   'a prepared statement',
   engine => {
-    const setUp = async (t: Scope) => {
+    const setUp = async (t: TestCleanupScope) => {
       const database = await createTestDatabase(t, engine)
       const { store, accountId, retried } = await createStoreFixture(t, database.env)
       const db = store.createSession(20_000)
-      await applyAddChange(
+      await addTestItemViaChangeLog(
         store,
         db,
         { actorId: accountId, key: 'k', digest: 'd', at: 1 },
-        buildItemContent({ shop: 'Aqui' })
+        buildTestItemContent({ shop: 'Aqui' })
       )
       const read = () => store.items.findNewestOnFirstList(db, accountId, 10)
       return { database, store, db, read, retried }

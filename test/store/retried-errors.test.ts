@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createStoreFixture } from '../helper/store-fixture.ts'
-import { applyAddChange, buildItemContent, createTestDatabase, forEachEngine } from '../helper.ts'
+import { addTestItemViaChangeLog, buildTestItemContent, createTestDatabase, forEachEngine } from '../helper.ts'
 
 /**
  * Statements for a trigger that fails every other insert with this error code. It counts with a sequence, which is not
@@ -39,7 +39,7 @@ forEachEngine(
       for (const [index, code] of RETRYABLE_CODES[engine].entries()) {
         for (const statement of failOnceTriggers[engine](code)) await database.query(statement)
         const change = { actorId: accountId, key: code, digest: 'd', at: 1 }
-        await applyAddChange(store, db(), change, buildItemContent({ shop: code }))
+        await addTestItemViaChangeLog(store, db(), change, buildTestItemContent({ shop: code }))
         assert.equal(retried.pop(), code)
         assert.equal((await store.items.findNewestOnFirstList(db(), accountId, 20)).length, index + 1, code)
       }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { isReleaseAtLeast } from '../../src/shared/release.ts'
-import { evaluateSchemaStatus } from '../../src/store/migrations/compatibility.ts'
-import { loadMigrations, parseMigration } from '../../src/store/migrations/files.ts'
+import { evaluateSchemaCompatibility } from '../../src/store/migrations/compatibility.ts'
+import { loadMigrationFiles, parseMigrationFile } from '../../src/store/migrations/files.ts'
 
-const step = (version: number, text = '') => parseMigration(`000${version}-step.sql`, text)
+const step = (version: number, text = '') => parseMigrationFile(`000${version}-step.sql`, text)
 
 describe('release comparison', () => {
   test('follows semantic versioning, including pre-releases', () => {
@@ -65,7 +65,7 @@ describe("a migration's header comment", () => {
 
   test('is the same for every engine', () => {
     const headersFor = (folder: string) =>
-      loadMigrations(folder).map(({ name, kind, serves }) => ({ name, kind, serves }))
+      loadMigrationFiles(folder).map(({ name, kind, serves }) => ({ name, kind, serves }))
     assert.ok(headersFor('mysql').length > 3)
     assert.deepEqual(headersFor('postgres'), headersFor('mysql'))
     assert.deepEqual(headersFor('sqlite'), headersFor('mysql'))
@@ -79,19 +79,19 @@ describe('schema compatibility', () => {
 
   test('requires all expand migrations, but no contract migration', () => {
     assert.equal(
-      evaluateSchemaStatus(known, applied([1, null], [2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem,
+      evaluateSchemaCompatibility(known, applied([1, null], [2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem,
       undefined
     )
-    const contractPending = evaluateSchemaStatus(known, applied([1, null], [2, '0.1.0']), '0.2.0')
+    const contractPending = evaluateSchemaCompatibility(known, applied([1, null], [2, '0.1.0']), '0.2.0')
     assert.deepEqual(contractPending, { found: 2, known: 3, problem: undefined, pendingContracts: ['0003-step'] })
     assert.match(
-      String(evaluateSchemaStatus(known, applied([1, null]), '0.2.0').problem),
+      String(evaluateSchemaCompatibility(known, applied([1, null]), '0.2.0').problem),
       /needs 0002-step: run carrinho migrate/
     )
-    assert.match(String(evaluateSchemaStatus(known, [], '0.2.0').problem), /version 0.*0001-step, 0002-step/)
+    assert.match(String(evaluateSchemaCompatibility(known, [], '0.2.0').problem), /version 0.*0001-step, 0002-step/)
     // Every migration counts, not only the highest version, because two branches may have been merged.
     assert.match(
-      String(evaluateSchemaStatus(known, applied([2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem),
+      String(evaluateSchemaCompatibility(known, applied([2, '0.1.0'], [3, '0.2.0']), '0.2.0').problem),
       /needs 0001-step/
     )
   })
@@ -99,7 +99,7 @@ describe('schema compatibility', () => {
   test('accepts a newer schema only if each newer migration is compatible with this release', () => {
     const ownSteps = applied([1, null], [2, '0.1.0'], [3, '0.2.0'])
     const problem = (...newer: [number, string | null][]) =>
-      evaluateSchemaStatus(known, [...ownSteps, ...applied(...newer)], '0.2.0').problem
+      evaluateSchemaCompatibility(known, [...ownSteps, ...applied(...newer)], '0.2.0').problem
     for (const serves of ['0.1.0', '0.2.0-rc.1', '0.2.0']) assert.equal(problem([4, serves]), undefined, serves)
     for (const serves of ['0.2.1-alpha', '0.3.0', null, 'nonsense']) {
       assert.match(String(problem([4, serves])), /step 4 serves .*: use a newer carrinho than 0\.2\.0/, String(serves))
@@ -108,7 +108,9 @@ describe('schema compatibility', () => {
       assert.notEqual(problem([4, '0.1.0'], [5, serves]), undefined)
     }
     assert.equal(
-      evaluateSchemaStatus(known, [...ownSteps, ...applied([4, '0.2.0'])], '0.2.0-rc.1').problem?.includes('newer'),
+      evaluateSchemaCompatibility(known, [...ownSteps, ...applied([4, '0.2.0'])], '0.2.0-rc.1').problem?.includes(
+        'newer'
+      ),
       true
     )
   })

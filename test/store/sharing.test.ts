@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createOwnerAccess, type ListAccess } from '../../src/lists/access.ts'
-import { handOverOperations } from '../../src/lists/sharing/hand-over.ts'
+import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
+import { createListHandOverOperations } from '../../src/lists/sharing/hand-over.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
-import { buildItem, getChangeVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine, TEST_SESSION_SECRET } from '../helper.ts'
 
 forEachEngine('a shared list', engine => {
@@ -42,7 +42,7 @@ forEachEngine('a shared list', engine => {
       () => deviceA.lists.setTemplate(deviceA.db, list, true),
       () => deviceA.lists.archive(deviceA.db, list)
     ]) {
-      const version = getChangeVersion(await change())
+      const version = assertAppliedAndGetVersion(await change())
       assert.equal((await deviceB.history.undo(deviceB.db, writer, version)).status, 'notThere')
       assert.equal((await readHistory(writer))[0]?.canUndo, false)
       assert.equal((await deviceA.history.undo(deviceA.db, list, version)).status, 'done')
@@ -54,7 +54,7 @@ forEachEngine('a shared list', engine => {
     const writer = await addWriter(list)
     await add(list, buildItem('Bolo'))
     await deviceA.lists.remove(deviceA.db, list)
-    const restored = getChangeVersion(await deviceA.lists.restore(deviceA.db, list))
+    const restored = assertAppliedAndGetVersion(await deviceA.lists.restore(deviceA.db, list))
     assert.equal((await deviceA.history.undo(deviceA.db, writer, restored)).status, 'notThere')
     assert.equal((await deviceA.history.undo(deviceA.db, list, restored)).status, 'done')
     assert.equal((await deviceA.lists.restore(deviceA.db, list)).status, 'done')
@@ -64,7 +64,7 @@ forEachEngine('a shared list', engine => {
   test('keeps its name and members when its items are reverted, and marks only item changes as undone', async () => {
     const list = await newList()
     await addWriter(list)
-    const renamed = getChangeVersion(await deviceA.lists.rename(deviceA.db, list, 'Natal'))
+    const renamed = assertAppliedAndGetVersion(await deviceA.lists.rename(deviceA.db, list, 'Natal'))
     await add(list, buildItem('Bolo'))
     await deviceA.history.undoSince(deviceA.db, list, 1)
     assert.equal((await view(list)).list.name, 'Natal')
@@ -131,10 +131,10 @@ forEachEngine('a shared list', engine => {
       )
       return found
     }
-    await handOverOperations({ ...deviceA.store, members: { ...members, findHeirs } }).handOverAll(
+    await createListHandOverOperations({ ...deviceA.store, members: { ...members, findHeirs } }).handOverAll(
       list.ownerId,
       () => deviceA.db
     )
-    assert.ok(await deviceA.lists.find(deviceA.db, createOwnerAccess(next.actorId, list.id)))
+    assert.ok(await deviceA.lists.find(deviceA.db, createOwnerListAccess(next.actorId, list.id)))
   })
 })

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { createOwnerAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createItemService, type ItemService } from '../../src/lists/items/service.ts'
-import { EMPTY_ORDERING, groupByShop } from '../../src/lists/shops/groups.ts'
-import { createShopService, MAX_SHOPS, type ShopService } from '../../src/lists/shops/service.ts'
+import { EMPTY_SHOP_ORDERING, groupItemsByShop } from '../../src/lists/shops/groups.ts'
+import { createShopService, MAX_SHOPS_WITH_SORT_ORDER, type ShopService } from '../../src/lists/shops/service.ts'
 import type { Store } from '../../src/open-store.ts'
-import { forEachEngine, sharedTwoStores } from '../helper.ts'
+import { forEachEngine, setUpTwoDbStoresFixture } from '../helper.ts'
 
 const MINUTE_MS = 60_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('stored shop order', engine => {
-  const site = sharedTwoStores(engine)
+  const site = setUpTwoDbStoresFixture(engine)
   let store: Store
   let shops: ShopService
   let otherServerShops: ShopService
@@ -28,7 +28,7 @@ forEachEngine('stored shop order', engine => {
 
   const add = async (accountId: number, names: string, shop: string) => {
     for (const name of names.split(' ')) {
-      await itemService.addItems(store.createSession(), createOwnerAccess(accountId), [
+      await itemService.addItems(store.createSession(), createOwnerListAccess(accountId), [
         { name, thousandths: 1000, unit: '', shop, note: '' }
       ])
     }
@@ -44,7 +44,8 @@ forEachEngine('stored shop order', engine => {
   const getItemOrder = async (accountId: number, shop: string) =>
     (await shops.findShop(store.createSession(), accountId, shop))?.names.join(' ')
   const getOrdering = async (accountId: number) =>
-    (await itemService.findListView(store.createSession(), createOwnerAccess(accountId)))?.ordering ?? EMPTY_ORDERING
+    (await itemService.findListView(store.createSession(), createOwnerListAccess(accountId)))?.ordering ??
+    EMPTY_SHOP_ORDERING
   const move = (accountId: number, shop: string, name: string, before: string) =>
     shops.moveName(store.createSession(), accountId, shop, name, before === '' ? 'end' : { before })
 
@@ -68,13 +69,13 @@ forEachEngine('stored shop order', engine => {
     assert.equal(await getItemOrder(account, 'lidl'), 'Leite Ovos Pão')
     assert.deepEqual(await move(account, 'LIDL', 'pao', 'ovos'), ['Leite', 'Pão'])
     assert.equal(await getItemOrder(account, 'Lidl'), 'Leite Pão Ovos')
-    const where = createOwnerAccess(account)
+    const where = createOwnerListAccess(account)
     const ids = (await itemService.findListView(store.createSession(), where))?.items.map(({ id }) => id) ?? []
     await itemService.removeItems(store.createSession(), where, ids)
     assert.equal(await getItemOrder(account, 'Lidl'), 'Leite Pão')
     await add(account, 'PÃO LEITE', 'Lidl')
-    const view = await itemService.findListView(store.createSession(), createOwnerAccess(account))
-    const [group] = groupByShop(view?.items ?? [], view?.ordering ?? EMPTY_ORDERING)
+    const view = await itemService.findListView(store.createSession(), createOwnerListAccess(account))
+    const [group] = groupItemsByShop(view?.items ?? [], view?.ordering ?? EMPTY_SHOP_ORDERING)
     assert.deepEqual(
       group?.items.map(({ name }) => name),
       ['LEITE', 'PÃO']
@@ -116,11 +117,11 @@ forEachEngine('stored shop order', engine => {
     const account = await site.addAccount()
     const view = async () => {
       const db = store.createSession()
-      const found = await itemService.findListView(db, createOwnerAccess(account))
+      const found = await itemService.findListView(db, createOwnerListAccess(account))
       assert.ok(found)
       return found
     }
-    assert.deepEqual((await view()).ordering, EMPTY_ORDERING)
+    assert.deepEqual((await view()).ordering, EMPTY_SHOP_ORDERING)
     await recordTrip(account, 'b a', 'Lidl', now)
     await shops.moveShop(store.createSession(), account, 'Lidl', 'end')
     const ordering = { shops: ['Lidl'], names: new Map([['lidl', ['b', 'a']]]) }
@@ -134,13 +135,16 @@ forEachEngine('stored shop order', engine => {
     )
     assert.deepEqual(full.ordering, ordering)
     assert.ok(full.list.version >= 3)
-    assert.equal(await itemService.findListView(store.createSession(), createOwnerAccess(account, 987_654)), undefined)
+    assert.equal(
+      await itemService.findListView(store.createSession(), createOwnerListAccess(account, 987_654)),
+      undefined
+    )
   })
 
   test('is learned when ticked items are cleared, and not before', async () => {
     const account = await site.addAccount()
     await add(account, 'pao leite ovos', 'Lidl')
-    const where = createOwnerAccess(account)
+    const where = createOwnerListAccess(account)
     const idsByName = new Map(
       (await itemService.findListView(store.createSession(), where))?.items.map(({ id, name }) => [name, id])
     )
@@ -195,16 +199,16 @@ forEachEngine('stored shop order', engine => {
     assert.equal(await shops.removeOrder(store.createSession(), account, 'lidl'), false)
   })
 
-  test(`is kept for at most ${MAX_SHOPS} shops`, async () => {
+  test(`is kept for at most ${MAX_SHOPS_WITH_SORT_ORDER} shops`, async () => {
     const account = await site.addAccount()
-    const ticked = Array.from({ length: MAX_SHOPS + 3 }, (_, shop) =>
+    const ticked = Array.from({ length: MAX_SHOPS_WITH_SORT_ORDER + 3 }, (_, shop) =>
       ['a', 'b'].map((name, index) => ({ name, shop: `Loja ${shop}`, doneAt: now + index }))
     )
     shops.enqueueTicks(account, ticked.flat())
     await shops.whenIdle()
     assert.deepEqual(failures, [])
     const { names } = await getOrdering(account)
-    assert.equal(names.size, MAX_SHOPS)
+    assert.equal(names.size, MAX_SHOPS_WITH_SORT_ORDER)
   })
 
   test('is ignored when the stored JSON is invalid', async () => {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createOwnerAccess } from '../../src/lists/access.ts'
+import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createStoreFixture } from '../helper/store-fixture.ts'
-import { buildItemContent, createTestDatabase, forEachEngine, startTcpProxy } from '../helper.ts'
+import { buildTestItemContent, createTestDatabase, forEachEngine, startFaultInjectingTcpProxy } from '../helper.ts'
 
 /** The command byte in the MySQL protocol. */
 const COM_STMT_PREPARE = 0x16
@@ -16,7 +16,7 @@ forEachEngine(
       let isOpen = false
       let beginCount = 0
       const prepared: string[] = []
-      const proxy = await startTcpProxy(t, Number(new URL(database.url as string).port), chunk => {
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url as string).port), chunk => {
         // Each command is one packet here: three length bytes, a sequence number, the command byte and the text.
         const text = chunk.subarray(5).toString()
         if (text === 'begin') beginCount++
@@ -28,12 +28,20 @@ forEachEngine(
       const [itemService, db, list] = [
         createItemService(store),
         store.createSession(60_000),
-        createOwnerAccess(accountId)
+        createOwnerListAccess(accountId)
       ]
-      await itemService.addItems(db, list, [buildItemContent({ name: 'Leite' }), buildItemContent({ name: 'Sal' })])
-      await itemService.addItems(db, list, [buildItemContent({ name: 'Leite' }), buildItemContent({ name: 'Alho' })], {
-        merge: true
-      })
+      await itemService.addItems(db, list, [
+        buildTestItemContent({ name: 'Leite' }),
+        buildTestItemContent({ name: 'Sal' })
+      ])
+      await itemService.addItems(
+        db,
+        list,
+        [buildTestItemContent({ name: 'Leite' }), buildTestItemContent({ name: 'Alho' })],
+        {
+          merge: true
+        }
+      )
       const { items } = (await itemService.findListView(db, list)) ?? assert.fail()
       await itemService.tick(db, list, { done: items.map(({ id }) => id) })
       assert.ok(beginCount >= 3)

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { getPurchaseScore } from '../../src/lists/suggestions/queries.ts'
+import { getPurchaseRecencyScore } from '../../src/lists/suggestions/queries.ts'
 import { createSuggestionService, type SuggestionService } from '../../src/lists/suggestions/service.ts'
 import type { Store } from '../../src/open-store.ts'
-import { forEachEngine, sharedTwoStores } from '../helper.ts'
+import { forEachEngine, setUpTwoDbStoresFixture } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('suggestions', engine => {
-  const site = sharedTwoStores(engine)
+  const site = setUpTwoDbStoresFixture(engine)
   let store: Store
   let suggestions: SuggestionService
   const failures: unknown[] = []
@@ -178,12 +178,12 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual(failures, [])
     const scores = await site.database.query(`select score from remembered where account_id = ${account}`)
     assert.equal(scores.length, 40)
-    for (const { score } of scores) assert.equal(Number(score), 2 * getPurchaseScore(now))
+    for (const { score } of scores) assert.equal(Number(score), 2 * getPurchaseRecencyScore(now))
   })
 
   test('have scores that halve every 30 days and stay finite until 2100', () => {
-    const twice = 2 * getPurchaseScore(now - 30 * DAY_MS)
-    assert.ok(Math.abs(twice / getPurchaseScore(now) - 1) < 1e-12)
-    assert.ok(Number.isFinite(getPurchaseScore(Date.UTC(2100, 0)) * 10_000))
+    const twice = 2 * getPurchaseRecencyScore(now - 30 * DAY_MS)
+    assert.ok(Math.abs(twice / getPurchaseRecencyScore(now) - 1) < 1e-12)
+    assert.ok(Number.isFinite(getPurchaseRecencyScore(Date.UTC(2100, 0)) * 10_000))
   })
 })

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseItemFields } from '../../src/http/api/resources/item.ts'
+import { parseApiItemFields } from '../../src/http/api/resources/item.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { parseUnitField } from '../../src/lists/items/quantity.ts'
 import { parseItemForm } from '../../src/lists/items/schema.ts'
 import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
-import { listForm } from '../../src/lists/schema.ts'
-import { splitShops } from '../../src/lists/shops/shop-names.ts'
+import { listNameForm } from '../../src/lists/schema.ts'
+import { splitShopNames } from '../../src/lists/shops/shop-names.ts'
 import { isolateBidi, stripInvisible } from '../../src/shared/text.ts'
 import { fc } from '../helper/fast-check.ts'
 
@@ -29,7 +29,7 @@ describe('bidirectional and invisible characters', () => {
         [entry?.name, entry?.thousandths, entry?.unit, entry?.shop, entry?.note, entry?.done],
         ['ab', 2000, 'kg', 'ab', 'ab', true]
       )
-      const value = parseItemFields({ name: input, shop: input, note: input, unit: input })
+      const value = parseApiItemFields({ name: input, shop: input, note: input, unit: input })
       assert.deepEqual(value, { name: 'ab', shop: 'ab', note: 'ab', unit: 'ab' })
       assert.deepEqual(parseUnitField(`k${control}g`), { value: 'kg' })
       assert.equal(parseItemForm({ product_type: control, quantity: '1', local: 'x' }).ok, false)
@@ -54,11 +54,11 @@ describe('bidirectional and invisible characters', () => {
         unit: `${invisible}kg${invisible}`
       })
       assert.deepEqual(entry.ok && [entry.value.name, entry.value.thousandths, entry.value.unit], ['leite', 1500, 'kg'])
-      const value = parseItemFields({ name: input, shop: input, note: input, unit: `${invisible}kg${invisible}` })
+      const value = parseApiItemFields({ name: input, shop: input, note: input, unit: `${invisible}kg${invisible}` })
       assert.deepEqual(value, { name: 'leite', shop: 'leite', note: 'leite', unit: 'kg' })
-      const list = listForm.check({ name: input })
+      const list = listNameForm.check({ name: input })
       assert.deepEqual(list.ok && list.value, { name: 'leite' })
-      assert.deepEqual(splitShops(`${input},${input}`), ['leite'])
+      assert.deepEqual(splitShopNames(`${input},${input}`), ['leite'])
     }
   })
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { toSafeLocalPath } from '../../src/http/request/local-path.ts'
 import { fc } from '../helper/fast-check.ts'
-import { scaledCaseCount } from '../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../helper/quick-run.ts'
 
 const site = 'https://shop.example'
 
@@ -98,8 +98,8 @@ describe('toSafeLocalPath', () => {
           assert.equal(toSafeLocalPath(path), path, 'the result is stable')
         }
       ),
-      { numRuns: scaledCaseCount(5000) }
+      { numRuns: reduceCaseCountInQuickRun(5000) }
     )
-    assert.ok(accepted > scaledCaseCount(500), `only ${accepted} paths were accepted`)
+    assert.ok(accepted > reduceCaseCountInQuickRun(500), `only ${accepted} paths were accepted`)
   })
 })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { foldText } from '../../src/shared/text.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { fc } from '../helper/fast-check.ts'
-import { scaledCaseCount } from '../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../helper/quick-run.ts'
 
 describe('name folding', () => {
   const equivalentNames = [
@@ -35,35 +35,35 @@ describe('name folding', () => {
   ]
   for (const names of equivalentNames) {
     test(`gives the same result for ${names.map(name => `“${name}”`).join(', ')}`, () => {
-      assert.deepEqual([...new Set(names.map(foldText))], [foldText(names[1] ?? '')])
+      assert.deepEqual([...new Set(names.map(foldCaseAndAccents))], [foldCaseAndAccents(names[1] ?? '')])
     })
   }
 
   test('keeps different names distinct', () => {
     const names = ['leite', 'leites', 'leite meio gordo', '7up', 'coca-cola', '🥚', '🥛', '牛奶', '牛肉']
-    assert.equal(new Set(names.map(foldText)).size, names.length)
+    assert.equal(new Set(names.map(foldCaseAndAccents)).size, names.length)
   })
 
   test('keeps combining marks that distinguish words in other scripts', () => {
-    assert.notEqual(foldText('が'), foldText('か'))
-    assert.notEqual(foldText('कि'), foldText('क'))
+    assert.notEqual(foldCaseAndAccents('が'), foldCaseAndAccents('か'))
+    assert.notEqual(foldCaseAndAccents('कि'), foldCaseAndAccents('क'))
   })
 
   test('folds ASCII text in the same way with and without an accented letter after it', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary-ascii', maxLength: 60 }), name => {
-        assert.equal(foldText(`${name}e`), foldText(`${name}é`))
+        assert.equal(foldCaseAndAccents(`${name}e`), foldCaseAndAccents(`${name}é`))
       }),
-      { numRuns: scaledCaseCount(5000) }
+      { numRuns: reduceCaseCountInQuickRun(5000) }
     )
   })
 
   test('is idempotent', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), name => {
-        assert.equal(foldText(foldText(name)), foldText(name))
+        assert.equal(foldCaseAndAccents(foldCaseAndAccents(name)), foldCaseAndAccents(name))
       }),
-      { numRuns: scaledCaseCount(5000) }
+      { numRuns: reduceCaseCountInQuickRun(5000) }
     )
   })
 })

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
-import { encodeToken, isWellFormedToken, TOKEN_SECRET_BYTES } from '../../src/accounts/tokens/service.ts'
+import { API_TOKEN_SECRET_BYTE_COUNT, encodeApiToken, isWellFormedApiToken } from '../../src/accounts/tokens/service.ts'
 import { fc } from '../helper/fast-check.ts'
-import { scaledCaseCount } from '../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../helper/quick-run.ts'
 
-const newToken = () => encodeToken(randomBytes(TOKEN_SECRET_BYTES))
+const newToken = () => encodeApiToken(randomBytes(API_TOKEN_SECRET_BYTE_COUNT))
 
 describe('API token format', () => {
   test('generated tokens are unique and have at least 160 random bits', () => {
@@ -27,19 +27,19 @@ describe('API token format', () => {
       fc.property(fc.integer({ min: 9, max: 46 }), fc.constantFrom(...alphabet), (index, replacement) => {
         const token = newToken()
         const mistyped = token.slice(0, index) + replacement + token.slice(index + 1)
-        assert.equal(isWellFormedToken(mistyped), mistyped === token)
+        assert.equal(isWellFormedApiToken(mistyped), mistyped === token)
         const [a = '', b = ''] = token.slice(index - 1, index + 1)
         if (index === 9) return
         const swapped = token.slice(0, index - 1) + b + a + token.slice(index + 1)
-        assert.equal(isWellFormedToken(swapped), swapped === token)
+        assert.equal(isWellFormedApiToken(swapped), swapped === token)
       }),
-      { numRuns: scaledCaseCount(2000) }
+      { numRuns: reduceCaseCountInQuickRun(2000) }
     )
   })
 
   test('truncated, extended and otherwise malformed tokens are rejected', () => {
     const token = newToken()
-    assert.ok(isWellFormedToken(token))
+    assert.ok(isWellFormedApiToken(token))
     for (const malformed of [
       '',
       'carrinho_',
@@ -49,7 +49,7 @@ describe('API token format', () => {
       token.toUpperCase(),
       `${token}\n`
     ]) {
-      assert.ok(!isWellFormedToken(malformed), malformed)
+      assert.ok(!isWellFormedApiToken(malformed), malformed)
     }
   })
 })

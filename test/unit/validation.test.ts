@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import Fastify from 'fastify'
-import { checkPasswordChange, loginForm, signupForm } from '../../src/accounts/schema.ts'
-import { Problem } from '../../src/http/api/problem.ts'
+import { loginForm, signupForm, validatePasswordChangeForm } from '../../src/accounts/schema.ts'
+import { ApiProblem } from '../../src/http/api/problem.ts'
 import { registerSchemaValidation } from '../../src/http/api/validation.ts'
-import { parseId } from '../../src/lists/ids.ts'
+import { parseNumericId } from '../../src/lists/ids.ts'
 import { parseItemForm } from '../../src/lists/items/schema.ts'
-import type { RawForm, ValidationResult } from '../../src/shared/form-schema.ts'
-import { toLoginKey } from '../../src/shared/normalize-email.ts'
+import type { FormValidationResult, RawFormValues } from '../../src/shared/form-schema.ts'
+import { toEmailLookupKey } from '../../src/shared/normalize-email.ts'
 import { fc } from '../helper/fast-check.ts'
 
 const { check: checkLogin } = loginForm
@@ -99,12 +99,12 @@ describe('form validation', () => {
 
   test("accepts any input or reports errors at the form's own fields, and never throws", () => {
     const owner = { name: 'Ana Sousa', email: 'ana@example.org' }
-    const forms: { check: (form: RawForm) => ValidationResult<unknown>; names: string[] }[] = [
+    const forms: { check: (form: RawFormValues) => FormValidationResult<unknown>; names: string[] }[] = [
       { check: parseItemForm, names: ['product_type', 'quantity', 'local'] },
       { check: checkLogin, names: ['email', 'password'] },
       { check: checkSignup, names: ['name', 'email', 'password'] },
       {
-        check: (form: RawForm) => checkPasswordChange(form, owner),
+        check: (form: RawFormValues) => validatePasswordChangeForm(form, owner),
         names: ['password', 'new_password', 'new_password_again']
       }
     ]
@@ -134,23 +134,23 @@ test('parseId accepts only positive 32-bit integers', () => {
     [7, 7],
     ['2147483647', 2_147_483_647]
   ] as const) {
-    assert.equal(parseId(raw), id)
+    assert.equal(parseNumericId(raw), id)
   }
   fc.assert(
     fc.property(fc.anything(), raw => {
-      const id = parseId(raw)
+      const id = parseNumericId(raw)
       if (id !== undefined) assert.ok(Number.isInteger(id) && id >= 1 && id <= 2_147_483_647)
     })
   )
   for (const raw of ['-1', '0', '1e99', '1 or 1=1', '2147483648', '07', ' 7', '7.0', 1.5, [7], { id: 7 }, null, true]) {
-    assert.equal(parseId(raw), undefined, JSON.stringify(raw))
+    assert.equal(parseNumericId(raw), undefined, JSON.stringify(raw))
   }
 })
 
 test('an e-mail address has the same login key regardless of case and surrounding spaces', () => {
   fc.assert(
     fc.property(fc.emailAddress(), email => {
-      assert.equal(toLoginKey(email.toUpperCase()), toLoginKey(` ${email.toLowerCase()} `))
+      assert.equal(toEmailLookupKey(email.toUpperCase()), toEmailLookupKey(` ${email.toLowerCase()} `))
     })
   )
 })
@@ -186,13 +186,13 @@ describe('invisible characters and Unicode normalisation', () => {
           const pasted = `${padding}${plain.slice(0, index)}${marks.join('')}${plain.slice(index)}${padding}`.normalize(
             form
           )
-          assert.equal(toLoginKey(pasted), EMAIL)
+          assert.equal(toEmailLookupKey(pasted), EMAIL)
           const signup = checkSignup({ name: 'Ana', email: pasted, password: 'uma frase curta' })
           assert.ok(signup.ok)
           assert.equal(signup.value.email, plain)
           const login = checkLogin({ email: pasted, password: 'x' })
           assert.ok(login.ok)
-          assert.equal(toLoginKey(login.value.email), EMAIL)
+          assert.equal(toEmailLookupKey(login.value.email), EMAIL)
         }
       )
     )
@@ -247,7 +247,7 @@ describe('invisible characters and Unicode normalisation', () => {
         new_password: password.normalize(first),
         new_password_again: password.normalize(repeated)
       }
-      const checked = checkPasswordChange(form, { name: 'Ana', email: 'ana@exemplo.pt' })
+      const checked = validatePasswordChangeForm(form, { name: 'Ana', email: 'ana@exemplo.pt' })
       assert.ok(checked.ok)
       assert.equal(checked.value.next, password)
     }
@@ -268,7 +268,7 @@ describe('API body validation', () => {
     }
     app.post('/', { schema: { body: { type: 'object', properties, required: ['scope'] } } }, () => 'taken')
     app.setErrorHandler(problem => {
-      assert.ok(problem instanceof Problem, String(problem))
+      assert.ok(problem instanceof ApiProblem, String(problem))
       return problem.options.fields?.map(({ pointer, error }) => [pointer, error.key, error.params])
     })
     const post = async (payload: object) => (await app.inject({ method: 'POST', url: '/', payload })).body

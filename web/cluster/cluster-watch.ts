@@ -1,21 +1,21 @@
-import { queryRequired, setText } from '../shared/dom.ts'
+import { querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import type { ObservedFault } from './fault-list.ts'
-import { integerFormat } from './formats.ts'
-import { createAbsenceDetector, createGapDetector, type ResponseGap } from './gaps.ts'
-import { createMarkAssigner, toLetterMark, toNumberMark } from './marks.ts'
-import { type ClusterProbe, type ResponderIdentity, startProbing } from './prober.ts'
+import type { ClusterPageFault } from './fault-list.ts'
+import { integerFormatter } from './formats.ts'
+import { createProbeOutageDetector, createServerAbsenceDetector, type ProbeOutagePeriod } from './gaps.ts'
+import { createServerBadgeAssigner, indexToBadgeLetter, indexToBadgeNumber } from './marks.ts'
+import { type ClusterProbeRecord, type RespondingClusterHosts, startClusterPageProbes } from './prober.ts'
 
-/** Slower responses count as gaps, because a user notices them. */
+/** The response time above which a probe counts as part of a gap, because a user notices it. */
 const SLOW_RESPONSE_MS = 600
 /** Gaps less than this apart count as one fault. */
 const MERGE_GAPS_WITHIN_MS = 1_500
 
-interface DisplayedProbe extends ClusterProbe {
+interface DisplayedProbe extends ClusterProbeRecord {
   cell?: Element
 }
 
-interface GapFault extends ObservedFault {
+interface GapFault extends ClusterPageFault {
   toMs: number
   ms: number
   failures: number
@@ -26,17 +26,17 @@ const GAP_MESSAGE_KEYS = { gap: 'cluster.js.gap', 'gap database': 'cluster.js.da
 
 /** The root element of the cluster page: probes which servers respond, and passes the results to the panels. */
 class ClusterWatch extends HTMLElement {
-  private readonly getServerMark = createMarkAssigner(toLetterMark)
-  private readonly getNodeMark = createMarkAssigner(toNumberMark)
-  private readonly webGaps = createGapDetector<DisplayedProbe>(
+  private readonly getServerMark = createServerBadgeAssigner(indexToBadgeLetter)
+  private readonly getNodeMark = createServerBadgeAssigner(indexToBadgeNumber)
+  private readonly webGaps = createProbeOutageDetector<DisplayedProbe>(
     ({ identity }) => identity !== undefined,
     SLOW_RESPONSE_MS
   )
-  private readonly databaseGaps = createGapDetector<DisplayedProbe>(
+  private readonly databaseGaps = createProbeOutageDetector<DisplayedProbe>(
     ({ identity }) => identity?.node !== undefined,
     SLOW_RESPONSE_MS
   )
-  private readonly absences = { web: createAbsenceDetector(), database: createAbsenceDetector() }
+  private readonly absences = { web: createServerAbsenceDetector(), database: createServerAbsenceDetector() }
   private failures = 0
   private lastGoodAt: number | undefined
   /** The load balancer that holds the virtual IP address. */
@@ -46,21 +46,21 @@ class ClusterWatch extends HTMLElement {
   connectedCallback(): void {
     // Runs once the page is complete: shows the parts that need scripts, and hides the notices that scripts are off.
     for (const id of ['pause', 'restart', 'answers', 'faults', 'counts', 'ledger'])
-      queryRequired(this, `#${id}`).hidden = false
+      querySelectorOrThrow(this, `#${id}`).hidden = false
     for (const element of this.querySelectorAll<HTMLElement>('[data-without-scripts]')) element.hidden = true
 
-    const prober = startProbing({
+    const prober = startClusterPageProbes({
       onSent: probe => this.onSent(probe),
       onSettled: probe => this.onSettled(probe),
       onInterrupted: () => this.resetTiming()
     })
-    queryRequired(this, '#pause').addEventListener('click', ({ currentTarget }) => {
+    querySelectorOrThrow(this, '#pause').addEventListener('click', ({ currentTarget }) => {
       this.isPaused = !this.isPaused
       prober.pause(this.isPaused)
-      setText(currentTarget as Element, t(this.isPaused ? 'cluster.js.resume' : 'cluster.js.pause'))
+      setElementTextIfChanged(currentTarget as Element, t(this.isPaused ? 'cluster.js.resume' : 'cluster.js.pause'))
       this.showStatus()
     })
-    queryRequired(this, '#restart').addEventListener('click', () => {
+    querySelectorOrThrow(this, '#restart').addEventListener('click', () => {
       prober.pause(this.isPaused)
       this.restart()
     })
@@ -70,12 +70,12 @@ class ClusterWatch extends HTMLElement {
   }
 
   private panel<Tag extends keyof HTMLElementTagNameMap>(tag: Tag): HTMLElementTagNameMap[Tag] {
-    return queryRequired<HTMLElementTagNameMap[Tag]>(this, tag)
+    return querySelectorOrThrow<HTMLElementTagNameMap[Tag]>(this, tag)
   }
 
   /** Announces an event to screen readers. Individual responses are not announced. */
   private announce(text: string): void {
-    setText(queryRequired(this, '#announce'), text)
+    setElementTextIfChanged(querySelectorOrThrow(this, '#announce'), text)
   }
 
   private onSent(probe: DisplayedProbe): void {
@@ -99,7 +99,7 @@ class ClusterWatch extends HTMLElement {
     this.panel('answer-shares').draw()
   }
 
-  private showResponse(identity: ResponderIdentity, cell: Element, arrivedAt: number): void {
+  private showResponse(identity: RespondingClusterHosts, cell: Element, arrivedAt: number): void {
     const server = this.getServerMark(identity.server)
     const node = identity.node ? this.getNodeMark(identity.node) : undefined
     const shares = this.panel('answer-shares')
@@ -111,7 +111,7 @@ class ClusterWatch extends HTMLElement {
     this.detectTopologyChanges(identity)
   }
 
-  private detectTopologyChanges({ server, node, balancer, address }: ResponderIdentity): void {
+  private detectTopologyChanges({ server, node, balancer, address }: RespondingClusterHosts): void {
     const changes = [
       ...this.absences.web.recordResponse(server),
       ...(node ? this.absences.database.recordResponse(node) : [])
@@ -126,7 +126,7 @@ class ClusterWatch extends HTMLElement {
     this.activeBalancer = balancer
   }
 
-  private recordFault(fault: ObservedFault): void {
+  private recordFault(fault: ClusterPageFault): void {
     this.announce(fault.text)
     this.panel('fault-list').add(fault)
     this.panel('ledger-panel').compareSoon(fault)
@@ -134,12 +134,12 @@ class ClusterWatch extends HTMLElement {
 
   private recordGap(
     kind: keyof typeof GAP_MESSAGE_KEYS,
-    { fromMs, toMs, ms, failures, probe }: ResponseGap<DisplayedProbe>
+    { fromMs, toMs, ms, failures, probe }: ProbeOutagePeriod<DisplayedProbe>
   ): void {
     const { cell, at } = probe
     const strip = this.panel('answer-strip')
-    if (cell) strip.setLabel(cell, t('cluster.js.gapMark', { ms: integerFormat.format(ms) }))
-    const isSameKind = (fault: ObservedFault): fault is GapFault => fault.kind === kind
+    if (cell) strip.setLabel(cell, t('cluster.js.gapMark', { ms: integerFormatter.format(ms) }))
+    const isSameKind = (fault: ClusterPageFault): fault is GapFault => fault.kind === kind
     const last = this.panel('fault-list').find(isSameKind)
     if (!last || fromMs - last.toMs >= MERGE_GAPS_WITHIN_MS) {
       const gap: GapFault = { kind, at, text: describeGap(kind, ms, failures), toMs, ms, failures, cell }
@@ -186,7 +186,7 @@ class ClusterWatch extends HTMLElement {
 
 function describeGap(kind: keyof typeof GAP_MESSAGE_KEYS, ms: number, failures: number): string {
   const failureText = failures > 0 ? `, ${t('cluster.js.failures', { count: failures })}` : ''
-  return t(GAP_MESSAGE_KEYS[kind], { ms: integerFormat.format(ms) }) + failureText
+  return t(GAP_MESSAGE_KEYS[kind], { ms: integerFormatter.format(ms) }) + failureText
 }
 
 customElements.define('cluster-watch', ClusterWatch)

@@ -8,7 +8,7 @@ interface TimedProbe {
 }
 
 /** A period without a timely successful response. It lasted `ms`, and `probe` is the request that ended it. */
-export interface ResponseGap<Q> {
+export interface ProbeOutagePeriod<Q> {
   fromMs: number
   toMs: number
   ms: number
@@ -25,13 +25,13 @@ const NORMAL_INTERVAL_MS = 400
  * response after it. Probes are processed in the order of sending, because a missing response is only known at its
  * timeout.
  */
-export function createGapDetector<Q extends TimedProbe>(isGood: (probe: Q) => boolean, slowMs: number) {
+export function createProbeOutageDetector<Q extends TimedProbe>(isGood: (probe: Q) => boolean, slowMs: number) {
   let queue: Q[] = []
   let lastGoodAt: number | undefined
   let gap: { fromMs: number; failures: number } | undefined
 
   /** Processes the next probe, and returns the gap that it ends, if any. */
-  const advance = (probe: Q): ResponseGap<Q> | undefined => {
+  const advance = (probe: Q): ProbeOutagePeriod<Q> | undefined => {
     const { sentAt, arrivedAt } = probe
     if (arrivedAt === undefined || !isGood(probe)) {
       if (lastGoodAt !== undefined) gap ??= { fromMs: lastGoodAt, failures: 0 }
@@ -58,8 +58,8 @@ export function createGapDetector<Q extends TimedProbe>(isGood: (probe: Q) => bo
       queue.push(probe)
     },
     /** Returns the gaps that are known to have ended since the last call. */
-    takeEnded(): ResponseGap<Q>[] {
-      const ended: ResponseGap<Q>[] = []
+    takeEnded(): ProbeOutagePeriod<Q>[] {
+      const ended: ProbeOutagePeriod<Q>[] = []
       while (queue[0]?.isSettled) {
         const gap = advance(queue[0])
         queue.shift()
@@ -89,7 +89,7 @@ const MIN_SHARE = 0.25
  * Creates a detector that infers from the sequence of responses that a server is `gone` or `back`, which a load
  * balancer hides. It reports only servers that gave at least MIN_SHARE of the earlier responses.
  */
-export function createAbsenceDetector() {
+export function createServerAbsenceDetector() {
   let names: string[] = []
   const absent = new Set<string>()
   return {

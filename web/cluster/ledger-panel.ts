@@ -1,13 +1,18 @@
-import { createElement, queryRequired, setText } from '../shared/dom.ts'
+import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { type MessageKey, t } from '../shared/texts.ts'
-import type { ObservedFault } from './fault-list.ts'
-import { integerFormat, timeOfDayFormat } from './formats.ts'
-import { toComparisonCounts, VERDICT_SYMBOLS } from './ledger.ts'
-import { createLedgerWriter, type LedgerView, type LedgerWriter, type TimedComparison } from './ledger-writer.ts'
+import type { ClusterPageFault } from './fault-list.ts'
+import { integerFormatter, timeOfDayFormatter } from './formats.ts'
+import { LEDGER_VERDICT_SYMBOLS, toLedgerComparisonCounts } from './ledger.ts'
+import {
+  type ClusterPageTestWriter,
+  createClusterPageTestWriter,
+  type TestWriterViewState,
+  type TimestampedLedgerComparison
+} from './ledger-writer.ts'
 
 const MAX_LISTED_ITEMS = 6
 
-const PHASE_MESSAGE_KEYS: Partial<Record<LedgerView['doing'], MessageKey>> = {
+const PHASE_MESSAGE_KEYS: Partial<Record<TestWriterViewState['doing'], MessageKey>> = {
   starting: 'cluster.js.starting',
   writing: 'cluster.js.writing',
   stopping: 'cluster.js.stopped',
@@ -21,86 +26,86 @@ const PHASE_MESSAGE_KEYS: Partial<Record<LedgerView['doing'], MessageKey>> = {
  * `news`.
  */
 class LedgerPanel extends HTMLElement {
-  private writer?: LedgerWriter
+  private writer?: ClusterPageTestWriter
   private lastVerdict?: string
 
   connectedCallback(): void {
-    const writer = createLedgerWriter({
+    const writer = createClusterPageTestWriter({
       canSignUp: this.getAttribute('signup') === 'open',
       onChange: view => this.show(view),
       onCompared: (result, faults) => this.onCompared(result, faults)
     })
     this.writer = writer
-    queryRequired(this, '#write').addEventListener('click', () => writer.toggle())
-    queryRequired(this, '#clean').addEventListener('click', () => writer.clean())
-    queryRequired(this, '#check').addEventListener('click', () => writer.compareSoon())
+    querySelectorOrThrow(this, '#write').addEventListener('click', () => writer.toggle())
+    querySelectorOrThrow(this, '#clean').addEventListener('click', () => writer.clean())
+    querySelectorOrThrow(this, '#check').addEventListener('click', () => writer.compareSoon())
     void writer.run()
   }
 
   /** The fault gets its `result` from the next comparison. */
-  compareSoon(fault: ObservedFault): void {
+  compareSoon(fault: ClusterPageFault): void {
     this.writer?.compareSoon(fault)
   }
 
-  private show(view: LedgerView): void {
+  private show(view: TestWriterViewState): void {
     this.showVerdict(view)
     const { book, doing, problem, lastResult } = view
     const { added, removed } = book.totals
     const parts = lastResult
       ? [
-          t('cluster.js.checkedAt', { time: timeOfDayFormat.format(lastResult.at) }),
-          t('cluster.js.totals', { added: integerFormat.format(added), removed: integerFormat.format(removed) }),
-          ...(book.staleReads > 0 ? [t('cluster.js.stale', { count: integerFormat.format(book.staleReads) })] : [])
+          t('cluster.js.checkedAt', { time: timeOfDayFormatter.format(lastResult.at) }),
+          t('cluster.js.totals', { added: integerFormatter.format(added), removed: integerFormatter.format(removed) }),
+          ...(book.staleReads > 0 ? [t('cluster.js.stale', { count: integerFormatter.format(book.staleReads) })] : [])
         ]
       : []
-    setText(queryRequired(this, '#totals'), parts.join(' '))
-    setText(queryRequired(this, '#doing'), describePhase(view))
+    setElementTextIfChanged(querySelectorOrThrow(this, '#totals'), parts.join(' '))
+    setElementTextIfChanged(querySelectorOrThrow(this, '#doing'), describePhase(view))
     const isWriting = doing === 'writing' || doing === 'starting'
-    setText(queryRequired(this, '#write'), t(isWriting ? 'cluster.js.stop' : 'cluster.js.start'))
-    queryRequired(this, '#closed').hidden = problem?.kind !== 'closed'
-    queryRequired(this, '#own-list').hidden = problem?.kind !== 'ownList'
+    setElementTextIfChanged(querySelectorOrThrow(this, '#write'), t(isWriting ? 'cluster.js.stop' : 'cluster.js.start'))
+    querySelectorOrThrow(this, '#closed').hidden = problem?.kind !== 'closed'
+    querySelectorOrThrow(this, '#own-list').hidden = problem?.kind !== 'ownList'
     const panel = document.querySelector('session-panel')
     if (view.session !== undefined) panel?.show(view.session, view.servedBy)
     panel?.showLogins(view.repeatedLogins)
   }
 
-  private showVerdict({ lastResult, isListUnavailable, book }: LedgerView): void {
-    const verdict = queryRequired(this, '.verdict')
+  private showVerdict({ lastResult, isListUnavailable, book }: TestWriterViewState): void {
+    const verdict = querySelectorOrThrow(this, '.verdict')
     const state = isListUnavailable ? 'unread' : (lastResult?.verdict ?? 'nothing')
     verdict.dataset.verdict = state
-    setText(queryRequired(verdict, '.sign'), VERDICT_SYMBOLS[state])
-    setText(queryRequired(verdict, '.said'), t(`cluster.js.${state}`))
+    setElementTextIfChanged(querySelectorOrThrow(verdict, '.sign'), LEDGER_VERDICT_SYMBOLS[state])
+    setElementTextIfChanged(querySelectorOrThrow(verdict, '.said'), t(`cluster.js.${state}`))
     const { lost = [], duplicated = [], resurrected = [], acknowledged = 0, present = 0 } = lastResult ?? {}
     const evidence = [
       ...formatItemList('cluster.js.lost', lost),
       ...formatItemList('cluster.js.twice', duplicated),
       ...formatItemList('cluster.js.cameBack', resurrected)
     ]
-    const list = queryRequired(verdict, '.evidence')
+    const list = querySelectorOrThrow(verdict, '.evidence')
     if (list.textContent !== evidence.join(''))
       list.replaceChildren(...evidence.map(text => createElement('li', '', text)))
     const anomalies = { lost: lost.length, duplicated: duplicated.length, resurrected: resurrected.length }
     // A write is in doubt if it was sent, got no response, and will be retried.
     const figures = { acknowledged, present, ...anomalies, inDoubt: isInDoubt(book) ? 1 : 0 }
     for (const [name, value] of Object.entries(figures)) {
-      const figure = queryRequired(this, `[data-figure="${name}"]`)
-      setText(figure, integerFormat.format(value))
+      const figure = querySelectorOrThrow(this, `[data-figure="${name}"]`)
+      setElementTextIfChanged(figure, integerFormatter.format(value))
       figure.parentElement?.classList.toggle('bad', value > 0 && name in anomalies)
     }
   }
 
-  private onCompared(result: TimedComparison, faults: ObservedFault[]): void {
+  private onCompared(result: TimestampedLedgerComparison, faults: ClusterPageFault[]): void {
     for (const fault of faults) fault.result = result
     if (faults.length > 0) this.dispatchEvent(new CustomEvent('faults-compared', { bubbles: true }))
     const shouldAnnounce = faults.length > 0 || (this.lastVerdict !== undefined && result.verdict !== this.lastVerdict)
     this.lastVerdict = result.verdict
     if (!shouldAnnounce || result.verdict === 'nothing') return
-    const detail = `${t(`cluster.js.${result.verdict}`)}: ${t('cluster.js.compared', toComparisonCounts(result))}`
+    const detail = `${t(`cluster.js.${result.verdict}`)}: ${t('cluster.js.compared', toLedgerComparisonCounts(result))}`
     this.dispatchEvent(new CustomEvent('news', { bubbles: true, detail }))
   }
 }
 
-const isInDoubt = ({ pending }: LedgerView['book']): boolean => (pending?.tries ?? 0) > 1
+const isInDoubt = ({ pending }: TestWriterViewState['book']): boolean => (pending?.tries ?? 0) > 1
 
 function formatItemList(key: MessageKey, items: string[]): string[] {
   if (items.length === 0) return []
@@ -108,7 +113,7 @@ function formatItemList(key: MessageKey, items: string[]): string[] {
   return [t(key, { items: items.slice(0, MAX_LISTED_ITEMS).join(', ') + more })]
 }
 
-function describePhase({ doing, problem, book, hasNoResponse }: LedgerView): string {
+function describePhase({ doing, problem, book, hasNoResponse }: TestWriterViewState): string {
   if (problem?.kind === 'refused') return t('cluster.js.refused', { message: problem.message })
   if (isInDoubt(book)) return t('cluster.js.retrying', { item: book.pending?.item })
   if (hasNoResponse && doing !== 'nothing') return t('cluster.js.unanswered')

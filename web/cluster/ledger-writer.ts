@@ -3,21 +3,26 @@
 
 import { sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
-import type { ObservedFault } from './fault-list.ts'
+import type { ClusterPageFault } from './fault-list.ts'
 import {
-  acknowledgePendingWrite,
-  createLedger,
-  findLedgerItems,
-  findRemovableItems,
-  type Ledger,
-  type LedgerComparison,
-  type LedgerWrite,
-  type ListedItem,
-  reconcileLedger,
-  shouldRemoveNext
+  createTestWriteLedger,
+  findItemsWithLedgerPrefix,
+  findRemovableTestItems,
+  type LedgerVsListComparison,
+  type LegacyJsonListItem,
+  markTestWriteAcknowledged,
+  type PendingTestWrite,
+  reconcileLedgerWithList,
+  shouldNextTestWriteRemove,
+  type TestWriteLedger
 } from './ledger.ts'
-import type { SessionSummary } from './session-panel.ts'
-import { fetchFormFields, fetchJsonState, type JsonSiteResponse, postFormFields } from './site-forms.ts'
+import type { ClusterPageLoginSession } from './session-panel.ts'
+import {
+  type ClusterPageJsonResponse,
+  fetchFormFieldsFromPage,
+  fetchJsonForClusterPage,
+  postFormExpectingJson
+} from './site-forms.ts'
 
 const WRITE_INTERVAL_MS = 500
 const CLEAN_INTERVAL_MS = 100
@@ -26,7 +31,7 @@ const SESSION_POLL_INTERVAL_MS = 2_000
 
 /** The reserved domain of the accounts that this page creates. */
 const DEMO_DOMAIN = '@cluster.invalid'
-const isDemoSession = (session: SessionSummary): boolean => session.email.endsWith(DEMO_DOMAIN)
+const isDemoSession = (session: ClusterPageLoginSession): boolean => session.email.endsWith(DEMO_DOMAIN)
 
 const STORAGE_KEY = 'carrinho-ledger'
 const randomHex = (bytes: number): string =>
@@ -44,7 +49,7 @@ interface Credentials {
  */
 interface PersistedState {
   doing: WriterPhase
-  book: Ledger
+  book: TestWriteLedger
   /** The account whose list the ledger describes. */
   email: string | null
   /** The credentials of that account, if this page created it. */
@@ -55,24 +60,24 @@ interface PersistedState {
 /** The reason why the writer has stopped. */
 type Problem = { kind: 'ownList' } | { kind: 'closed' } | { kind: 'refused'; message: string }
 
-export interface LedgerView extends PersistedState {
+export interface TestWriterViewState extends PersistedState {
   problem: Problem | undefined
   /** Null if no user is signed in; undefined if that is not known yet. */
-  session: SessionSummary | null | undefined
+  session: ClusterPageLoginSession | null | undefined
   servedBy: string | undefined
   isListUnavailable: boolean
   hasNoResponse: boolean
-  lastResult: TimedComparison | undefined
+  lastResult: TimestampedLedgerComparison | undefined
 }
 
-export type TimedComparison = LedgerComparison & { at: number }
+export type TimestampedLedgerComparison = LedgerVsListComparison & { at: number }
 
-export interface LedgerWriter {
+export interface ClusterPageTestWriter {
   run(): Promise<void>
   toggle(): void
   clean(): void
   /** Schedules an immediate comparison with the list. `fault` is passed to `onCompared` with the result. */
-  compareSoon(fault?: ObservedFault): void
+  compareSoon(fault?: ClusterPageFault): void
 }
 
 function loadState(): PersistedState | undefined {
@@ -94,13 +99,17 @@ function saveState(state: PersistedState): void {
 interface LedgerWriterOptions {
   canSignUp: boolean
   /** Called with the current state, for display. */
-  onChange(view: LedgerView): void
+  onChange(view: TestWriterViewState): void
   /** Called after each comparison, with the faults since the previous one. */
-  onCompared(result: TimedComparison, faults: ObservedFault[]): void
+  onCompared(result: TimestampedLedgerComparison, faults: ClusterPageFault[]): void
 }
 
-export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWriterOptions): LedgerWriter {
-  const createEmptyLedger = () => createLedger(`${t('cluster.js.item')} ${randomHex(2)}`)
+export function createClusterPageTestWriter({
+  canSignUp,
+  onChange,
+  onCompared
+}: LedgerWriterOptions): ClusterPageTestWriter {
+  const createEmptyLedger = () => createTestWriteLedger(`${t('cluster.js.item')} ${randomHex(2)}`)
   const state: PersistedState = loadState() ?? {
     doing: 'nothing',
     book: createEmptyLedger(),
@@ -109,20 +118,20 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
     repeatedLogins: 0
   }
   let problem: Problem | undefined
-  let session: SessionSummary | null | undefined
+  let session: ClusterPageLoginSession | null | undefined
   let servedBy: string | undefined
   let wasSignedIn = false
   let isListUnavailable = false
   let hasNoResponse = false
-  let lastResult: TimedComparison | undefined
+  let lastResult: TimestampedLedgerComparison | undefined
   let checkAt = state.book.added.length > 0 ? 0 : Number.POSITIVE_INFINITY
   let sessionPollAt = 0
   let phaseAfterLogin: WriterPhase = 'writing'
-  const faults: ObservedFault[] = []
+  const faults: ClusterPageFault[] = []
 
   const isLedgerAccount = () => session?.email !== undefined && session.email === state.email
   /** The remaining removals while cleaning up, from the last read of the list. */
-  let cleanupQueue: LedgerWrite[] = []
+  let cleanupQueue: PendingTestWrite[] = []
 
   const isActive = () => ['writing', 'cleaning', 'stopping'].includes(state.doing)
 
@@ -148,9 +157,9 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   /** Finds out who is signed in. Returns false if the request failed. */
   async function fetchSession(): Promise<boolean> {
     sessionPollAt = Date.now() + SESSION_POLL_INTERVAL_MS
-    const response = await fetchJsonState('/cluster')
+    const response = await fetchJsonForClusterPage('/cluster')
     if (!response?.ok) return false
-    const status = response.json as { server?: string; session?: SessionSummary | null }
+    const status = response.json as { server?: string; session?: ClusterPageLoginSession | null }
     servedBy = status.server
     if (status.session) {
       session = status.session
@@ -162,14 +171,14 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   }
 
   /** Fetches the list and compares it with the ledger. Returns its rows, or undefined if it could not be read. */
-  async function checkList(): Promise<ListedItem[] | undefined> {
-    const response = await fetchJsonState('/carrinho/')
+  async function checkList(): Promise<LegacyJsonListItem[] | undefined> {
+    const response = await fetchJsonForClusterPage('/carrinho/')
     if (response?.isSignedOut) handleSignedOut()
-    const rows = response?.ok ? (response.json.items as ListedItem[] | undefined) : undefined
+    const rows = response?.ok ? (response.json.items as LegacyJsonListItem[] | undefined) : undefined
     isListUnavailable = !rows
     checkAt = Date.now() + (rows ? CHECK_INTERVAL_MS : WRITE_INTERVAL_MS)
     if (!rows) return undefined
-    lastResult = { ...reconcileLedger(state.book, rows), at: Date.now() }
+    lastResult = { ...reconcileLedgerWithList(state.book, rows), at: Date.now() }
     onCompared(lastResult, faults.splice(0))
     return rows
   }
@@ -179,10 +188,10 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   async function submitCredentials(
     path: string,
     account: Record<string, string>
-  ): Promise<JsonSiteResponse | undefined> {
-    const { fields } = await fetchFormFields(path)
+  ): Promise<ClusterPageJsonResponse | undefined> {
+    const { fields } = await fetchFormFieldsFromPage(path)
     // The form redirects to this page, whose JSON response says who is signed in.
-    const response = fields ? await postFormFields(path, { ...fields, ...account, next: '/cluster' }) : undefined
+    const response = fields ? await postFormExpectingJson(path, { ...fields, ...account, next: '/cluster' }) : undefined
     if (response) await fetchSession()
     return response
   }
@@ -230,14 +239,16 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
       return true
     }
     const rows = await checkList()
-    const [row, ...others] = rows ? (doing === 'cleaning' ? findLedgerItems : findRemovableItems)(book, rows) : []
+    const [row, ...others] = rows
+      ? (doing === 'cleaning' ? findItemsWithLedgerPrefix : findRemovableTestItems)(book, rows)
+      : []
     if (!row) {
       if (rows && doing === 'cleaning') setPhase('cleaned')
       return rows === undefined
     }
-    const { fields } = await fetchFormFields('/carrinho/', '/carrinho/marcar')
+    const { fields } = await fetchFormFieldsFromPage('/carrinho/', '/carrinho/marcar')
     if (!fields) return true
-    const toRemoval = ({ id, tipo }: ListedItem): LedgerWrite => ({
+    const toRemoval = ({ id, tipo }: LegacyJsonListItem): PendingTestWrite => ({
       kind: 'remove',
       item: tipo,
       tries: 0,
@@ -251,7 +262,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
 
   async function beginAdding(): Promise<void> {
     const { book } = state
-    const { fields, isSignedOut } = await fetchFormFields('/carrinho/')
+    const { fields, isSignedOut } = await fetchFormFieldsFromPage('/carrinho/')
     hasNoResponse = !fields && !isSignedOut
     if (isSignedOut) handleSignedOut()
     if (!fields) return
@@ -262,16 +273,16 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   }
 
   /** Sends the pending write once. Without a response it is retried later with the same idempotency key. */
-  async function send(book: Ledger, pending: LedgerWrite): Promise<void> {
+  async function send(book: TestWriteLedger, pending: PendingTestWrite): Promise<void> {
     const { kind, fields } = pending
     pending.tries += 1
     publishState()
-    const response = await postFormFields(kind === 'add' ? '/carrinho/' : '/apagar_artigo', fields)
+    const response = await postFormExpectingJson(kind === 'add' ? '/carrinho/' : '/apagar_artigo', fields)
     // A 429 does not say whether an earlier attempt succeeded, so the write is retried.
     hasNoResponse = !response || response.status === 429
     if (!response || hasNoResponse) return
     if (response.isSignedOut) return handleSignedOut()
-    if (response.ok) return acknowledgePendingWrite(book)
+    if (response.ok) return markTestWriteAcknowledged(book)
     if (typeof response.json.csrfToken === 'string') {
       // The token may have changed because another user signed in, so the session is checked first.
       fields.csrf_token = response.json.csrfToken
@@ -286,7 +297,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   async function write(): Promise<void> {
     const { book } = state
     if (!book.pending && state.doing !== 'stopping') {
-      const mustRemove = state.doing === 'cleaning' || shouldRemoveNext(book)
+      const mustRemove = state.doing === 'cleaning' || shouldNextTestWriteRemove(book)
       const hasBegunRemoval = mustRemove && (await beginRemoval())
       if (!hasBegunRemoval && state.doing === 'writing') await beginAdding()
     }
@@ -340,4 +351,7 @@ export function createLedgerWriter({ canSignUp, onChange, onCompared }: LedgerWr
   }
 }
 
-const toProblem = ({ json }: JsonSiteResponse): Problem => ({ kind: 'refused', message: String(json.message ?? '') })
+const toProblem = ({ json }: ClusterPageJsonResponse): Problem => ({
+  kind: 'refused',
+  message: String(json.message ?? '')
+})

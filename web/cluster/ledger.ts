@@ -1,13 +1,13 @@
 // Compares acknowledged writes with the list. It uses no DOM or network, so that tests can import it.
 
 /** An item in the JSON response of `GET /carrinho/`. `tipo` is its name. */
-export interface ListedItem {
+export interface LegacyJsonListItem {
   id: number
   tipo: string
 }
 
 /** An addition or removal by the test writer, with its form fields, which are identical for every retry. */
-export interface LedgerWrite {
+export interface PendingTestWrite {
   kind: 'add' | 'remove'
   item: string
   tries: number
@@ -18,13 +18,13 @@ export interface LedgerWrite {
  * The record of the test writer's acknowledged writes. It is plain data, stored in sessionStorage so that it survives a
  * reload. Items are named `{mark} 1`, `{mark} 2`, …
  */
-export interface Ledger {
+export interface TestWriteLedger {
   mark: string
   next: number
   added: string[]
   removed: string[]
   /** The write that was started but not yet acknowledged. It is retried unchanged until it is. */
-  pending: LedgerWrite | null
+  pending: PendingTestWrite | null
   totals: { added: number; removed: number }
   /** The items that were missing at the last comparison. */
   missing: string[]
@@ -35,7 +35,7 @@ export interface Ledger {
   staleReads: number
 }
 
-export interface LedgerComparison {
+export interface LedgerVsListComparison {
   acknowledged: number
   present: number
   lost: string[]
@@ -46,10 +46,10 @@ export interface LedgerComparison {
 }
 
 /** Symbols shown beside the text of a verdict, so that none relies on colour alone. */
-export const VERDICT_SYMBOLS = { good: '✓', bad: '✕', nothing: '–', unread: '…' } as const
+export const LEDGER_VERDICT_SYMBOLS = { good: '✓', bad: '✕', nothing: '–', unread: '…' } as const
 
 /** Converts a ledger comparison into the counts that its message shows. */
-export const toComparisonCounts = ({ acknowledged, present, lost, duplicated }: LedgerComparison) => ({
+export const toLedgerComparisonCounts = ({ acknowledged, present, lost, duplicated }: LedgerVsListComparison) => ({
   acknowledged,
   present,
   lost: lost.length,
@@ -62,12 +62,12 @@ export const toComparisonCounts = ({ acknowledged, present, lost, duplicated }: 
  * must be present: added, not removed and not in doubt. If there are none and nothing is wrong, the verdict is
  * `nothing`.
  */
-export function compareWritesWithList(
+export function compareAckedWritesWithList(
   acknowledgedAdds: string[],
   acknowledgedRemoves: string[],
   inDoubt: string[],
-  listRows: ListedItem[]
-): LedgerComparison {
+  listRows: LegacyJsonListItem[]
+): LedgerVsListComparison {
   const counts = new Map<string, number>()
   for (const { tipo } of listRows) counts.set(tipo, (counts.get(tipo) ?? 0) + 1)
   const added = new Set(acknowledgedAdds)
@@ -94,7 +94,7 @@ export function compareWritesWithList(
 /** The writer keeps the list at about this length. */
 const TARGET_LIST_LENGTH = 24
 
-export const createLedger = (mark: string): Ledger => ({
+export const createTestWriteLedger = (mark: string): TestWriteLedger => ({
   mark,
   next: 1,
   added: [],
@@ -106,13 +106,17 @@ export const createLedger = (mark: string): Ledger => ({
 })
 
 /** Other rows were added by someone else, such as the presenter. */
-const isLedgerItem = (ledger: Ledger, { tipo }: ListedItem): boolean => tipo.startsWith(`${ledger.mark} `)
+const isLedgerItem = (ledger: TestWriteLedger, { tipo }: LegacyJsonListItem): boolean =>
+  tipo.startsWith(`${ledger.mark} `)
 
 /** Compares the ledger with the list, and drops confirmed removals from it so that it stays small. */
-export function reconcileLedger(ledger: Ledger, listRows: ListedItem[]): LedgerComparison {
+export function reconcileLedgerWithList(
+  ledger: TestWriteLedger,
+  listRows: LegacyJsonListItem[]
+): LedgerVsListComparison {
   const rows = listRows.filter(row => isLedgerItem(ledger, row))
   const { pending } = ledger
-  const result = compareWritesWithList(ledger.added, ledger.removed, pending?.tries ? [pending.item] : [], rows)
+  const result = compareAckedWritesWithList(ledger.added, ledger.removed, pending?.tries ? [pending.item] : [], rows)
 
   const presentNames = new Set(rows.map(row => row.tipo))
   ledger.staleReads += ledger.missing.filter(name => presentNames.has(name)).length
@@ -125,7 +129,7 @@ export function reconcileLedger(ledger: Ledger, listRows: ListedItem[]): LedgerC
 }
 
 /** Records in the ledger that its pending write has succeeded. */
-export function acknowledgePendingWrite(ledger: Ledger): void {
+export function markTestWriteAcknowledged(ledger: TestWriteLedger): void {
   if (!ledger.pending) return
   const { kind, item } = ledger.pending
   const list = kind === 'add' ? 'added' : 'removed'
@@ -138,17 +142,19 @@ export function acknowledgePendingWrite(ledger: Ledger): void {
  * Whether the next test write should remove an item: every third write does, and every second once the list is long
  * enough.
  */
-export function shouldRemoveNext({ added, removed, totals }: Ledger): boolean {
+export function shouldNextTestWriteRemove({ added, removed, totals }: TestWriteLedger): boolean {
   const written = totals.added + totals.removed
   return added.length - removed.length > 0 && written % (added.length < TARGET_LIST_LENGTH ? 3 : 2) === 0
 }
 
 /** Returns the ledger's items that may be removed next, oldest first. Unexpected rows stay, as evidence. */
-export const findRemovableItems = (ledger: Ledger, listRows: ListedItem[]): ListedItem[] =>
+export const findRemovableTestItems = (ledger: TestWriteLedger, listRows: LegacyJsonListItem[]): LegacyJsonListItem[] =>
   listRows
     .filter(({ tipo }) => ledger.added.includes(tipo) && !ledger.removed.includes(tipo))
     .sort((a, b) => a.id - b.id)
 
 /** Returns all rows whose name has the ledger's prefix, expected or not, for cleaning up. */
-export const findLedgerItems = (ledger: Ledger, listRows: ListedItem[]): ListedItem[] =>
-  listRows.filter(row => isLedgerItem(ledger, row))
+export const findItemsWithLedgerPrefix = (
+  ledger: TestWriteLedger,
+  listRows: LegacyJsonListItem[]
+): LegacyJsonListItem[] => listRows.filter(row => isLedgerItem(ledger, row))

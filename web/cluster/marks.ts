@@ -1,7 +1,7 @@
 // The short marks that identify hosts on the cluster page: a letter for a web server, a number for a database node.
 // Colour is only a secondary cue.
 
-export interface ServerMark {
+export interface ServerBadge {
   name: string
   index: number
   text: string
@@ -11,11 +11,11 @@ export interface ServerMark {
 const COLOUR_COUNT = 6
 
 /**
- * Creates a function that gives each host name a stable mark. `web02` is B and `mariadb02` is 2, whichever responded
- * first; a name without such a number gets the first free mark.
+ * Creates a function that gives each host name a stable badge. `web02` is B and `mariadb02` is 2, whichever responded
+ * first; a name without such a number gets the first free badge.
  */
-export function createMarkAssigner(toText: (index: number) => string): (name: string) => ServerMark {
-  const marks = new Map<string, ServerMark>()
+export function createServerBadgeAssigner(toText: (index: number) => string): (name: string) => ServerBadge {
+  const marks = new Map<string, ServerBadge>()
   const isTaken = (index: number) => [...marks.values()].some(mark => mark.index === index)
   const firstFree = () => {
     let index = 0
@@ -33,5 +33,5 @@ export function createMarkAssigner(toText: (index: number) => string): (name: st
   }
 }
 
-export const toLetterMark = (index: number): string => (index < 26 ? String.fromCharCode(65 + index) : '*')
-export const toNumberMark = (index: number): string => String(index + 1)
+export const indexToBadgeLetter = (index: number): string => (index < 26 ? String.fromCharCode(65 + index) : '*')
+export const indexToBadgeNumber = (index: number): string => String(index + 1)

@@ -1,20 +1,22 @@
 // Requests `/whoami` four times a second, without waiting for earlier responses.
 
-import { fetchFromApp, readAppJson } from '../shared/request.ts'
+import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.ts'
 
 const PROBE_INTERVAL_MS = 250
 /**
- * Keeps at most five probes in flight: a browser opens six connections to a host, and a probe that waited for one would
- * measure the browser. It is longer than the second after which a web server reports its database as unresponsive.
+ * The timeout of one probe. It keeps at most five in flight: a browser opens six connections to a host, and a probe
+ * that waited for one would measure the browser. It is longer than the second after which a web server reports its
+ * database as unresponsive.
  */
 const PROBE_TIMEOUT_MS = 1_250
 /**
- * A longer time between ticks means that the browser slept or was busy, so its measurements do not reflect the cluster.
+ * The longest normal time between two timer ticks. A longer one means that the browser slept or was busy, so its
+ * measurements do not reflect the cluster.
  */
 const MAX_TICK_GAP_MS = 750
 
 /** The web server, database node and load balancer that handled a probe request. */
-export interface ResponderIdentity {
+export interface RespondingClusterHosts {
   server: string
   node: string | undefined
   balancer: string | undefined
@@ -22,17 +24,17 @@ export interface ResponderIdentity {
   address: string | undefined
 }
 
-export interface ClusterProbe {
+export interface ClusterProbeRecord {
   /** From `performance.now()`; `at` is the wall-clock time. */
   sentAt: number
   at: number
   isSettled: boolean
   arrivedAt: number | undefined
-  identity: ResponderIdentity | undefined
+  identity: RespondingClusterHosts | undefined
 }
 
-async function fetchIdentity(): Promise<ResponderIdentity | undefined> {
-  const response = await fetchFromApp('/whoami', {
+async function fetchIdentity(): Promise<RespondingClusterHosts | undefined> {
+  const response = await fetchOwnAppResponse('/whoami', {
     cache: 'no-store',
     // Browsers use separate connections for requests without cookies, so the ledger's requests do not delay the probes.
     credentials: 'omit',
@@ -40,7 +42,10 @@ async function fetchIdentity(): Promise<ResponderIdentity | undefined> {
     timeoutMs: PROBE_TIMEOUT_MS
   })
   if (!response?.ok) return undefined
-  const { server, database } = readAppJson(response) as { server?: string; database?: { node?: string | null } }
+  const { server, database } = parseOwnAppJsonResponse(response) as {
+    server?: string
+    database?: { node?: string | null }
+  }
   if (!server) return undefined
   return {
     server,
@@ -51,13 +56,15 @@ async function fetchIdentity(): Promise<ResponderIdentity | undefined> {
 }
 
 interface ProbeListener {
-  onSent(probe: ClusterProbe): void
-  onSettled(probe: ClusterProbe): void
+  onSent(probe: ClusterProbeRecord): void
+  onSettled(probe: ClusterProbeRecord): void
   /** Called when the probes in flight are abandoned. The time until the next probe does not count as a gap. */
   onInterrupted(): void
 }
 
-export function startProbing({ onSent, onSettled, onInterrupted }: ProbeListener): { pause(isPaused: boolean): void } {
+export function startClusterPageProbes({ onSent, onSettled, onInterrupted }: ProbeListener): {
+  pause(isPaused: boolean): void
+} {
   let isPaused = false
   let lastTickAt = performance.now()
   let generation = 0
@@ -69,7 +76,7 @@ export function startProbing({ onSent, onSettled, onInterrupted }: ProbeListener
 
   const send = async () => {
     const ownGeneration = generation
-    const probe: ClusterProbe = {
+    const probe: ClusterProbeRecord = {
       sentAt: performance.now(),
       at: Date.now(),
       isSettled: false,

@@ -1,11 +1,11 @@
-import { createElement, queryRequired, setText } from '../shared/dom.ts'
+import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { createBadge } from './badge.ts'
-import { integerFormat, percentFormat } from './formats.ts'
-import type { ServerMark } from './marks.ts'
+import { createServerBadgeElement } from './badge.ts'
+import { integerFormatter, percentFormatter } from './formats.ts'
+import type { ServerBadge } from './marks.ts'
 
 interface Tally {
-  mark: ServerMark
+  mark: ServerBadge
   isNode: boolean
   count: number
   row: TableRow
@@ -23,7 +23,7 @@ interface TableRow {
  * strip.
  */
 class ResponseShares extends HTMLElement {
-  private readonly tallies = new Map<ServerMark, Tally>()
+  private readonly tallies = new Map<ServerBadge, Tally>()
 
   connectedCallback(): void {
     this.drawNames()
@@ -34,7 +34,7 @@ class ResponseShares extends HTMLElement {
     return this.sortedTallies(false).reduce((sum, { count }) => sum + count, 0)
   }
 
-  count(mark: ServerMark, isNode: boolean): void {
+  count(mark: ServerBadge, isNode: boolean): void {
     const tally = this.tallies.get(mark) ?? { mark, isNode, count: 0, row: createTableRow(mark, isNode) }
     tally.count += 1
     if (this.tallies.has(mark)) return
@@ -47,9 +47,9 @@ class ResponseShares extends HTMLElement {
       const tallies = this.sortedTallies(isNode)
       const total = tallies.reduce((sum, { count }) => sum + count, 0)
       for (const { row, count } of tallies) {
-        setText(row.count, integerFormat.format(count))
+        setElementTextIfChanged(row.count, integerFormatter.format(count))
         row.bar.style.setProperty('--share', String(count / total))
-        setText(row.percent, percentFormat.format(count / total))
+        setElementTextIfChanged(row.percent, percentFormatter.format(count / total))
       }
     }
   }
@@ -67,24 +67,28 @@ class ResponseShares extends HTMLElement {
 
   private drawNames(): void {
     const ordered = [...this.sortedTallies(false), ...this.sortedTallies(true)]
-    queryRequired(this, 'tbody').replaceChildren(...ordered.map(({ row }) => row.element))
+    querySelectorOrThrow(this, 'tbody').replaceChildren(...ordered.map(({ row }) => row.element))
     const items = ordered.map(({ mark, isNode }) => createLegendItem(mark, isNode, mark.name))
     const failed = createLegendItem({ text: '✕', colour: 'bad' }, false, t('cluster.js.noAnswer'))
     document.getElementById('legend')?.replaceChildren(...items, failed)
   }
 }
 
-function createLegendItem(mark: Parameters<typeof createBadge>[0], isNode: boolean, name: string): HTMLElement {
+function createLegendItem(
+  mark: Parameters<typeof createServerBadgeElement>[0],
+  isNode: boolean,
+  name: string
+): HTMLElement {
   const item = createElement('li')
-  item.append(createBadge(mark, isNode), ` ${name}`)
+  item.append(createServerBadgeElement(mark, isNode), ` ${name}`)
   return item
 }
 
-function createTableRow(mark: ServerMark, isNode: boolean): TableRow {
+function createTableRow(mark: ServerBadge, isNode: boolean): TableRow {
   const element = createElement('tr')
   const name = createElement('th')
   name.scope = 'row'
-  name.append(createBadge(mark, isNode), ` ${mark.name}`)
+  name.append(createServerBadgeElement(mark, isNode), ` ${mark.name}`)
   const count = createElement('td')
   const share = createElement('td', 'share')
   const bar = createElement('span', isNode ? 'chart-bar node' : 'chart-bar')

@@ -1,6 +1,6 @@
-import { setText } from '../shared/dom.ts'
+import { setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { integerFormat, oneDecimalFormat } from './formats.ts'
+import { integerFormatter, oneDecimalFormatter } from './formats.ts'
 
 interface StatusView {
   isPaused: boolean
@@ -19,14 +19,14 @@ class ResponseStatus extends HTMLElement {
     const state = isPaused
       ? t('cluster.js.paused')
       : isUnresponsive
-        ? `✕ ${t('cluster.js.silent', { seconds: oneDecimalFormat.format(msSinceSuccess / 1000) })}`
+        ? `✕ ${t('cluster.js.silent', { seconds: oneDecimalFormatter.format(msSinceSuccess / 1000) })}`
         : msSinceSuccess === undefined
           ? t('cluster.js.waiting')
           : `✓ ${t('cluster.js.answering')}`
     this.dataset.state = isUnresponsive ? 'bad' : isPaused || msSinceSuccess === undefined ? 'nothing' : 'good'
-    setText(
+    setElementTextIfChanged(
       this,
-      `${state} · ${t('cluster.js.counts', { good: integerFormat.format(good), failed: integerFormat.format(failed) })}`
+      `${state} · ${t('cluster.js.counts', { good: integerFormatter.format(good), failed: integerFormatter.format(failed) })}`
     )
   }
 }

@@ -1,7 +1,10 @@
 import { createElement } from '../shared/dom.ts'
-import type { ServerMark } from './marks.ts'
+import type { ServerBadge } from './marks.ts'
 
-/** Covers half a minute: three lines of 40 on a wide screen, six of 20 on a phone. */
+/**
+ * The number of probes that the strip shows. They cover half a minute: three lines of 40 on a wide screen, six of 20 on
+ * a phone.
+ */
 const CELL_COUNT = 120
 const CELLS_PER_LINE = 40
 const CELLS_PER_HALF_LINE = 20
@@ -31,7 +34,7 @@ class ResponseStrip extends HTMLElement {
     return cell
   }
 
-  showResponse(cell: Element, server: ServerMark, node: ServerMark | undefined): void {
+  showResponse(cell: Element, server: ServerBadge, node: ServerBadge | undefined): void {
     cell.classList.remove('asked')
     const [serverMark, nodeMark] = cell.children
     showMark(serverMark, server)

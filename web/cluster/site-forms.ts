@@ -1,16 +1,21 @@
 // Uses the site's own forms as a browser without scripts would: reads each from its page, and posts it.
 
-import { readFormFields } from '../shared/account.ts'
+import { readFormElementValues } from '../shared/account.ts'
 import { parseHtmlPage } from '../shared/dom.ts'
-import { fetchFromApp, isSignedOutResponse, readAppJson, type TextResponse } from '../shared/request.ts'
+import {
+  type BufferedHttpResponse,
+  fetchOwnAppResponse,
+  isSignedOutResponse,
+  parseOwnAppJsonResponse
+} from '../shared/request.ts'
 
 const REQUEST_DEFAULTS = { cache: 'no-store', timeoutMs: 3_000 } as const
 
-interface SiteResponse extends TextResponse {
+interface SiteResponse extends BufferedHttpResponse {
   isSignedOut: boolean
 }
 
-export interface JsonSiteResponse extends SiteResponse {
+export interface ClusterPageJsonResponse extends SiteResponse {
   json: Record<string, unknown>
 }
 
@@ -19,27 +24,30 @@ export interface JsonSiteResponse extends SiteResponse {
  * effect.
  */
 async function requestOnce(url: string, options: RequestInit): Promise<SiteResponse | undefined> {
-  const response = await fetchFromApp(url, { ...REQUEST_DEFAULTS, ...options })
+  const response = await fetchOwnAppResponse(url, { ...REQUEST_DEFAULTS, ...options })
   return response && response.status < 500 ? { ...response, isSignedOut: isSignedOutResponse(response) } : undefined
 }
 
-async function requestJson(url: string, options: RequestInit = {}): Promise<JsonSiteResponse | undefined> {
+async function requestJson(url: string, options: RequestInit = {}): Promise<ClusterPageJsonResponse | undefined> {
   const response = await requestOnce(url, { headers: { accept: 'application/json' }, ...options })
-  return response && { ...response, json: readAppJson(response) }
+  return response && { ...response, json: parseOwnAppJsonResponse(response) }
 }
 
 /** Fetches a page, and returns the fields of its form that posts to `action`. */
-export async function fetchFormFields(
+export async function fetchFormFieldsFromPage(
   url: string,
   action = url
 ): Promise<{ isSignedOut: boolean; fields: Record<string, string> | undefined }> {
   const response = await requestOnce(url, { headers: { accept: 'text/html' } })
   if (!response?.ok || response.isSignedOut) return { isSignedOut: response?.isSignedOut ?? false, fields: undefined }
   const form = parseHtmlPage(response.text).querySelector<HTMLFormElement>(`main form[action="${action}"]`)
-  return { isSignedOut: false, fields: form ? readFormFields(form) : undefined }
+  return { isSignedOut: false, fields: form ? readFormElementValues(form) : undefined }
 }
 
-export const postFormFields = (url: string, fields: Record<string, string>): Promise<JsonSiteResponse | undefined> =>
+export const postFormExpectingJson = (
+  url: string,
+  fields: Record<string, string>
+): Promise<ClusterPageJsonResponse | undefined> =>
   requestJson(url, { method: 'POST', body: new URLSearchParams(fields) })
 
-export const fetchJsonState = (url: string): Promise<JsonSiteResponse | undefined> => requestJson(url)
+export const fetchJsonForClusterPage = (url: string): Promise<ClusterPageJsonResponse | undefined> => requestJson(url)

@@ -1,6 +1,6 @@
-import { queryRequired, setText } from '../shared/dom.ts'
+import { querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { fetchJsonState } from './site-forms.ts'
+import { fetchJsonForClusterPage } from './site-forms.ts'
 
 const POLL_INTERVAL_MS = 5_000
 
@@ -12,12 +12,12 @@ class SlowNodes extends HTMLElement {
 
   private async poll(): Promise<void> {
     if (document.hidden) return
-    const response = await fetchJsonState('/cluster')
+    const response = await fetchJsonForClusterPage('/cluster')
     if (!response?.ok) return
     const { slowNodes } = response.json as { slowNodes: string[] }
-    const line = queryRequired(this, 'p')
+    const line = querySelectorOrThrow(this, 'p')
     line.hidden = slowNodes.length === 0
-    setText(line, line.hidden ? '' : t('cluster.js.slow', { names: slowNodes.join(', ') }))
+    setElementTextIfChanged(line, line.hidden ? '' : t('cluster.js.slow', { names: slowNodes.join(', ') }))
   }
 }
 

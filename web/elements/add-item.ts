@@ -1,24 +1,24 @@
 import {
   createOutboxEntry,
-  type EnteredRow,
-  findTextError,
-  getChangeVersion,
+  type EnteredNameAndAmount,
+  findQuickEntryFieldError,
+  getOutboxEntryListVersion,
   type OutboxEntry
 } from '../outbox/entry.ts'
-import { outbox } from '../outbox/page-outbox.ts'
-import { readFormFields } from '../shared/account.ts'
-import { isComposing } from '../shared/composing.ts'
-import { createElement, queryRequired } from '../shared/dom.ts'
+import { pageOutbox } from '../outbox/page-outbox.ts'
+import { readFormElementValues } from '../shared/account.ts'
+import { isImeComposing } from '../shared/composing.ts'
+import { createElement, querySelectorOrThrow } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import type { ItemList } from './item-list.ts'
-import type { FollowUpAction } from './list-actions.ts'
+import type { ItemListElement } from './item-list.ts'
+import type { ToastFollowUpButton } from './list-actions.ts'
 import { showToast } from './toast-region.ts'
 
 /** After this long, the form shows that it is still sending. */
 const SLOW_NOTICE_AFTER_MS = 400
 
 /** Returns one row for each line: the fallback while the line parser is not loaded. */
-const splitIntoRows = (text: string): EnteredRow[] =>
+const splitIntoRows = (text: string): EnteredNameAndAmount[] =>
   text
     .split('\n')
     .filter(line => line.trim())
@@ -40,15 +40,15 @@ class AddItem extends HTMLElement {
   }
 
   private get form(): HTMLFormElement {
-    return queryRequired(this, 'form')
+    return querySelectorOrThrow(this, 'form')
   }
 
   private get sendButton(): HTMLButtonElement {
-    return queryRequired(this, '.send')
+    return querySelectorOrThrow(this, '.send')
   }
 
   private get field(): HTMLTextAreaElement {
-    return queryRequired(this, 'textarea')
+    return querySelectorOrThrow(this, 'textarea')
   }
 
   /** Passes the text of the field to the detailed form when its link is clicked. */
@@ -64,7 +64,7 @@ class AddItem extends HTMLElement {
   /** Enter sends, and Shift+Enter begins a new line. */
   private readonly onKeyDown = (event: KeyboardEvent): void => {
     const { key, repeat } = event
-    if (key !== 'Enter' || isComposing(event) || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey)
+    if (key !== 'Enter' || isImeComposing(event) || event.shiftKey || event.altKey || event.ctrlKey || event.metaKey)
       return
     event.preventDefault()
     if (!repeat) void this.send()
@@ -74,8 +74,8 @@ class AddItem extends HTMLElement {
     if (this.isSending) return
     const list = document.querySelector('item-list')
     if (!list) return
-    if (!outbox.hasCapacity()) return this.showState(t('list.js.tooMany'), true)
-    const { csrf_token: _, operation: __, ...fields } = readFormFields(this.form)
+    if (!pageOutbox.hasCapacity()) return this.showState(t('list.js.tooMany'), true)
+    const { csrf_token: _, operation: __, ...fields } = readFormElementValues(this.form)
     const { entry: text = '' } = fields
     if (!text.trim()) return this.showError(t('field.required'))
     const rows = this.querySelector('quick-hints')?.rows ?? splitIntoRows(text)
@@ -93,7 +93,7 @@ class AddItem extends HTMLElement {
       this.setSending(false)
     }
     let isQueued = false
-    const settled = await outbox.enqueue(entry, () => {
+    const settled = await pageOutbox.enqueue(entry, () => {
       // The outbox has the entry, so the field is free for the next one.
       isQueued = true
       finishSending()
@@ -101,7 +101,7 @@ class AddItem extends HTMLElement {
       list.changes.reportWaiting(entry)
     })
     if (!isQueued) finishSending()
-    const error = settled?.outcome && settled.refusal === undefined && findTextError(settled.outcome)
+    const error = settled?.outcome && settled.refusal === undefined && findQuickEntryFieldError(settled.outcome)
     if (error) {
       this.showState('')
       return this.showError(error)
@@ -119,18 +119,18 @@ class AddItem extends HTMLElement {
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
   }
 
-  private reportOutcome(list: ItemList, entry: OutboxEntry): void {
+  private reportOutcome(list: ItemListElement, entry: OutboxEntry): void {
     const { changes } = list
     list.recordOwnChange(entry)
     if (entry.refusal !== undefined) {
       changes.reportNotice(entry)
       return
     }
-    const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: FollowUpAction }
+    const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: ToastFollowUpButton }
     showToast(
       String(message),
       'success',
-      getChangeVersion(entry) === undefined ? undefined : () => changes.undo(entry),
+      getOutboxEntryListVersion(entry) === undefined ? undefined : () => changes.undo(entry),
       offer && { text: offer.text, onClick: () => changes.runFollowUp(entry, offer, entry.name) }
     )
   }
@@ -142,13 +142,15 @@ class AddItem extends HTMLElement {
   }
 
   private showState(text: string, isError = false): void {
-    queryRequired(this, '.state').replaceChildren(...(text ? [createElement('p', isError ? 'wrong' : '', text)] : []))
+    querySelectorOrThrow(this, '.state').replaceChildren(
+      ...(text ? [createElement('p', isError ? 'wrong' : '', text)] : [])
+    )
   }
 
   /** Shows an error at the field; an empty text removes it. */
   private showError(text: string): void {
     this.querySelector('.summary')?.remove()
-    queryRequired(this, '#e-entry').textContent = text
+    querySelectorOrThrow(this, '#e-entry').textContent = text
     for (const [name, value] of Object.entries({ 'aria-invalid': 'true', 'aria-describedby': 'e-entry' })) {
       if (text) this.field.setAttribute(name, value)
       else this.field.removeAttribute(name)

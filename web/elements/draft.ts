@@ -2,15 +2,16 @@
 
 const findField = (): HTMLTextAreaElement | null => document.querySelector('#quick textarea')
 
-export const isTypingDraft = (): boolean => document.activeElement === findField() && Boolean(findField()?.value)
+export const isTypingQuickEntryDraft = (): boolean =>
+  document.activeElement === findField() && Boolean(findField()?.value)
 
 /** Reloads the page, and saves the draft in the history state, which survives a reload while form fields do not. */
-export function reloadWithDraft(): void {
+export function reloadPageKeepingDraft(): void {
   history.replaceState({ draft: findField()?.value }, '')
   location.reload()
 }
 
-export function restoreDraft(): void {
+export function restoreQuickEntryDraft(): void {
   const input = findField()
   const draft: unknown = history.state?.draft
   if (!input || typeof draft !== 'string') return

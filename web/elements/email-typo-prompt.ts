@@ -1,5 +1,5 @@
 import { detectEmailTypo, type EmailTypo } from '../../src/accounts/email-typos.ts'
-import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
 /**
@@ -10,7 +10,7 @@ class EmailTypoPrompt extends HTMLElement {
   connectedCallback(): void {
     const form = this.closest('form')
     form?.addEventListener('submit', event => {
-      const input = queryRequired<HTMLInputElement>(form, 'input[name="email"]')
+      const input = querySelectorOrThrow<HTMLInputElement>(form, 'input[name="email"]')
       const isUnchanged = form.querySelector<HTMLInputElement>('[name="was_email"]')?.value === input.value
       const typo = detectEmailTypo(input.value)
       // A `sure` button means that the server has already rendered this prompt.
@@ -21,12 +21,12 @@ class EmailTypoPrompt extends HTMLElement {
   }
 
   private showChoices(form: HTMLFormElement, input: HTMLInputElement, { email, suggestion }: EmailTypo): void {
-    const message = queryRequired(input.parentElement as HTMLElement, '.wrong')
+    const message = querySelectorOrThrow(input.parentElement as HTMLElement, '.wrong')
     message.textContent =
       suggestion === undefined ? t('email.incomplete', { email }) : t('email.meant', { email: suggestion })
     const actions = createElement('p', 'actions')
     for (const address of suggestion === undefined ? [email] : [suggestion, email]) {
-      const button = createPlainButton('second', t('email.use', { email: address }), () => {
+      const button = createNonSubmitButton('second', t('email.use', { email: address }), () => {
         input.value = address
         // `submit()` leaves out the button's `ask` field, so the server does not ask again.
         form.submit()
@@ -35,7 +35,7 @@ class EmailTypoPrompt extends HTMLElement {
       actions.append(button)
     }
     this.replaceChildren(actions)
-    queryRequired(actions, 'button').focus()
+    querySelectorOrThrow(actions, 'button').focus()
   }
 }
 

@@ -1,22 +1,22 @@
-import { mustBeSentAfter } from '../outbox/dependencies.ts'
-import { findEntriesMissingFromCopy, type ListCopy } from '../outbox/effects.ts'
-import { createOutboxEntry, isReceipt } from '../outbox/entry.ts'
-import { onOutboxChange, outbox, pageRequestedAt, pruneReceipts } from '../outbox/page-outbox.ts'
-import { parseHtmlPage, queryRequired, setText } from '../shared/dom.ts'
-import { fetchFromApp, isAppPage, sleep } from '../shared/request.ts'
+import { mustFollowOutboxEntry } from '../outbox/dependencies.ts'
+import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/effects.ts'
+import { createOutboxEntry, isCompletedOutboxEntry } from '../outbox/entry.ts'
+import { onOutboxChange, pageOutbox, pageRequestedAt, pruneCompletedOutboxEntries } from '../outbox/page-outbox.ts'
+import { parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
+import { fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
-import { findCheckbox, findClosestRow, readItemName } from './item-rows.ts'
-import { applyEntriesToList, markWaitingRows } from './optimistic-updates.ts'
-import { describeRemoteChanges, snapshotItems } from './remote-changes.ts'
+import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
+import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
+import { describeRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
 import { captureScrollAnchor } from './scroll-anchor.ts'
 
 const TIMEOUT_MS = 10_000
-/** How long an addition waits for a tick of its item. */
+/** How long an addition waits for a pending tick of the same item to be sent. */
 const SEND_TIMEOUT_MS = 3_000
 const POLL_INTERVAL_MS = 5_000
 /** The poll delay while the site is unavailable or rate-limits this network. */
 const RETRY_DELAY_MS = 30_000
-/** Rows do not move for this long after a tap. */
+/** How long rows stay in place after a tap. */
 const TAP_PAUSE_MS = 3_000
 
 /**
@@ -26,7 +26,7 @@ const TAP_PAUSE_MS = 3_000
 class GuestList extends HTMLElement {
   private timer?: number
   private touchedAt = Number.NEGATIVE_INFINITY
-  private copy!: ListCopy
+  private copy!: RenderedListStamp
 
   connectedCallback(): void {
     this.copy = this.toListCopy(this, pageRequestedAt)
@@ -42,41 +42,48 @@ class GuestList extends HTMLElement {
       void this.add(event.target as HTMLFormElement)
     })
     onOutboxChange(() => this.showOutbox(this))
-    void pruneReceipts(this.copy)
+    void pruneCompletedOutboxEntries(this.copy)
     document.addEventListener('visibilitychange', () => void this.poll())
     this.schedulePoll(POLL_INTERVAL_MS)
   }
 
-  private toListCopy(list: Element, requestedAt: number): ListCopy {
+  private toListCopy(list: Element, requestedAt: number): RenderedListStamp {
     return { paths: [this.basePath], version: Number(list.getAttribute('version')), requestedAt }
   }
 
   private tick(box: HTMLInputElement): void {
     const fields = { [box.checked ? 'done' : 'open']: box.value }
     const entry = createOutboxEntry({
-      account: outbox.account,
+      account: pageOutbox.account,
       list: this.basePath,
       action: 'marcar',
       fields,
-      name: readItemName(findClosestRow(box) ?? undefined)
+      name: readItemNameFromRow(findEnclosingRowElement(box) ?? undefined)
     })
-    if (!outbox.hasCapacity()) {
+    if (!pageOutbox.hasCapacity()) {
       box.checked = !box.checked
-      setText(document.getElementById('e-entry'), t('list.js.tooMany'))
+      setElementTextIfChanged(document.getElementById('e-entry'), t('list.js.tooMany'))
       return
     }
-    void outbox.enqueue(entry, () => {}).then(() => this.schedulePoll(TAP_PAUSE_MS))
+    void pageOutbox.enqueue(entry, () => {}).then(() => this.schedulePoll(TAP_PAUSE_MS))
     this.showOutbox(this)
   }
 
   /** Submits the form, unless its text would overtake a tick of the same item. */
   private async add(form: HTMLFormElement): Promise<void> {
-    const fields = { entry: queryRequired<HTMLInputElement>(form, '#f-entry').value }
-    const addition = createOutboxEntry({ account: outbox.account, list: this.basePath, action: '', fields, name: '' })
-    const findEarlier = () => outbox.pending.find(tick => mustBeSentAfter(addition, tick))
-    if (findEarlier()) await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
+    const fields = { entry: querySelectorOrThrow<HTMLInputElement>(form, '#f-entry').value }
+    const addition = createOutboxEntry({
+      account: pageOutbox.account,
+      list: this.basePath,
+      action: '',
+      fields,
+      name: ''
+    })
+    const findEarlier = () => pageOutbox.pending.find(tick => mustFollowOutboxEntry(addition, tick))
+    if (findEarlier()) await Promise.race([pageOutbox.send(), sleep(SEND_TIMEOUT_MS)])
     const earlier = findEarlier()
-    if (earlier) return setText(document.getElementById('e-entry'), t('list.js.tickFirst', { type: earlier.name }))
+    if (earlier)
+      return setElementTextIfChanged(document.getElementById('e-entry'), t('list.js.tickFirst', { type: earlier.name }))
     // The checkboxes would repeat ticks that others may have undone since.
     const inputs = Array.from(this.querySelectorAll('input'))
     for (const input of inputs) input.disabled = true
@@ -85,9 +92,9 @@ class GuestList extends HTMLElement {
   }
 
   private showOutbox(list: Element): void {
-    const entries = findEntriesMissingFromCopy(outbox.entries, this.copy)
-    applyEntriesToList(list, entries)
-    markWaitingRows(list, entries)
+    const entries = findOutboxEntriesNotYetInPage(pageOutbox.entries, this.copy)
+    applyOutboxEntriesToListDom(list, entries)
+    markRowsWithUnsentChanges(list, entries)
   }
 
   private schedulePoll(delayMs: number): void {
@@ -99,13 +106,16 @@ class GuestList extends HTMLElement {
     clearTimeout(this.timer)
     if (document.hidden) return
     const requestedAt = Date.now()
-    const response = await fetchFromApp(this.getAttribute('src') ?? '', {
+    const response = await fetchOwnAppResponse(this.getAttribute('src') ?? '', {
       headers: { accept: 'text/html' },
       timeoutMs: TIMEOUT_MS
     })
-    const isLinkInvalid = response && isAppPage(response) && [404, 410].includes(response.status)
+    const isLinkInvalid = response && isOwnAppHtmlResponse(response) && [404, 410].includes(response.status)
     // The link's page says why it no longer works. Before that, the guest has to see which ticks were not saved.
-    if (isLinkInvalid && outbox.entries.every(entry => entry.list !== this.basePath || isReceipt(entry)))
+    if (
+      isLinkInvalid &&
+      pageOutbox.entries.every(entry => entry.list !== this.basePath || isCompletedOutboxEntry(entry))
+    )
       return location.reload()
     const fresh = response?.ok ? parseHtmlPage(response.text).querySelector('guest-list') : null
     if (fresh && performance.now() - this.touchedAt >= TAP_PAUSE_MS && requestedAt >= this.copy.requestedAt) {
@@ -118,18 +128,18 @@ class GuestList extends HTMLElement {
   private show(fresh: Element): void {
     this.showOutbox(fresh)
     if (fresh.innerHTML === this.innerHTML) return
-    const focused = this.contains(document.activeElement) ? findClosestRow(document.activeElement) : null
-    const before = snapshotItems(this)
+    const focused = this.contains(document.activeElement) ? findEnclosingRowElement(document.activeElement) : null
+    const before = snapshotDisplayedItems(this)
     const restoreScroll = captureScrollAnchor(this)
     this.replaceChildren(...Array.from(fresh.childNodes))
-    if (focused) findCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
+    if (focused) findItemRowCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
     restoreScroll()
-    const after = snapshotItems(this)
+    const after = snapshotDisplayedItems(this)
     const serializeTicks = (rows: typeof before) =>
       String(Array.from(rows, ([id, { isTicked }]) => [id, isTicked]).sort())
     // The guest's own ticks move into the basket unannounced.
     if (serializeTicks(before) !== serializeTicks(after))
-      setText(document.getElementById('others'), describeRemoteChanges(before, after))
+      setElementTextIfChanged(document.getElementById('others'), describeRemoteChanges(before, after))
   }
 
   private get basePath(): string {

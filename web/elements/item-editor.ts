@@ -1,11 +1,11 @@
 import { formatQuantity } from '../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
-import { formatQuickEntry } from '../../src/lists/quick-entry/format.ts'
-import { isComposing } from '../shared/composing.ts'
-import { createElement, createPlainButton } from '../shared/dom.ts'
-import { resizeImage } from '../shared/resize-image.ts'
+import { formatItemAsQuickEntry } from '../../src/lists/quick-entry/format.ts'
+import { isImeComposing } from '../shared/composing.ts'
+import { createElement, createNonSubmitButton } from '../shared/dom.ts'
+import { downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
-import { findItemRows, readItemName, readRowAmount } from './item-rows.ts'
+import { findItemRowElements, readDisplayedQuantity, readItemNameFromRow } from './item-rows.ts'
 
 type SaveHandler = (fields: Record<string, string>, file?: { name: string; content: Blob }) => void
 
@@ -19,17 +19,17 @@ const buildItemFields = (name: string, thousandths: number, unit: string, shop: 
 
 /** Shows the offline replacement for an item's page, which edits the item as one line or adds a picture. */
 export function showEditor(panel: Element, row: Element, save: SaveHandler): void {
-  const { thousandths, unit } = readRowAmount(row)
-  const name = readItemName(row)
+  const { thousandths, unit } = readDisplayedQuantity(row)
+  const name = readItemNameFromRow(row)
   // An item with several shops has a row under each, and an item in the basket is under none.
   const isInOneShop =
     !row.closest('.done') &&
-    findItemRows(row.closest('item-list') ?? document, row.getAttribute('data-item') ?? '').length === 1
+    findItemRowElements(row.closest('item-list') ?? document, row.getAttribute('data-item') ?? '').length === 1
   const shop = (isInOneShop && row.closest('section')?.dataset.shop) || ''
 
   const editor = createElement('div', 'editor')
   const field = Object.assign(createElement('input'), {
-    value: formatQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, getPageLanguage())
+    value: formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, getPageLanguage())
   })
   field.setAttribute('aria-label', t('list.edit'))
   const label = createElement('label', 'button second', t('pictures.add'))
@@ -44,16 +44,16 @@ export function showEditor(panel: Element, row: Element, save: SaveHandler): voi
     const edited = buildItemFields(entry.name, entry.thousandths, entry.unit, isInOneShop ? entry.shop : '')
     save({ ...edited, ...Object.fromEntries(original.map(([key, value]) => [`seen_${key}`, value])) })
   }
-  editor.append(field, createPlainButton('', t('item.save'), saveLine), label)
+  editor.append(field, createNonSubmitButton('', t('item.save'), saveLine), label)
   field.addEventListener('keydown', event => {
-    if (event.key !== 'Enter' || isComposing(event)) return
+    if (event.key !== 'Enter' || isImeComposing(event)) return
     // Enter would otherwise press the first button of the list's form.
     event.preventDefault()
     saveLine()
   })
   photo.addEventListener('change', async () => {
     const [file] = Array.from(photo.files ?? [])
-    if (file) save({}, { name: 'fotografia', content: await resizeImage(file) })
+    if (file) save({}, { name: 'fotografia', content: await downscaleImageBeforeUpload(file) })
   })
   panel.replaceChildren(editor)
   field.focus()

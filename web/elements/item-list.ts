@@ -1,28 +1,32 @@
-import { findEntriesMissingFromCopy, type ListCopy } from '../outbox/effects.ts'
-import { getChangeVersion, isPendingEntry, type OutboxEntry } from '../outbox/entry.ts'
+import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/effects.ts'
+import { getOutboxEntryListVersion, isPendingOutboxEntry, type OutboxEntry } from '../outbox/entry.ts'
 import {
-  goToLogin,
-  hasUnstoredEntries,
-  isCachedPage,
+  hasMemoryOnlyOutboxEntries,
+  isPageFromOfflineCache,
   onOutboxChange,
-  outbox,
+  pageOutbox,
   pageRequestedAt,
-  pruneReceipts
+  pruneCompletedOutboxEntries,
+  redirectToLoginWithOutboxState
 } from '../outbox/page-outbox.ts'
-import { getPageAccountId } from '../shared/account.ts'
-import { createElement, parseHtmlPage, setText } from '../shared/dom.ts'
-import type { ListVersion } from '../shared/probe.ts'
+import { readAccountIdFromPage } from '../shared/account.ts'
+import { createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
+import type { ListIdAndVersion } from '../shared/probe.ts'
 import { sleep, withJitter } from '../shared/request.ts'
-import { isTypingDraft, reloadWithDraft } from './draft.ts'
-import { ItemPanel } from './item-panel.ts'
-import { findAmountButton, findClosestRow, restoreRowFocus } from './item-rows.ts'
-import { ListActions } from './list-actions.ts'
-import { fetchListPage, updateListHeader } from './list-page.ts'
-import { applyEntriesToList, markWaitingRows, moveTickedToBasket } from './optimistic-updates.ts'
-import { describeRemoteChanges, snapshotItems } from './remote-changes.ts'
+import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
+import { ItemActionsPanel } from './item-panel.ts'
+import { findEnclosingRowElement, findRowQuantityButton, restoreRowFocus } from './item-rows.ts'
+import { ListUserActionHandler } from './list-actions.ts'
+import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page.ts'
+import {
+  applyOutboxEntriesToListDom,
+  markRowsWithUnsentChanges,
+  moveOfflineTickedRowsToBasket
+} from './optimistic-updates.ts'
+import { describeRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
 import { captureScrollAnchor } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
-import { TapGuard } from './tap-guard.ts'
+import { MovingRowTapGuard } from './tap-guard.ts'
 
 const MORPH_TIMEOUT_MS = 10_000
 const INITIAL_RETRY_MS = 500
@@ -32,15 +36,15 @@ const MAX_RETRY_MS = 5_000
  * The custom element of a shopping list: the server's HTML with the pending outbox entries applied to it. Rows stay in
  * place until a while after the last tap; then they are updated to the server's state, row by row.
  */
-export class ItemList extends HTMLElement {
+export class ItemListElement extends HTMLElement {
   /** Loads the morph function; app.ts sets this. Without it the rows are replaced. */
   static loadMorph: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
   /** Loads the shop filter for cached pages; app.ts sets this. */
   static loadShopFilter: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
 
-  readonly changes: ListActions = new ListActions(this)
-  private readonly panel = new ItemPanel(this, this.changes)
-  private readonly taps = new TapGuard()
+  readonly changes: ListUserActionHandler = new ListUserActionHandler(this)
+  private readonly panel = new ItemActionsPanel(this, this.changes)
+  private readonly taps = new MovingRowTapGuard()
   /** The server's latest HTML, without local changes. */
   private serverHtml = ''
   /** The keys of the outbox entries that the rows already show. */
@@ -79,7 +83,7 @@ export class ItemList extends HTMLElement {
     this.addEventListener('submit', event => event.preventDefault())
     this.panel.connect()
     onOutboxChange(this.showOutbox)
-    if (!isCachedPage()) void pruneReceipts(this.copy)
+    if (!isPageFromOfflineCache()) void pruneCompletedOutboxEntries(this.copy)
     // Saves boxes that were ticked before this script ran. Browsers do not restore them (`autocomplete="off"`).
     for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) {
       if (box.checked === box.defaultChecked) continue
@@ -89,7 +93,7 @@ export class ItemList extends HTMLElement {
   }
 
   /** Handles a live update: refreshes, unless the page already shows that version. */
-  onLiveUpdate({ list, version }: ListVersion): void {
+  onLiveUpdate({ list, version }: ListIdAndVersion): void {
     const ownListId = this.listId
     if (ownListId > 0 && list !== ownListId) return
     if (version === null) {
@@ -114,26 +118,26 @@ export class ItemList extends HTMLElement {
   private async fetchPage(): Promise<void> {
     this.refreshCount += 1
     const refreshId = this.refreshCount
-    const fetched = await fetchListPage(this.sourceUrl)
+    const fetched = await fetchListHtmlPage(this.sourceUrl)
     const morph = await this.getMorph()
     // A newer refresh has started, so the caller waits for that one.
     if (refreshId !== this.refreshCount) return this.refreshing
     if (fetched.state === 'unavailable') return this.retryRefresh()
     this.retryMs = undefined
-    if (fetched.state === 'signedOut' || (fetched.state === 'otherAccount' && outbox.pending.length > 0))
-      return goToLogin()
+    if (fetched.state === 'signedOut' || (fetched.state === 'otherAccount' && pageOutbox.pending.length > 0))
+      return redirectToLoginWithOutboxState()
     if (fetched.state !== 'found') return location.reload()
     // After a first list was handed over, `/carrinho/` is a new one.
     const isHandedOver = this.listId > 0 && fetched.listId !== this.listId
     // Another release's rows need its script, and another role needs other controls.
     const needsReload = fetched.isOtherRelease || fetched.isOtherRole || isHandedOver
     // The reload waits while it would interrupt or lose something.
-    if (needsReload && (isTypingDraft() || hasUnstoredEntries())) this.taps.pause()
+    if (needsReload && (isTypingQuickEntryDraft() || hasMemoryOnlyOutboxEntries())) this.taps.pause()
     if (fetched.isOtherRelease && this.panel.isOpen) this.taps.pause()
     // The list was touched during the fetch.
     if (this.taps.remainingMs > 0) return this.refreshWhenQuiet()
     if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
-    if (needsReload) return reloadWithDraft()
+    if (needsReload) return reloadPageKeepingDraft()
     this.serverHtml = fetched.html
     this.requestedAt = fetched.requestedAt
     delete document.body.dataset.saved
@@ -153,8 +157,8 @@ export class ItemList extends HTMLElement {
   /** Filters and refreshes a page from the service worker, which serves the whole list for the URL of a single shop. */
   async resumeCachedPage(): Promise<void> {
     const shop = this.sourceUrl.includes('loja=') ? null : new URLSearchParams(location.search).get('loja')
-    const { filterByShop } = shop === null ? {} : await ItemList.loadShopFilter()
-    if (shop !== null && filterByShop && isCachedPage()) {
+    const { filterByShop } = shop === null ? {} : await ItemListElement.loadShopFilter()
+    if (shop !== null && filterByShop && isPageFromOfflineCache()) {
       this.serverHtml = filterByShop((document.getElementById('ways')?.outerHTML ?? '') + this.serverHtml, shop)
       document
         .getElementById('quick')
@@ -182,12 +186,12 @@ export class ItemList extends HTMLElement {
     const entries = this.findEntriesToShow({ ...this.copy, version })
     this.appliedKeys = new Set(entries.map(({ key }) => key))
     this.needsRedraw = false
-    applyEntriesToList(fresh, entries)
-    markWaitingRows(fresh, entries)
-    if (this.isOffline) moveTickedToBasket(fresh, entries)
+    applyOutboxEntriesToListDom(fresh, entries)
+    markRowsWithUnsentChanges(fresh, entries)
+    if (this.isOffline) moveOfflineTickedRowsToBasket(fresh, entries)
 
     const isNewer = version > this.version
-    const before = isNewer && this.notifiedVersion > this.ownVersion ? snapshotItems(this) : undefined
+    const before = isNewer && this.notifiedVersion > this.ownVersion ? snapshotDisplayedItems(this) : undefined
     const focused = this.contains(document.activeElement) ? (document.activeElement as HTMLElement) : null
     const restoreScroll = captureScrollAnchor(this)
     if (morph) morph(this, fresh)
@@ -199,14 +203,14 @@ export class ItemList extends HTMLElement {
     restoreScroll()
     for (const name of ['list', 'version', 'src']) this.setAttribute(name, fresh.getAttribute(name) ?? '')
     if (before) this.announceRemoteChanges(before)
-    updateListHeader(page)
+    copyListHeaderFromFreshPage(page)
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
   /** Announces other users' changes to screen readers, and records whether rows moved. */
-  private announceRemoteChanges(before: ReturnType<typeof snapshotItems>): void {
-    const after = snapshotItems(this)
-    setText(document.getElementById('others'), describeRemoteChanges(before, after))
+  private announceRemoteChanges(before: ReturnType<typeof snapshotDisplayedItems>): void {
+    const after = snapshotDisplayedItems(this)
+    setElementTextIfChanged(document.getElementById('others'), describeRemoteChanges(before, after))
     if ([...before.keys()].join() !== [...after.keys()].join()) this.taps.recordMovement()
   }
 
@@ -222,12 +226,12 @@ export class ItemList extends HTMLElement {
 
   /** Records the version of this page's own change, so that its live update is ignored. */
   recordOwnChange(entry: OutboxEntry): void {
-    this.ownVersion = getChangeVersion(entry) ?? this.ownVersion
+    this.ownVersion = getOutboxEntryListVersion(entry) ?? this.ownVersion
   }
 
   /** Whether the list cannot be updated from the server at present. */
   get isOffline(): boolean {
-    return outbox.isOffline || this.retryMs !== undefined || isCachedPage()
+    return pageOutbox.isOffline || this.retryMs !== undefined || isPageFromOfflineCache()
   }
 
   /** The list's id; 0 for a first list until its first change. */
@@ -237,7 +241,7 @@ export class ItemList extends HTMLElement {
 
   /** The account and the list for new outbox entries. */
   get entryTarget(): Pick<OutboxEntry, 'account' | 'list'> {
-    return { account: getPageAccountId(), list: this.path }
+    return { account: readAccountIdFromPage(), list: this.path }
   }
 
   /** The list's path by id. Unlike `/carrinho`, it still refers to this list after a change of owner. */
@@ -245,7 +249,7 @@ export class ItemList extends HTMLElement {
     return this.listId > 0 ? `/listas/${this.listId}` : this.basePath
   }
 
-  private get copy(): ListCopy {
+  private get copy(): RenderedListStamp {
     return { paths: [this.basePath, this.path], version: this.version, requestedAt: this.requestedAt }
   }
 
@@ -253,8 +257,8 @@ export class ItemList extends HTMLElement {
    * Returns the entries to apply to a copy. An addition is shown optimistically only if necessary, as the server may
    * parse or merge it differently.
    */
-  private findEntriesToShow(copy: ListCopy): OutboxEntry[] {
-    return findEntriesMissingFromCopy(outbox.entries, copy).filter(
+  private findEntriesToShow(copy: RenderedListStamp): OutboxEntry[] {
+    return findOutboxEntriesNotYetInPage(pageOutbox.entries, copy).filter(
       ({ action, hasWaited }) => action !== '' || hasWaited || this.isOffline
     )
   }
@@ -280,12 +284,12 @@ export class ItemList extends HTMLElement {
   }
 
   private onClick(event: MouseEvent): void {
-    const row = findClosestRow(event.target)
+    const row = findEnclosingRowElement(event.target)
     const button = (event.target as Element).closest<HTMLButtonElement>('button')
     if (!button) return
     event.preventDefault()
     this.taps.pause()
-    if (row && button === findAmountButton(row)) this.panel.toggle(row)
+    if (row && button === findRowQuantityButton(row)) this.panel.toggle(row)
     else if (button.classList.contains('clear')) void this.changes.clearBasket(button)
   }
 
@@ -295,13 +299,16 @@ export class ItemList extends HTMLElement {
     const entries = this.findEntriesToShow(copy)
     const unapplied = entries.filter(({ key }) => !this.appliedKeys.has(key))
     for (const { key } of unapplied) this.appliedKeys.add(key)
-    applyEntriesToList(this, unapplied)
-    markWaitingRows(this, entries)
+    applyOutboxEntriesToListDom(this, unapplied)
+    markRowsWithUnsentChanges(this, entries)
     const pendingKeys = new Set(
-      outbox.entries.filter(entry => isPendingEntry(entry) && copy.paths.includes(entry.list)).map(({ key }) => key)
+      pageOutbox.entries
+        .filter(entry => isPendingOutboxEntry(entry) && copy.paths.includes(entry.list))
+        .map(({ key }) => key)
     )
     // A receipt only approximates the server's page, and no live update follows one that changed nothing.
-    const hasSettled = !unapplied.every(isPendingEntry) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
+    const hasSettled =
+      !unapplied.every(isPendingOutboxEntry) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
     this.needsRedraw ||= hasSettled || unapplied.length > 0
     if (hasSettled || (unapplied.length > 0 && this.isOffline)) this.refreshWhenQuiet()
     this.pendingKeys = pendingKeys
@@ -314,13 +321,13 @@ export class ItemList extends HTMLElement {
   }
 
   private getMorph() {
-    return Promise.race([ItemList.loadMorph(), sleep(MORPH_TIMEOUT_MS).then(() => undefined)])
+    return Promise.race([ItemListElement.loadMorph(), sleep(MORPH_TIMEOUT_MS).then(() => undefined)])
   }
 }
 
 declare global {
   interface HTMLElementTagNameMap {
-    'item-list': ItemList
+    'item-list': ItemListElement
   }
 }
-customElements.define('item-list', ItemList)
+customElements.define('item-list', ItemListElement)

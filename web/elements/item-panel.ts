@@ -1,7 +1,13 @@
 import { getQuantityStep } from '../../src/lists/items/quantity.ts'
-import { isTemporaryId } from '../outbox/entry.ts'
-import { queryRequired } from '../shared/dom.ts'
-import { findAmountButton, findClosestRow, ROW_CLASSES, readItemName, readRowAmount } from './item-rows.ts'
+import { isTemporaryItemId } from '../outbox/entry.ts'
+import { querySelectorOrThrow } from '../shared/dom.ts'
+import {
+  findEnclosingRowElement,
+  findRowQuantityButton,
+  ITEM_ROW_CSS_CLASSES,
+  readDisplayedQuantity,
+  readItemNameFromRow
+} from './item-rows.ts'
 
 interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
@@ -15,7 +21,7 @@ interface ItemActions {
  * The panel with an item's actions besides ticking: −, +, edit and delete. A list has one panel. It opens under the row
  * whose quantity was pressed and covers the next row, so that nothing moves.
  */
-export class ItemPanel {
+export class ItemActionsPanel {
   private readonly list: Element
   private readonly actions: ItemActions
   private panel?: HTMLElement
@@ -38,10 +44,10 @@ export class ItemPanel {
     if (wasOpenHere || !template) return
     const panel = document.importNode(template.content, true).firstElementChild as HTMLElement
     const id = row.getAttribute('data-item') ?? ''
-    panel.setAttribute('aria-label', readItemName(row))
-    const link = queryRequired<HTMLAnchorElement>(panel, 'a')
+    panel.setAttribute('aria-label', readItemNameFromRow(row))
+    const link = querySelectorOrThrow<HTMLAnchorElement>(panel, 'a')
     // An unsent item has no page yet.
-    if (isTemporaryId(id)) link.remove()
+    if (isTemporaryItemId(id)) link.remove()
     else link.href += id
     link.addEventListener('click', event => {
       if (this.actions.edit(id, panel)) event.preventDefault()
@@ -50,7 +56,7 @@ export class ItemPanel {
       const button = (target as Element).closest('button')
       if (!button || button.closest('.editor')) return
       if (button.classList.contains('bad')) this.actions.remove(id)
-      else this.actions.adjustQuantity(id, Number(button.value) * getQuantityStep(readRowAmount(row).unit))
+      else this.actions.adjustQuantity(id, Number(button.value) * getQuantityStep(readDisplayedQuantity(row).unit))
       this.update()
     })
     row.append(panel)
@@ -67,17 +73,18 @@ export class ItemPanel {
       return
     }
     if (panel.querySelector('.editor')) return
-    const { thousandths, unit } = readRowAmount(row)
-    const amount = findAmountButton(row)
+    const { thousandths, unit } = readDisplayedQuantity(row)
+    const amount = findRowQuantityButton(row)
     amount?.setAttribute('aria-expanded', 'true')
     // A row does not show a quantity of 1 without a unit.
-    const hasAmount = amount?.classList.contains(ROW_CLASSES.amount)
-    queryRequired(panel, `.${ROW_CLASSES.amount}`).textContent = amount && hasAmount ? amount.textContent : '1'
-    queryRequired(panel, 'button').setAttribute('aria-disabled', String(thousandths <= getQuantityStep(unit)))
+    const hasAmount = amount?.classList.contains(ITEM_ROW_CSS_CLASSES.amount)
+    querySelectorOrThrow(panel, `.${ITEM_ROW_CSS_CLASSES.amount}`).textContent =
+      amount && hasAmount ? amount.textContent : '1'
+    querySelectorOrThrow(panel, 'button').setAttribute('aria-disabled', String(thousandths <= getQuantityStep(unit)))
   }
 
   close(): void {
-    findAmountButton(this.row)?.removeAttribute('aria-expanded')
+    findRowQuantityButton(this.row)?.removeAttribute('aria-expanded')
     this.panel?.remove()
     this.panel = undefined
   }
@@ -87,18 +94,18 @@ export class ItemPanel {
   }
 
   private get row(): Element | null {
-    return findClosestRow(this.panel ?? null)
+    return findEnclosingRowElement(this.panel ?? null)
   }
 
   /** A click or focus elsewhere closes the panel, except on the toast: it stays open for an Undo. */
   private readonly onOutsideEvent = ({ target }: Event): void => {
-    const ownElements = [this.panel, findAmountButton(this.row), document.querySelector('toast-region')]
+    const ownElements = [this.panel, findRowQuantityButton(this.row), document.querySelector('toast-region')]
     if (!ownElements.some(element => element?.contains(target as Node))) this.close()
   }
 
   private readonly onKey = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || !this.panel) return
-    const button = findAmountButton(this.row)
+    const button = findRowQuantityButton(this.row)
     this.close()
     button?.focus()
   }

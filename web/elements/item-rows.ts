@@ -1,95 +1,95 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatAmountLabel } from '../../src/lists/items/quantity.ts'
-import { parseAmount } from '../outbox/effects.ts'
-import type { RowChange } from '../outbox/entry.ts'
+import { formatItemQuantityLabel } from '../../src/lists/items/quantity.ts'
+import { parseQuantityLabel } from '../outbox/effects.ts'
+import type { ItemRowTargetState } from '../outbox/entry.ts'
 import { createElement } from '../shared/dom.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
 
 /** The classes of a row's parts. They cannot change: during an upgrade, scripts of one release get rows from another. */
-export const ROW_CLASSES = { name: 'i', details: 'm', amount: 'n' } as const
+export const ITEM_ROW_CSS_CLASSES = { name: 'i', details: 'm', amount: 'n' } as const
 
 /** Returns all rows of one item. An item with several shops has a row under each. */
-export const findItemRows = (list: ParentNode, id: string): Element[] =>
+export const findItemRowElements = (list: ParentNode, id: string): Element[] =>
   Array.from(list.querySelectorAll(`[data-item="${id}"]`))
 
-export const findClosestRow = (target: EventTarget | null): Element | null =>
+export const findEnclosingRowElement = (target: EventTarget | null): Element | null =>
   (target as Element | null)?.closest('li') ?? null
 
-export const readItemName = (row: Element | undefined): string =>
-  row?.querySelector(`.${ROW_CLASSES.name}`)?.textContent ?? ''
+export const readItemNameFromRow = (row: Element | undefined): string =>
+  row?.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`)?.textContent ?? ''
 
-export const findCheckbox = (row: Element | null | undefined): HTMLInputElement | null =>
+export const findItemRowCheckbox = (row: Element | null | undefined): HTMLInputElement | null =>
   row?.querySelector<HTMLInputElement>('input[name="done"]') ?? null
 
 /** Returns the button that shows a row's quantity and opens the item's panel. */
-export const findAmountButton = (row: Element | null | undefined): HTMLButtonElement | null =>
+export const findRowQuantityButton = (row: Element | null | undefined): HTMLButtonElement | null =>
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
-export const readRowAmount = (row: Element | undefined): { thousandths: number; unit: string } =>
-  parseAmount(findAmountButton(row)?.textContent ?? '')
+export const readDisplayedQuantity = (row: Element | undefined): { thousandths: number; unit: string } =>
+  parseQuantityLabel(findRowQuantityButton(row)?.textContent ?? '')
 
 /** Reads from a row all the state that is needed to show it again, as after an undo. */
-export const readRowState = (row: Element | undefined, id: string): Required<RowChange> => ({
+export const readItemStateFromDomRow = (row: Element | undefined, id: string): Required<ItemRowTargetState> => ({
   id,
-  name: readItemName(row),
-  ...readRowAmount(row),
-  isTicked: findCheckbox(row)?.checked ?? false,
+  name: readItemNameFromRow(row),
+  ...readDisplayedQuantity(row),
+  isTicked: findItemRowCheckbox(row)?.checked ?? false,
   isRemoved: false
 })
 
-export function setRowAmount(row: Element, thousandths: number, unit = readRowAmount(row).unit): void {
-  const amount = formatAmountLabel(thousandths, unit, getPageLanguage())
-  const label = amount ? `${readItemName(row)}, ${amount}` : readItemName(row)
-  const button = findAmountButton(row)
+export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {
+  const amount = formatItemQuantityLabel(thousandths, unit, getPageLanguage())
+  const label = amount ? `${readItemNameFromRow(row)}, ${amount}` : readItemNameFromRow(row)
+  const button = findRowQuantityButton(row)
   if (!button) return
   button.textContent = amount || '…'
-  button.classList.toggle(ROW_CLASSES.amount, amount !== '')
+  button.classList.toggle(ITEM_ROW_CSS_CLASSES.amount, amount !== '')
   button.setAttribute('aria-label', `${t('list.edit')} ${label}`)
-  findCheckbox(row)?.setAttribute('aria-label', label)
+  findItemRowCheckbox(row)?.setAttribute('aria-label', label)
 }
 
-export function setRowDeleted(row: Element, isDeleted: boolean): void {
+export function toggleRowDeletedStyle(row: Element, isDeleted: boolean): void {
   row.classList.toggle('going', isDeleted)
-  for (const control of [findCheckbox(row), findAmountButton(row)]) {
+  for (const control of [findItemRowCheckbox(row), findRowQuantityButton(row)]) {
     if (isDeleted) control?.setAttribute('aria-disabled', 'true')
     else control?.removeAttribute('aria-disabled')
   }
 }
 
 /** Returns the next row's checkbox, or the previous row's at the end of the list. */
-export function findNextCheckbox(row: Element): HTMLInputElement | null {
+export function findAdjacentRowCheckbox(row: Element): HTMLInputElement | null {
   const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
   const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
-  return findCheckbox(next ?? rows[rows.length - 1])
+  return findItemRowCheckbox(next ?? rows[rows.length - 1])
 }
 
 /** Creates an empty row with the markup of views/partials/rows.njk. */
-export function createItemRow(id: string): HTMLLIElement {
+export function createItemRowElement(id: string): HTMLLIElement {
   const row = createElement('li')
   row.setAttribute('data-item', id)
   row.id = `i-${id}`
   const label = createElement('label')
   const box = Object.assign(createElement('input'), { type: 'checkbox', name: 'done', value: id, autocomplete: 'off' })
-  label.append(box, createElement('span', ROW_CLASSES.name))
+  label.append(box, createElement('span', ITEM_ROW_CSS_CLASSES.name))
   const button = Object.assign(createElement('button'), { name: 'artigo', value: id })
   row.append(label, button)
   return row
 }
 
 /** Returns the element to focus when the focused one has been removed from the list. */
-export const findFallbackFocus = (list: Element): HTMLElement | null =>
+export const findFallbackFocusTarget = (list: Element): HTMLElement | null =>
   list.querySelector<HTMLElement>('#empty, li input')
 
 /** Restores the focus after the list was updated, because some browsers drop it when a row moves. */
 export function restoreRowFocus(list: Element, focused: HTMLElement | null): void {
   if (!focused || document.activeElement === focused) return
-  const id = findClosestRow(focused)?.id
+  const id = findEnclosingRowElement(focused)?.id
   const row = id ? list.querySelector(`#${id}`) : null
   const replacement = focused.isConnected
     ? focused
     : focused.localName === 'button'
-      ? findAmountButton(row)
-      : findCheckbox(row)
-  ;(replacement ?? findFallbackFocus(list))?.focus({ preventScroll: true })
+      ? findRowQuantityButton(row)
+      : findItemRowCheckbox(row)
+  ;(replacement ?? findFallbackFocusTarget(list))?.focus({ preventScroll: true })
 }

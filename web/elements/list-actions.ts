@@ -1,23 +1,28 @@
 import { MAX_QUANTITY, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
-import { getUndoEffects } from '../outbox/effects.ts'
-import { createOutboxEntry, getChangeVersion, type OutboxEntry, type OutboxEntryContent } from '../outbox/entry.ts'
-import { entryStore, hasUnstoredEntries, outbox } from '../outbox/page-outbox.ts'
+import { getRowStatesToUndoEntry } from '../outbox/effects.ts'
+import {
+  createOutboxEntry,
+  getOutboxEntryListVersion,
+  type OutboxEntry,
+  type OutboxEntryContent
+} from '../outbox/entry.ts'
+import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../outbox/page-outbox.ts'
 import type { JsonObject } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import type { showEditor } from './item-editor.ts'
 import {
-  findAmountButton,
-  findCheckbox,
-  findFallbackFocus,
-  findItemRows,
-  findNextCheckbox,
-  readRowState,
+  findAdjacentRowCheckbox,
+  findFallbackFocusTarget,
+  findItemRowCheckbox,
+  findItemRowElements,
+  findRowQuantityButton,
+  readItemStateFromDomRow,
   restoreRowFocus
 } from './item-rows.ts'
 import { showToast } from './toast-region.ts'
 
 /** An extra button that the server offers with its message. Pressing it posts one field. */
-export interface FollowUpAction {
+export interface ToastFollowUpButton {
   text: string
   path: string
   name: string
@@ -39,7 +44,7 @@ interface ActionTarget extends HTMLElement {
 type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<OutboxEntry, 'list'>>
 
 /** The user's actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
-export class ListActions {
+export class ListUserActionHandler {
   /** Loads the offline editor; app.ts sets this. */
   static loadEditor: () => Promise<{ showEditor?: typeof showEditor }> = async () => ({})
 
@@ -67,39 +72,42 @@ export class ListActions {
   }
 
   remove(id: string): void {
-    const [row] = findItemRows(this.list, id)
+    const [row] = findItemRowElements(this.list, id)
     const rowState = this.readRow(id)
     const { name } = rowState
     const text = () => t('list.js.removed', { type: name })
     void this.sendAndReport({ action: 'apagar', fields: { id }, name, before: [rowState] }, text).then(isDone => {
       if (isDone)
-        for (const itemRow of findItemRows(this.list, id)) itemRow.classList.toggle('gone', itemRow.matches('.going'))
+        for (const itemRow of findItemRowElements(this.list, id))
+          itemRow.classList.toggle('gone', itemRow.matches('.going'))
     })
     this.list.closePanel()
-    if (row) (findNextCheckbox(row) ?? findAmountButton(row))?.focus({ preventScroll: true })
+    if (row) (findAdjacentRowCheckbox(row) ?? findRowQuantityButton(row))?.focus({ preventScroll: true })
   }
 
   /** Opens the offline editor. Returns false when online, where the item's own page is used. */
   edit(id: string, panel: Element): boolean {
     if (!this.list.isOffline && navigator.onLine) return false
-    const [row] = findItemRows(this.list, id)
+    const [row] = findItemRowElements(this.list, id)
     const save = (fields: Record<string, string>, file?: OutboxEntry['file']) => {
       this.list.closePanel()
-      const { name, thousandths, unit } = readRowState(row, id)
+      const { name, thousandths, unit } = readItemStateFromDomRow(row, id)
       const action = file ? `artigo/${id}/fotografias` : `artigo/${id}`
       const change = { action, fields, name, before: [{ id, name, thousandths, unit }], ...(file && { file }) }
       void this.sendAndReport(change, () => t('flash.edited', { type: fields.product_type ?? name }))
     }
-    void ListActions.loadEditor().then(({ showEditor }) => row && showEditor?.(panel, row, save))
+    void ListUserActionHandler.loadEditor().then(({ showEditor }) => row && showEditor?.(panel, row, save))
     return true
   }
 
   async clearBasket(button: HTMLButtonElement): Promise<void> {
     const rows = Array.from(this.list.querySelectorAll('.done li:not(.going)')).filter(
-      row => findCheckbox(row)?.checked
+      row => findItemRowCheckbox(row)?.checked
     )
-    const before = rows.map(row => readRowState(row, findCheckbox(row)?.value ?? ''))
-    const versionedIds = rows.map(row => `${findCheckbox(row)?.value}:${row.getAttribute('data-version')}`).join()
+    const before = rows.map(row => readItemStateFromDomRow(row, findItemRowCheckbox(row)?.value ?? ''))
+    const versionedIds = rows
+      .map(row => `${findItemRowCheckbox(row)?.value}:${row.getAttribute('data-version')}`)
+      .join()
     const text = ({ removed }: JsonObject) => t('list.js.cleared', { count: (removed as unknown[]).length })
     if (
       !(await this.sendAndReport(
@@ -115,7 +123,7 @@ export class ListActions {
   /** Runs the follow-up action that the server offered in its response to an entry. */
   async runFollowUp(
     { list }: OutboxEntry,
-    { text, path, name, value }: FollowUpAction,
+    { text, path, name, value }: ToastFollowUpButton,
     itemName: string
   ): Promise<void> {
     const action = path.replace(/.*\//, '')
@@ -127,8 +135,8 @@ export class ListActions {
    * Undoes an entry, whether or not it was sent. With `version`, undoes that change by another user to the entry's item
    * instead.
    */
-  async undo(entry: OutboxEntry, version = getChangeVersion(entry)): Promise<void> {
-    const after = getUndoEffects(entry)
+  async undo(entry: OutboxEntry, version = getOutboxEntryListVersion(entry)): Promise<void> {
+    const after = getRowStatesToUndoEntry(entry)
     const fields = { version: String(version ?? entry.key) }
     const name = `${t('undo.button')}: ${entry.name}`
     const { list, rows } = entry
@@ -139,14 +147,18 @@ export class ListActions {
     showToast(String(json.message ?? ''), 'success')
     await this.list.refreshNow()
     if (document.activeElement !== document.body) return
-    ;(findCheckbox(findItemRows(this.list, entry.before?.[0]?.id ?? '')[0]) ?? findFallbackFocus(this.list))?.focus({
+    ;(
+      findItemRowCheckbox(findItemRowElements(this.list, entry.before?.[0]?.id ?? '')[0]) ??
+      findFallbackFocusTarget(this.list)
+    )?.focus({
       preventScroll: true
     })
   }
 
   /** Shows a toast that the change is waiting for a connection. */
   reportWaiting(entry: OutboxEntry): void {
-    const text = hasUnstoredEntries() || entryStore.isAdding(entry.key) ? 'list.js.waitingHere' : 'list.js.waiting'
+    const text =
+      hasMemoryOnlyOutboxEntries() || pageOutboxStore.isAdding(entry.key) ? 'list.js.waitingHere' : 'list.js.waiting'
     showToast(t(text, { type: entry.name }), 'info', entry.action === 'anular' ? undefined : () => this.undo(entry))
     this.list.refreshWhenQuiet()
   }
@@ -158,7 +170,7 @@ export class ListActions {
   }
 
   private readRow(id: string) {
-    return readRowState(findItemRows(this.list, id)[0], id)
+    return readItemStateFromDomRow(findItemRowElements(this.list, id)[0], id)
   }
 
   /** Sends a change, and shows the server's message or else `text`. Returns true if it succeeded. */
@@ -166,7 +178,7 @@ export class ListActions {
     const entry = await this.send(change)
     if (!entry?.outcome) return false
     const { json } = entry.outcome
-    const hasChanged = getChangeVersion(entry) !== undefined
+    const hasChanged = getOutboxEntryListVersion(entry) !== undefined
     const message = typeof json.message === 'string' ? json.message : text(json)
     showToast(message, hasChanged ? 'success' : 'info', hasChanged ? () => this.undo(entry) : undefined)
     return true
@@ -177,13 +189,13 @@ export class ListActions {
    * notice.
    */
   private async send(change: EntryDraft): Promise<OutboxEntry | undefined> {
-    if (!outbox.hasCapacity(change.file?.content)) {
+    if (!pageOutbox.hasCapacity(change.file?.content)) {
       showToast(t('list.js.tooMany'), 'error')
       await this.list.redraw()
       return undefined
     }
     const entry = createOutboxEntry({ ...this.list.entryTarget, ...change })
-    const settling = outbox.enqueue(entry, () => this.reportWaiting(entry))
+    const settling = pageOutbox.enqueue(entry, () => this.reportWaiting(entry))
     this.list.showOutbox()
     const settled = await settling
     if (settled) this.list.recordOwnChange(settled)

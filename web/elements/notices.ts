@@ -1,20 +1,20 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
-import { isPendingEntry, type OutboxEntry } from '../outbox/entry.ts'
-import { entryStore, goToLogin, onOutboxChange, outbox } from '../outbox/page-outbox.ts'
-import { isHeldForConfirmation, isStuckEntry } from '../outbox/schedule.ts'
+import { isPendingOutboxEntry, type OutboxEntry } from '../outbox/entry.ts'
+import { onOutboxChange, pageOutbox, pageOutboxStore, redirectToLoginWithOutboxState } from '../outbox/page-outbox.ts'
+import { isStuckOutboxEntry, isTooOldToSendUnconfirmed } from '../outbox/schedule.ts'
 import { isSharedComputer } from '../shared/account.ts'
-import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
-import type { SiteState } from '../shared/probe.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
+import type { ConnectivityAndLoginState } from '../shared/probe.ts'
 import { getPageLocale, t } from '../shared/texts.ts'
-import type { FollowUpAction } from './list-actions.ts'
+import type { ToastFollowUpButton } from './list-actions.ts'
 
-/** From this many notices on, one button dismisses them all. */
+/** The number of notices from which one button dismisses them all. */
 const DISMISS_ALL_THRESHOLD = 3
 
 type Control = HTMLElement | false | undefined
 
-let siteState: SiteState = 'signedIn'
+let siteState: ConnectivityAndLoginState = 'signedIn'
 let shownHtml = ''
 
 function createLine(
@@ -30,7 +30,8 @@ function createLine(
   return line
 }
 
-const createButton = (text: string, onClick: () => unknown): HTMLElement => createPlainButton('second', text, onClick)
+const createButton = (text: string, onClick: () => unknown): HTMLElement =>
+  createNonSubmitButton('second', text, onClick)
 const createLink = (text: string, href: string): HTMLElement =>
   Object.assign(createElement('a', 'button second', text), { href })
 
@@ -45,11 +46,11 @@ function createPageNotices(): HTMLElement[] {
     const login = createLink(t('nav.login'), '/login')
     login.addEventListener('click', event => {
       event.preventDefault()
-      goToLogin()
+      redirectToLoginWithOutboxState()
     })
     lines.push(createLine('wrong', t('list.js.signedOut'), [], login))
   }
-  if (siteState === 'intercepted' || outbox.isIntercepted) {
+  if (siteState === 'intercepted' || pageOutbox.isIntercepted) {
     lines.push(
       createLine(
         'wrong',
@@ -60,26 +61,26 @@ function createPageNotices(): HTMLElement[] {
     )
   }
   // On a shared computer every change is volatile, which matters only when one has to wait.
-  const isAtRisk = (entry: OutboxEntry) => !isSharedComputer() || (isPendingEntry(entry) && entry.hasWaited)
-  if (entryStore.volatile.some(isAtRisk)) lines.push(createLine('wrong', t('list.js.notLasting')))
-  if (outbox.isPaused) {
-    const { pending } = outbox
-    const resume = pending.length > 0 && createButton(t('list.js.sendAnyway'), () => outbox.resume())
+  const isAtRisk = (entry: OutboxEntry) => !isSharedComputer() || (isPendingOutboxEntry(entry) && entry.hasWaited)
+  if (pageOutboxStore.volatile.some(isAtRisk)) lines.push(createLine('wrong', t('list.js.notLasting')))
+  if (pageOutbox.isPaused) {
+    const { pending } = pageOutbox
+    const resume = pending.length > 0 && createButton(t('list.js.sendAnyway'), () => pageOutbox.resume())
     lines.push(createLine('hint', t('list.js.unreadable'), pending, resume))
   }
   return lines
 }
 
 function createPendingNotices(): HTMLElement[] {
-  const held = outbox.pending.filter(isHeldForConfirmation)
-  const stuck = outbox.pending.filter(entry => isStuckEntry(entry) && !isHeldForConfirmation(entry))
+  const held = pageOutbox.pending.filter(isTooOldToSendUnconfirmed)
+  const stuck = pageOutbox.pending.filter(entry => isStuckOutboxEntry(entry) && !isTooOldToSendUnconfirmed(entry))
   const createChoice = (text: string, entries: readonly OutboxEntry[], retryLabel: string, discardLabel: string) =>
     createLine(
       '',
       text,
       entries,
-      createButton(retryLabel, () => outbox.retry(entries)),
-      createButton(discardLabel, () => outbox.discard(entries))
+      createButton(retryLabel, () => pageOutbox.retry(entries)),
+      createButton(discardLabel, () => pageOutbox.discard(entries))
     )
   const lines = stuck.map(entry => {
     const text = t('list.js.stuck', { type: entry.name, reason: entry.failures?.reason || t('list.js.blocked') })
@@ -102,7 +103,7 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     error,
     rows
   } = (outcome?.json ?? {}) as {
-    action?: FollowUpAction
+    action?: ToastFollowUpButton
     removedBy?: number
     error?: string
     rows?: { name: string; outcome: string }[]
@@ -112,11 +113,11 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     const control = createButton(text, () => {
       control.remove()
       onResolve()
-      void outbox.discard([entry])
+      void pageOutbox.discard([entry])
     })
     return control
   }
-  const createDismissButton = (text: string) => createButton(text, () => outbox.discard([entry]))
+  const createDismissButton = (text: string) => createButton(text, () => pageOutbox.discard([entry]))
 
   if (outcome?.isAccepted && (action === '' || action === 'mais')) {
     const itemName = rows?.find(row => row.outcome === 'present')?.name ?? name
@@ -143,7 +144,7 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
 }
 
 function showNotices(): void {
-  const rejected = outbox.entries.filter(({ refusal }) => refusal !== undefined)
+  const rejected = pageOutbox.entries.filter(({ refusal }) => refusal !== undefined)
   const lines = [...createPageNotices(), ...createPendingNotices(), ...rejected.map(createRejectionNotice)]
   if (rejected.length >= DISMISS_ALL_THRESHOLD) {
     lines.push(
@@ -151,14 +152,14 @@ function showNotices(): void {
         '',
         '',
         rejected,
-        createButton(t('list.js.forgetAll'), () => outbox.discard(rejected))
+        createButton(t('list.js.forgetAll'), () => pageOutbox.discard(rejected))
       )
     )
   }
   const html = lines.map(line => line.outerHTML).join('')
   if (html === shownHtml) return
   shownHtml = html
-  const area = queryRequired(document, '#questions')
+  const area = querySelectorOrThrow(document, '#questions')
   const hadFocus = area.contains(document.activeElement)
   const replace = () => area.replaceChildren(...lines)
   const list = document.querySelector('item-list')
@@ -167,7 +168,7 @@ function showNotices(): void {
   if (hadFocus) document.querySelector<HTMLElement>('#questions button, #list li input')?.focus({ preventScroll: true })
 }
 
-export function showSiteStateNotice(state: SiteState): void {
+export function showConnectivityOrLoginNotice(state: ConnectivityAndLoginState): void {
   siteState = state
   showNotices()
 }

@@ -1,23 +1,23 @@
 // Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
-import { getRowEffects, type RowEffect } from '../outbox/effects.ts'
+import { getOptimisticRowUpdates, type OptimisticRowUpdate } from '../outbox/effects.ts'
 import {
-  getAffectedItemIds,
-  getChangeVersion,
-  isPendingEntry,
-  isTemporaryId,
+  getOutboxEntryItemIds,
+  getOutboxEntryListVersion,
+  isPendingOutboxEntry,
+  isTemporaryItemId,
   type OutboxEntry
 } from '../outbox/entry.ts'
-import { createElement, setText } from '../shared/dom.ts'
+import { createElement, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import {
-  createItemRow,
-  findCheckbox,
-  findItemRows,
-  ROW_CLASSES,
-  readRowAmount,
-  setRowAmount,
-  setRowDeleted
+  createItemRowElement,
+  findItemRowCheckbox,
+  findItemRowElements,
+  ITEM_ROW_CSS_CLASSES,
+  readDisplayedQuantity,
+  setDisplayedQuantity,
+  toggleRowDeletedStyle
 } from './item-rows.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
@@ -26,7 +26,7 @@ const getSectionContainer = (list: ParentNode): ParentNode =>
 
 /** Inserts a row that the server's page lacks. It stays in a section at the top until a server sorts it by shop. */
 function insertRow(list: ParentNode, id: string): Element {
-  const [className, heading] = isTemporaryId(id)
+  const [className, heading] = isTemporaryItemId(id)
     ? (['unsent', 'list.js.unsent'] as const)
     : (['latest', 'list.js.latest'] as const)
   const container = getSectionContainer(list)
@@ -39,42 +39,42 @@ function insertRow(list: ParentNode, id: string): Element {
     container.querySelector('#empty')?.remove()
     container.insertBefore(section, container.querySelector('section'))
   }
-  const row = createItemRow(id)
+  const row = createItemRowElement(id)
   container.querySelector(`.${className} ul`)?.prepend(row)
   return row
 }
 
-function applyEffect(list: ParentNode, entry: OutboxEntry, effect: RowEffect): void {
+function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
   const { id, name, thousandths, unit, delta, isTicked, isRemoved } = effect
-  const found = findItemRows(list, id)
+  const found = findItemRowElements(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
-    if (name !== undefined) setText(row.querySelector(`.${ROW_CLASSES.name}`), name)
-    if (delta !== undefined) setRowAmount(row, Math.max(readRowAmount(row).thousandths + delta, 1))
-    if (thousandths !== undefined) setRowAmount(row, thousandths, unit)
-    const box = findCheckbox(row)
+    if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
+    if (delta !== undefined) setDisplayedQuantity(row, Math.max(readDisplayedQuantity(row).thousandths + delta, 1))
+    if (thousandths !== undefined) setDisplayedQuantity(row, thousandths, unit)
+    const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {
-      setRowDeleted(row, isRemoved)
-      row.classList.toggle('gone', isRemoved && !isPendingEntry(entry))
+      toggleRowDeletedStyle(row, isRemoved)
+      row.classList.toggle('gone', isRemoved && !isPendingOutboxEntry(entry))
     }
     // Clearing the basket sends each row's version as a precondition, and every change gives the row a new one.
-    const version = isPendingEntry(entry) ? entry.key : getChangeVersion(entry)
+    const version = isPendingOutboxEntry(entry) ? entry.key : getOutboxEntryListVersion(entry)
     if (version !== undefined) row.setAttribute('data-version', String(version))
   }
 }
 
-export function applyEntriesToList(list: ParentNode, entries: readonly OutboxEntry[]): void {
+export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly OutboxEntry[]): void {
   // New rows are inserted at the top, so the last line of an addition goes first.
   for (const entry of entries)
-    for (const effect of [...getRowEffects(entry)].reverse()) applyEffect(list, entry, effect)
+    for (const effect of [...getOptimisticRowUpdates(entry)].reverse()) applyEffect(list, entry, effect)
 }
 
 /** Moves rows that were ticked offline into the basket. */
-export function moveTickedToBasket(list: ParentNode, entries: readonly OutboxEntry[]): void {
-  const ticked = entries.flatMap(getRowEffects).filter(({ isTicked }) => isTicked)
+export function moveOfflineTickedRowsToBasket(list: ParentNode, entries: readonly OutboxEntry[]): void {
+  const ticked = entries.flatMap(getOptimisticRowUpdates).filter(({ isTicked }) => isTicked)
   const rows = ticked
-    .flatMap(({ id }) => findItemRows(list, id))
-    .filter(row => findCheckbox(row)?.checked && !row.closest('.done'))
+    .flatMap(({ id }) => findItemRowElements(list, id))
+    .filter(row => findItemRowCheckbox(row)?.checked && !row.closest('.done'))
   const container = getSectionContainer(list)
   if (rows.length === 0) return
   if (!container.querySelector('.done')) {
@@ -89,10 +89,12 @@ export function moveTickedToBasket(list: ParentNode, entries: readonly OutboxEnt
 }
 
 /** Puts an arrow on the rows whose changes are still waiting to be sent. */
-export function markWaitingRows(list: ParentNode, entries: readonly OutboxEntry[]): void {
-  const waiting = new Set(entries.filter(entry => entry.hasWaited && isPendingEntry(entry)).flatMap(getAffectedItemIds))
+export function markRowsWithUnsentChanges(list: ParentNode, entries: readonly OutboxEntry[]): void {
+  const waiting = new Set(
+    entries.filter(entry => entry.hasWaited && isPendingOutboxEntry(entry)).flatMap(getOutboxEntryItemIds)
+  )
   for (const row of Array.from(list.querySelectorAll('[data-item]'))) {
     const id = row.getAttribute('data-item') ?? ''
-    row.classList.toggle('waits', waiting.has(id) || isTemporaryId(id))
+    row.classList.toggle('waits', waiting.has(id) || isTemporaryItemId(id))
   }
 }

@@ -1,4 +1,4 @@
-/** Dragging within this many pixels of the window's edge scrolls the page. */
+/** The distance from the window's edge, in pixels, within which dragging scrolls the page. */
 const SCROLL_EDGE_PX = 70
 const SCROLL_STEP_PX = 14
 

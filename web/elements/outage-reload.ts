@@ -1,4 +1,4 @@
-import { fetchText, isOutageResponse, sleep } from '../shared/request.ts'
+import { fetchBufferedWithTimeout, isOutageResponse, sleep } from '../shared/request.ts'
 
 const TIMEOUT_MS = 10_000
 
@@ -8,7 +8,10 @@ class OutageReload extends HTMLElement {
     const intervalMs = Number(this.getAttribute('every')) * 1_000
     while (this.isConnected) {
       await sleep(intervalMs)
-      const response = await fetchText(location.href, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
+      const response = await fetchBufferedWithTimeout(location.href, {
+        headers: { accept: 'text/html' },
+        timeoutMs: TIMEOUT_MS
+      })
       if (response && !isOutageResponse(response)) return location.reload()
     }
   }

@@ -1,6 +1,6 @@
-import { onOutboxChange, outbox } from '../outbox/page-outbox.ts'
-import { isHeldForConfirmation } from '../outbox/schedule.ts'
-import { setText } from '../shared/dom.ts'
+import { onOutboxChange, pageOutbox } from '../outbox/page-outbox.ts'
+import { isTooOldToSendUnconfirmed } from '../outbox/schedule.ts'
+import { setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
 /** How long the count of sent changes stays visible. */
@@ -16,17 +16,17 @@ class OutboxState extends HTMLElement {
   }
 
   private update(): void {
-    const { pending, sent, saved } = outbox
+    const { pending, sent, saved } = pageOutbox
     // Exactly these are counted in `sent` later.
-    const waiting = pending.filter(entry => entry.hasWaited && !isHeldForConfirmation(entry))
+    const waiting = pending.filter(entry => entry.hasWaited && !isTooOldToSendUnconfirmed(entry))
     const isWaiting = waiting.length > 0
     const summary = sent > 0 ? t('list.js.sent', { sent, saved }) : ''
     const text = isWaiting ? t('list.js.unsentCount', { count: waiting.length }) : summary
     if (text === this.text) return
     this.text = text
-    setText(this, text)
+    setElementTextIfChanged(this, text)
     clearTimeout(this.timer)
-    if (!isWaiting) this.timer = setTimeout(() => setText(this, ''), SUMMARY_VISIBLE_MS)
+    if (!isWaiting) this.timer = setTimeout(() => setElementTextIfChanged(this, ''), SUMMARY_VISIBLE_MS)
   }
 }
 

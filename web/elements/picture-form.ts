@@ -1,10 +1,10 @@
 import { createOutboxEntry } from '../outbox/entry.ts'
 import { OutboxStore } from '../outbox/storage.ts'
-import { getPageAccountId, isSharedComputer, redirectToLogin } from '../shared/account.ts'
-import { createElement, parseHtmlPage, queryRequired } from '../shared/dom.ts'
+import { isSharedComputer, readAccountIdFromPage, redirectToLogin } from '../shared/account.ts'
+import { createElement, parseHtmlPage, querySelectorOrThrow } from '../shared/dom.ts'
 import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
-import { fetchFromApp, isAppPage, isSignedOutResponse } from '../shared/request.ts'
-import { resizeImage } from '../shared/resize-image.ts'
+import { fetchOwnAppResponse, isOwnAppHtmlResponse, isSignedOutResponse } from '../shared/request.ts'
+import { downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { t } from '../shared/texts.ts'
 
 const TIMEOUT_MS = 60_000
@@ -27,22 +27,22 @@ class PictureForm extends HTMLElement {
   }
 
   private get input(): HTMLInputElement {
-    return queryRequired<HTMLInputElement>(this, 'input[type="file"]')
+    return querySelectorOrThrow<HTMLInputElement>(this, 'input[type="file"]')
   }
 
   private async send(): Promise<void> {
     if (this.isSending) return
     this.setSending(true)
-    const form = queryRequired<HTMLFormElement>(this, 'form')
+    const form = querySelectorOrThrow<HTMLFormElement>(this, 'form')
     const { input } = this
     const file = input.files?.[0]
     this.showState(t('picture.js.shrinking'))
-    const resized = file && (await resizeImage(file))
+    const resized = file && (await downscaleImageBeforeUpload(file))
     const body = new FormData(form)
     if (resized) body.set(input.name, resized, input.name)
     this.showState(t('picture.js.sending'))
     const url = form.getAttribute('action') ?? ''
-    const response = await fetchFromApp(url, {
+    const response = await fetchOwnAppResponse(url, {
       method: 'POST',
       headers: { accept: 'text/html' },
       body,
@@ -50,7 +50,7 @@ class PictureForm extends HTMLElement {
     })
     const needsLogin = response !== undefined && isSignedOutResponse(response)
     // At the rate limit the picture waits in the outbox, as it does in an outage.
-    if (response && isAppPage(response) && !needsLogin && response.status !== 429) {
+    if (response && isOwnAppHtmlResponse(response) && !needsLogin && response.status !== 429) {
       this.setSending(false)
       return this.showPage(response.text, input)
     }
@@ -63,7 +63,7 @@ class PictureForm extends HTMLElement {
     this.setSending(false)
     if (!isStored) return this.showState(t('picture.js.gaveUp'), true)
     form.reset()
-    queryRequired<HTMLInputElement>(form, 'input[name="operation"]').value = generateIdempotencyKey()
+    querySelectorOrThrow<HTMLInputElement>(form, 'input[name="operation"]').value = generateIdempotencyKey()
     this.showState(t('picture.js.kept'))
     document.dispatchEvent(new Event('entry-added'))
   }
@@ -74,7 +74,7 @@ class PictureForm extends HTMLElement {
    */
   private async storeInOutbox(url: string, key: string, content: Blob): Promise<boolean> {
     const list = getListPath(url)
-    const target = { account: getPageAccountId(), list, action: url.slice(list.length + 1), fields: {} }
+    const target = { account: readAccountIdFromPage(), list, action: url.slice(list.length + 1), fields: {} }
     const entry = createOutboxEntry({
       ...target,
       name: this.getAttribute('name') ?? '',
@@ -106,11 +106,11 @@ class PictureForm extends HTMLElement {
 
   private setSending(isSending: boolean): void {
     this.isSending = isSending
-    queryRequired(this, '.send').setAttribute('aria-disabled', String(isSending))
+    querySelectorOrThrow(this, '.send').setAttribute('aria-disabled', String(isSending))
   }
 
   private showState(text: string, isError = false): void {
-    queryRequired(this, '.state').replaceChildren(createElement('p', isError ? 'wrong' : '', text))
+    querySelectorOrThrow(this, '.state').replaceChildren(createElement('p', isError ? 'wrong' : '', text))
   }
 }
 

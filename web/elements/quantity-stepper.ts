@@ -1,5 +1,5 @@
-import { isComposing } from '../shared/composing.ts'
-import { createPlainButton } from '../shared/dom.ts'
+import { isImeComposing } from '../shared/composing.ts'
+import { createNonSubmitButton } from '../shared/dom.ts'
 
 /** Wraps a quantity field, and steps its value within its limits with − and + buttons and the arrow keys. */
 class QuantityStepper extends HTMLElement {
@@ -8,7 +8,7 @@ class QuantityStepper extends HTMLElement {
     this.prepend(this.createButton(-1, '−'))
     this.append(this.createButton(1, '+'))
     this.addEventListener('keydown', event => {
-      if ((event.key !== 'ArrowUp' && event.key !== 'ArrowDown') || isComposing(event)) return
+      if ((event.key !== 'ArrowUp' && event.key !== 'ArrowDown') || isImeComposing(event)) return
       event.preventDefault()
       this.step(event.key === 'ArrowUp' ? 1 : -1)
     })
@@ -27,7 +27,7 @@ class QuantityStepper extends HTMLElement {
 
   /** Creates a button that is hidden from keyboards and screen readers, which use the field itself. */
   private createButton(delta: number, sign: string): HTMLButtonElement {
-    const button = createPlainButton('step', sign, () => this.step(delta))
+    const button = createNonSubmitButton('step', sign, () => this.step(delta))
     button.tabIndex = -1
     button.dataset.step = String(delta)
     button.setAttribute('aria-hidden', 'true')

@@ -1,13 +1,13 @@
-import { formatAmountLabel, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
-import { findKnownNameReading } from '../../src/lists/quick-entry/amount.ts'
-import { parseQuickEntryText, type QuickEntryResult } from '../../src/lists/quick-entry/entries.ts'
-import { formatQuickEntry } from '../../src/lists/quick-entry/format.ts'
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
+import { findKnownNameWithNumber } from '../../src/lists/quick-entry/amount.ts'
+import { parseQuickEntryText, type QuickEntryParseResult } from '../../src/lists/quick-entry/entries.ts'
+import { formatItemAsQuickEntry } from '../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
-import { foldText } from '../../src/shared/text.ts'
-import type { EnteredRow } from '../outbox/entry.ts'
-import { getPageAccountId } from '../shared/account.ts'
-import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
-import { fetchFromApp, readAppJson } from '../shared/request.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
+import type { EnteredNameAndAmount } from '../outbox/entry.ts'
+import { readAccountIdFromPage } from '../shared/account.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
+import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
 
 const DEBOUNCE_MS = 120
@@ -35,24 +35,26 @@ class QuickHints extends HTMLElement {
   }
 
   private get input(): HTMLTextAreaElement {
-    return queryRequired(this.closest('form') ?? document, 'textarea')
+    return querySelectorOrThrow(this.closest('form') ?? document, 'textarea')
   }
 
   private get isMultiline(): boolean {
     return /\n/.test(this.input.value.trim())
   }
 
-  private parse(): QuickEntryResult {
+  private parse(): QuickEntryParseResult {
     const shops = Array.from(
       document.querySelectorAll<HTMLElement>('item-list section'),
       element => element.dataset.shop ?? ''
     )
     const parsed = parseQuickEntryText(this.input.value, { shops })
     if (!parsed.ok) return parsed
-    const onList = Array.from(document.querySelectorAll('item-list .i'), element => foldText(element.textContent ?? ''))
+    const onList = Array.from(document.querySelectorAll('item-list .i'), element =>
+      foldCaseAndAccents(element.textContent ?? '')
+    )
     const names = new Set([...onList, ...Array.from(this.names)])
     const entries = parsed.entries.map((entry, index) => {
-      const known = findKnownNameReading(parsed.texts[index] ?? '', entry.name, names)
+      const known = findKnownNameWithNumber(parsed.texts[index] ?? '', entry.name, names)
       return known
         ? { ...entry, ...known, explicit: { ...entry.explicit, quantity: known.thousandths !== QUANTITY_SCALE } }
         : entry
@@ -61,12 +63,12 @@ class QuickHints extends HTMLElement {
   }
 
   /** The entered text as list rows; undefined if it cannot be parsed. */
-  get rows(): EnteredRow[] | undefined {
+  get rows(): EnteredNameAndAmount[] | undefined {
     const parsed = this.parse()
     if (!parsed.ok) return undefined
     return parsed.entries.map(({ name, thousandths, unit }) => ({
       type: name,
-      amount: formatAmountLabel(thousandths, unit, getPageLanguage())
+      amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage())
     }))
   }
 
@@ -97,7 +99,7 @@ class QuickHints extends HTMLElement {
         : []
     if (parsed.entries.length > 1 && !this.isMultiline) {
       const labels = parsed.entries.map(({ name, thousandths, unit, shop }) => {
-        const amount = formatAmountLabel(thousandths, unit, getPageLanguage())
+        const amount = formatItemQuantityLabel(thousandths, unit, getPageLanguage())
         return [amount, name, shop && `@${shop}`].filter(Boolean).join(' ')
       })
       const line = createElement('p', 'understood', labels.join(' · '))
@@ -116,7 +118,7 @@ class QuickHints extends HTMLElement {
     if (!entry || !(entry.explicit.quantity || entry.explicit.shop || entry.done)) return skipped
     const line = createElement('p', 'understood')
     line.setAttribute('translate', 'no')
-    const amount = formatAmountLabel(entry.thousandths, entry.unit, getPageLanguage())
+    const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, getPageLanguage())
     line.append(createElement('b', '', entry.name), ' ', createElement('span', '', amount))
     for (const part of [entry.shop, entry.done ? t('list.basket') : '']) {
       if (part) line.append(' ', createElement('span', 'at', part))
@@ -131,12 +133,12 @@ class QuickHints extends HTMLElement {
     // Suggests only for a single item without a shop.
     if (!entry || second || entry.explicit.shop || this.isMultiline) return this.show(this.renderPreview(), [])
     const url = `${this.getAttribute('src')}?q=${encodeURIComponent(entry.name)}`
-    const headers = { accept: 'application/json', 'x-account': getPageAccountId() }
-    const response = await fetchFromApp(url, { headers, timeoutMs: TIMEOUT_MS })
+    const headers = { accept: 'application/json', 'x-account': readAccountIdFromPage() }
+    const response = await fetchOwnAppResponse(url, { headers, timeoutMs: TIMEOUT_MS })
     if (ownRequestId !== this.requestId) return
-    const { suggestions = [] } = (response ? readAppJson(response) : {}) as { suggestions?: Suggestion[] }
+    const { suggestions = [] } = (response ? parseOwnAppJsonResponse(response) : {}) as { suggestions?: Suggestion[] }
     const found = suggestions.slice(0, MAX_SUGGESTIONS)
-    for (const { name } of found) this.names.add(foldText(name))
+    for (const { name } of found) this.names.add(foldCaseAndAccents(name))
     const chips = found.map(suggestion => this.createChip(suggestion, entry, parsed.ok ? (parsed.texts[0] ?? '') : ''))
     const list = createElement('ul', 'chips')
     list.setAttribute('role', 'list')
@@ -155,11 +157,11 @@ class QuickHints extends HTMLElement {
     { explicit, ...entered }: ParsedLine,
     text: string
   ): HTMLLIElement {
-    const hasOwnQuantity = explicit.quantity && !foldText(name).startsWith(foldText(text) || ' ')
+    const hasOwnQuantity = explicit.quantity && !foldCaseAndAccents(name).startsWith(foldCaseAndAccents(text) || ' ')
     const item = { ...entered, name, shop, ...(hasOwnQuantity ? {} : { thousandths: quantity * QUANTITY_SCALE, unit }) }
-    const amount = formatAmountLabel(item.thousandths, item.unit, getPageLanguage())
-    const button = createPlainButton('chip', name, () =>
-      this.applySuggestion(formatQuickEntry(item, getPageLanguage()))
+    const amount = formatItemQuantityLabel(item.thousandths, item.unit, getPageLanguage())
+    const button = createNonSubmitButton('chip', name, () =>
+      this.applySuggestion(formatItemAsQuickEntry(item, getPageLanguage()))
     )
     const details = [amount, shop].filter(Boolean).join(' · ')
     if (details) button.append(' ', createElement('small', '', details))

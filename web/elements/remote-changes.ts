@@ -1,9 +1,9 @@
 // Describes other users' changes to the open list in a sentence, for a polite screen reader announcement.
 
 import { t } from '../shared/texts.ts'
-import { findCheckbox, readItemName } from './item-rows.ts'
+import { findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
 
-/** Any further items are counted, not named. */
+/** The maximum number of items that a message names. Any further items are counted. */
 const MAX_NAMES = 3
 
 interface ItemSnapshot {
@@ -12,11 +12,11 @@ interface ItemSnapshot {
 }
 
 /** Returns the name and ticked state of each item that a list currently shows, by id. */
-export const snapshotItems = (list: Element): Map<string, ItemSnapshot> =>
+export const snapshotDisplayedItems = (list: Element): Map<string, ItemSnapshot> =>
   new Map(
     Array.from(list.querySelectorAll('li[data-item]:not(.gone)'), row => [
       row.getAttribute('data-item') ?? '',
-      { type: readItemName(row), isTicked: findCheckbox(row)?.checked ?? false }
+      { type: readItemNameFromRow(row), isTicked: findItemRowCheckbox(row)?.checked ?? false }
     ])
   )
 

@@ -1,4 +1,4 @@
-import { createElement, createPlainButton, setText } from '../shared/dom.ts'
+import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
 /** Wraps a text area with buttons that copy its text and, if the device supports it, share it with another app. */
@@ -12,14 +12,14 @@ class ShareText extends HTMLElement {
     if (typeof navigator.share === 'function') {
       const share = () => navigator.share({ title: this.title, text: area.value })
       // Cancelling the share dialog rejects, and needs no message.
-      actions.append(createPlainButton('', t('text.js.share'), () => void share().catch(() => {})))
+      actions.append(createNonSubmitButton('', t('text.js.share'), () => void share().catch(() => {})))
     }
     const copy = () =>
       copyText(area).then(
-        () => setText(status, t('text.js.copied')),
-        () => setText(status, t('text.js.notCopied'))
+        () => setElementTextIfChanged(status, t('text.js.copied')),
+        () => setElementTextIfChanged(status, t('text.js.notCopied'))
       )
-    actions.append(createPlainButton('', t('text.js.copy'), () => void copy()))
+    actions.append(createNonSubmitButton('', t('text.js.copy'), () => void copy()))
     this.append(actions, status)
   }
 }

@@ -1,19 +1,19 @@
-import { splitShops } from '../../src/lists/shops/shop-names.ts'
-import { foldText } from '../../src/shared/text.ts'
+import { splitShopNames } from '../../src/lists/shops/shop-names.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { createElement, parseHtmlPage } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { ROW_CLASSES } from './item-rows.ts'
+import { ITEM_ROW_CSS_CLASSES } from './item-rows.ts'
 
 /** Reads the shops of a row in the basket. Its label shows them, followed by who ticked the item. */
 function readRowShops(row: Element): string[] {
-  const label = row.querySelector(`.${ROW_CLASSES.details}`)?.firstChild
-  return splitShops(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')
+  const label = row.querySelector(`.${ITEM_ROW_CSS_CLASSES.details}`)?.firstChild
+  return splitShopNames(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')
 }
 
 /** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
 export function filterByShop(html: string, shop: string): string {
   const page = parseHtmlPage(html)
-  const isChosen = (name: string | null | undefined) => foldText(name ?? '') === foldText(shop)
+  const isChosen = (name: string | null | undefined) => foldCaseAndAccents(name ?? '') === foldCaseAndAccents(shop)
   const sections = Array.from(page.querySelectorAll<HTMLElement>('section[data-shop]'))
   const chosen = sections.find(section => isChosen(section.dataset.shop))
   if (chosen && chosen !== sections[0]) sections[0]?.before(chosen)

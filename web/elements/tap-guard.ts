@@ -1,14 +1,14 @@
-import { findClosestRow } from './item-rows.ts'
+import { findEnclosingRowElement } from './item-rows.ts'
 
-/** Rows do not move for this long after a tap, or the next tap would hit another row. */
+/** How long rows stay in place after a tap, so that the next tap does not hit another row. */
 const TAP_PAUSE_MS = 3_000
-/** A tap this soon after rows moved was aimed at another row. */
+/** The user's reaction time: a tap this soon after rows moved was aimed at another row. */
 const REACTION_MS = 350
 
 /**
  * Protects the user's taps on a list: decides when its rows may move, and cancels a tap on a row that has just moved.
  */
-export class TapGuard {
+export class MovingRowTapGuard {
   private pausedUntil = 0
   private isPressed = false
   /** The row in which a tap began, or the list itself if the tap is to be cancelled. */
@@ -19,7 +19,7 @@ export class TapGuard {
   attach(list: HTMLElement): void {
     list.addEventListener('pointerdown', event => {
       this.isPressed = true
-      this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : findClosestRow(event.target)
+      this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : findEnclosingRowElement(event.target)
       this.pause()
     })
     for (const type of ['pointerup', 'pointercancel']) {
@@ -57,7 +57,7 @@ export class TapGuard {
   private checkClick(event: MouseEvent): void {
     const startRow = this.pressed
     this.pressed = null
-    if (!startRow || startRow === findClosestRow(event.target) || event.detail === 0) return
+    if (!startRow || startRow === findEnclosingRowElement(event.target) || event.detail === 0) return
     event.preventDefault()
     event.stopImmediatePropagation()
   }

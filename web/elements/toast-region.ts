@@ -1,5 +1,5 @@
-import { isComposing } from '../shared/composing.ts'
-import { createElement, createPlainButton, queryRequired } from '../shared/dom.ts'
+import { isImeComposing } from '../shared/composing.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 
 const VISIBLE_MS = 8_000
@@ -61,7 +61,7 @@ class ToastRegion extends HTMLElement {
   }
 
   private createButton(className: string, text: string, onClick: () => Promise<void>): HTMLButtonElement {
-    const button = createPlainButton(className, text, () => {
+    const button = createNonSubmitButton(className, text, () => {
       button.setAttribute('aria-disabled', 'true')
       void onClick().finally(() => button.removeAttribute('aria-disabled'))
     })
@@ -103,7 +103,7 @@ class ToastRegion extends HTMLElement {
 
   private readonly onKey = (event: KeyboardEvent): void => {
     const { key, ctrlKey, metaKey, shiftKey, altKey, target } = event
-    if (isComposing(event) || altKey) return
+    if (isImeComposing(event) || altKey) return
     const isCommand = ctrlKey !== metaKey
     if (key === 'Escape' && this.isFloating) this.hide()
     else if (key === 'Tab' && !isCommand) this.onTab(event)
@@ -153,4 +153,4 @@ customElements.define('toast-region', ToastRegion)
  * action.
  */
 export const showToast = (text: string, kind: ToastKind, undo?: Undo, action?: ToastAction): void =>
-  queryRequired<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)
+  querySelectorOrThrow<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)

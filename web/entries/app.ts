@@ -1,17 +1,17 @@
 // Loaded on every page. All pages work without it: it avoids reloads, and retries when no server responds.
 
 import '../elements/toast-region.ts'
-import { restoreDraft } from '../elements/draft.ts'
-import { ItemList } from '../elements/item-list.ts'
-import { ListActions } from '../elements/list-actions.ts'
-import { showSiteStateNotice } from '../elements/notices.ts'
+import { restoreQuickEntryDraft } from '../elements/draft.ts'
+import { ItemListElement } from '../elements/item-list.ts'
+import { ListUserActionHandler } from '../elements/list-actions.ts'
+import { showConnectivityOrLoginNotice } from '../elements/notices.ts'
 import '../elements/quantity-stepper.ts'
 import '../elements/add-item.ts'
 import '../elements/outbox-state.ts'
 import '../elements/outage-reload.ts'
 import '../elements/auto-resubmit.ts'
 import '../outbox/sign-out.ts'
-import { isCachedPage, startOutbox } from '../outbox/page-outbox.ts'
+import { isPageFromOfflineCache, startSendingOutbox } from '../outbox/page-outbox.ts'
 import { subscribeToListUpdates } from '../shared/live-updates.ts'
 import '../shared/menus.ts'
 import { registerServiceWorker } from '../shared/register-worker.ts'
@@ -26,8 +26,10 @@ function hasLegacyOutbox(): boolean {
   }
 }
 if (hasLegacyOutbox())
-  import('./legacy-outbox.ts').then(({ takeOverEarlier }) => takeOverEarlier()).then(startOutbox, startOutbox)
-else startOutbox()
+  import('./legacy-outbox.ts')
+    .then(({ takeOverEarlier }) => takeOverEarlier())
+    .then(startSendingOutbox, startSendingOutbox)
+else startSendingOutbox()
 
 /** Loaded once. If that fails, the list replaces its rows instead of morphing them. */
 let morphModule: Promise<Partial<typeof import('./morph.ts')>> | undefined
@@ -35,7 +37,7 @@ const loadMorph = () => {
   morphModule ??= import('./morph.ts').catch(() => ({}))
   return morphModule
 }
-ItemList.loadMorph = async () => (await loadMorph()).morph
+ItemListElement.loadMorph = async () => (await loadMorph()).morph
 const list = document.querySelector('item-list')
 if (list) {
   for (const eventType of ['pointerdown', 'keydown']) addEventListener(eventType, loadMorph, { once: true })
@@ -43,17 +45,17 @@ if (list) {
     subscribeToListUpdates(
       () => list.listId,
       updates => list.onLiveUpdate(updates),
-      showSiteStateNotice
+      showConnectivityOrLoginNotice
     )
     registerServiceWorker(() => Promise.all([loadMorph(), loadHints()])).catch(() => {})
   })
 }
 
-restoreDraft()
+restoreQuickEntryDraft()
 const quickEntry = document.querySelector<HTMLTextAreaElement>('#quick textarea')
 const loadHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
-ListActions.loadEditor = ItemList.loadShopFilter = loadHints
-if (list && isCachedPage()) void list.resumeCachedPage()
+ListUserActionHandler.loadEditor = ItemListElement.loadShopFilter = loadHints
+if (list && isPageFromOfflineCache()) void list.resumeCachedPage()
 quickEntry?.addEventListener('focus', loadHints, { once: true })
 const loadHintsIfInUse = () => {
   if (quickEntry && (quickEntry.value || quickEntry === document.activeElement)) void loadHints()

@@ -3,6 +3,6 @@
 import '../elements/guest-list.ts'
 import '../elements/notices.ts'
 import '../elements/outbox-state.ts'
-import { startOutbox } from '../outbox/page-outbox.ts'
+import { startSendingOutbox } from '../outbox/page-outbox.ts'
 
-startOutbox()
+startSendingOutbox()

@@ -1,5 +1,8 @@
 const ASSET_CACHE_NAME = 'assets'
-/** Enough for several releases: a cached page needs the assets of its own release. */
+/**
+ * The maximum number of cached assets. It is enough for several releases: a cached page needs the assets of its own
+ * release.
+ */
 const MAX_ASSETS = 80
 
 /** Returns an asset from the cache; undefined if it is not cached or the cache fails. */
@@ -17,7 +20,7 @@ const isAsset = ({ ok, headers }: Response): boolean =>
  * Returns an asset from the cache, or else fetches and caches it; its name contains a hash of its content. Cache errors
  * are ignored.
  */
-export async function loadAsset(request: Request): Promise<Response> {
+export async function fetchAssetCacheFirst(request: Request): Promise<Response> {
   const cached = await findCachedAsset(request)
   if (cached && isAsset(cached)) return cached
   const response = await fetch(request)

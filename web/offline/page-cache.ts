@@ -1,7 +1,7 @@
 // Caches pages for offline use: the overview of lists, and each list without a shop filter, of the account that signed
 // in last.
 
-import { isAppPage, readResponse } from '../shared/request.ts'
+import { bufferHttpResponse, isOwnAppHtmlResponse } from '../shared/request.ts'
 
 /** The name of a page cache is this prefix and the account's id. */
 const PAGE_CACHE_PREFIX = 'pages-'
@@ -48,11 +48,11 @@ export async function clearPageCaches(except = ''): Promise<void> {
  * Caches a list's page, or evicts the copy of a list that no longer exists. Any signed-in page also evicts the copies
  * of other accounts.
  */
-export async function updatePageCache(url: string, response: Response, requestedAt: number): Promise<void> {
+export async function updateOfflinePageCache(url: string, response: Response, requestedAt: number): Promise<void> {
   if (!/^text\/html/.test(response.headers.get('content-type') ?? '')) return void response.body?.cancel()
-  const page = await readResponse(response)
+  const page = await bufferHttpResponse(response)
   const [, account] = /<body[^>]* data-user="(\d+)"/.exec(page.text) ?? []
-  if (account === undefined || !isAppPage(page)) return
+  if (account === undefined || !isOwnAppHtmlResponse(page)) return
   // An earlier session may have installed the worker on what is now a shared computer.
   if (/<body[^>]* data-shared/.test(page.text)) return clearPageCaches()
   await clearPageCaches(PAGE_CACHE_PREFIX + account)
@@ -82,5 +82,5 @@ export async function updatePageCache(url: string, response: Response, requested
 
 async function fetchAndCache(url: string): Promise<void> {
   const requestedAt = Date.now()
-  await updatePageCache(url, await fetch(url), requestedAt)
+  await updateOfflinePageCache(url, await fetch(url), requestedAt)
 }

@@ -7,14 +7,14 @@ interface Schema extends DBSchema {
 }
 type Connection = IDBPDatabase<Schema> | 'disabled' | 'unresponsive'
 
-/** Safari 14 may neither open the database nor fail. */
+/** How long to wait for IndexedDB to open. Safari 14 may neither open the database nor fail. */
 const OPEN_TIMEOUT_MS = 10_000
 
 /**
  * A lazy connection to the outbox's IndexedDB database. It reconnects, as Safari closes the connections of background
  * pages.
  */
-export class OutboxDatabase {
+export class OutboxIndexedDbConnection {
   /** The browser offers no IndexedDB at all, so nothing can be stored in it. */
   isDisabled = false
   private connection?: Promise<Connection>

@@ -1,11 +1,11 @@
 // An entry can refer to an earlier one that has no response yet: `KEY` stands for the version of its change, and `KEY_0` for
 // the id of the first item that it adds.
 
-import { foldText } from '../../src/shared/text.ts'
-import { getUndoEffects } from './effects.ts'
-import { type AddedRow, getAffectedItemIds, getChangeVersion, type OutboxEntry } from './entry.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
+import { getRowStatesToUndoEntry } from './effects.ts'
+import { type AddedItemResult, getOutboxEntryItemIds, getOutboxEntryListVersion, type OutboxEntry } from './entry.ts'
 
-export const refersToEntry = ({ fields }: OutboxEntry, key: string): boolean =>
+export const refersToOutboxEntry = ({ fields }: OutboxEntry, key: string): boolean =>
   Object.values(fields).some(value => value.includes(key))
 
 /**
@@ -14,10 +14,10 @@ export const refersToEntry = ({ fields }: OutboxEntry, key: string): boolean =>
  */
 const getItemNames = ({ name, rows = [], before = [], after = [], fields }: OutboxEntry): string[] =>
   [name, fields.product_type, ...rows.map(row => row.type), ...[...before, ...after].map(row => row.name)].flatMap(
-    (text = '') => foldText(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
+    (text = '') => foldCaseAndAccents(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
   )
 
-const normalizeWords = (text: string): string => ` ${foldText(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
+const normalizeWords = (text: string): string => ` ${foldCaseAndAccents(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
 
 /** The server merges items by name, so an addition concerns every item that its text names. */
 const mentionsSameItem = ({ fields }: OutboxEntry, other: OutboxEntry): boolean => {
@@ -30,26 +30,31 @@ const mayShareList = (a: OutboxEntry, b: OutboxEntry): boolean =>
   a.list === b.list || [a.list, b.list].includes('/carrinho')
 
 /** Whether two outbox entries may concern the same item, so that `later` must not be sent first. */
-export const mustBeSentAfter = (later: OutboxEntry, earlier: OutboxEntry): boolean =>
-  refersToEntry(later, earlier.key) ||
-  getAffectedItemIds(later).some(id => getAffectedItemIds(earlier).includes(id)) ||
+export const mustFollowOutboxEntry = (later: OutboxEntry, earlier: OutboxEntry): boolean =>
+  refersToOutboxEntry(later, earlier.key) ||
+  getOutboxEntryItemIds(later).some(id => getOutboxEntryItemIds(earlier).includes(id)) ||
   (mayShareList(later, earlier) && (mentionsSameItem(later, earlier) || mentionsSameItem(earlier, later)))
 
 /**
  * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry
  * only undoes something that did not happen, and a rejected entry if its item cannot be identified.
  */
-export function resolveReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
+export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
   const { key, outcome, rows = [] } = parent
   const { fields, before, after } = entry
   const text = JSON.stringify({ fields, before, after })
   if (!text.includes(key)) return entry
-  const version = outcome?.isAccepted ? getChangeVersion(parent) : undefined
+  const version = outcome?.isAccepted ? getOutboxEntryListVersion(parent) : undefined
   const allIds = (outcome?.json.ids ?? []) as (number | null)[]
   // The server may have split the text into other items than the page did.
   const ids = allIds.length === rows.length ? allIds : []
 
-  const undo = { ...entry, action: 'anular', fields: { version: String(version) }, after: getUndoEffects(parent) }
+  const undo = {
+    ...entry,
+    action: 'anular',
+    fields: { version: String(version) },
+    after: getRowStatesToUndoEntry(parent)
+  }
   if (fields.version === key) return version === undefined ? undefined : undo
   if (fields.id?.startsWith(key)) {
     const result = findLineOutcome(parent, fields.id)
@@ -65,7 +70,7 @@ export function resolveReferences(entry: OutboxEntry, parent: OutboxEntry): Outb
     ...entry,
     ...JSON.parse(text.replace(new RegExp(`${key}(?:_(\\d+))?`, 'g'), replace))
   }
-  if (!refersToEntry(resolved, key)) return resolved
+  if (!refersToOutboxEntry(resolved, key)) return resolved
   if (entry.action !== 'limpar') return { ...entry, refusal: '' }
   const resolvedItems = resolved.fields.was?.split(',').filter(item => !item.includes(key))
   return { ...resolved, fields: { was: String(resolvedItems) } }
@@ -75,8 +80,8 @@ export function resolveReferences(entry: OutboxEntry, parent: OutboxEntry): Outb
  * Returns the outcome of the line that a temporary id stands for. Servers of release 1.0 report no `rows`, so the item
  * may have existed before.
  */
-function findLineOutcome({ outcome }: OutboxEntry, id: string): AddedRow['outcome'] | undefined {
+function findLineOutcome({ outcome }: OutboxEntry, id: string): AddedItemResult['outcome'] | undefined {
   if (!outcome?.isAccepted) return undefined
-  const { rows, status } = outcome.json as { rows?: AddedRow[]; status: string }
+  const { rows, status } = outcome.json as { rows?: AddedItemResult[]; status: string }
   return rows?.[Number(id.split('_')[1])]?.outcome ?? (status === 'again' ? 'present' : 'merged')
 }

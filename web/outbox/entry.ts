@@ -29,18 +29,18 @@ export interface OutboxEntry {
   /** A picture, sent under this name. */
   file?: { name: string; content: Blob }
   /** The lines of an addition, as the page parsed them. */
-  rows?: EnteredRow[]
+  rows?: EnteredNameAndAmount[]
   /** The affected rows as the user saw them. Undo shows these again. */
-  before?: RowChange[]
+  before?: ItemRowTargetState[]
   /** The effect on the rows, if it cannot be derived from `fields`. */
-  after?: RowChange[]
+  after?: ItemRowTargetState[]
   /** The first attempt failed or was slow, so `<outbox-state>` reports the outcome. */
   hasWaited?: boolean
   /**
    * The attempts that failed although the application was reachable. `reason` is empty if a proxy rejected the request.
    */
   failures?: { count: number; at: number; reason: string }
-  outcome?: EntryOutcome
+  outcome?: OutboxEntryOutcome
   /**
    * Why the entry was rejected, or what the user has to decide. Empty if it was not sent, because its item was not
    * added.
@@ -48,13 +48,13 @@ export interface OutboxEntry {
   refusal?: string
 }
 
-export interface EnteredRow {
+export interface EnteredNameAndAmount {
   type: string
   amount: string
 }
 
 /** The server's result for one line of an addition. */
-export interface AddedRow {
+export interface AddedItemResult {
   name: string
   thousandths: number
   unit: string
@@ -63,7 +63,7 @@ export interface AddedRow {
 }
 
 /** The state that a row is set to. Applying it is idempotent, which matters when a response was lost. */
-export interface RowChange {
+export interface ItemRowTargetState {
   id: string
   name?: string
   thousandths?: number
@@ -74,7 +74,7 @@ export interface RowChange {
 }
 
 /** The application's response to an outbox entry. */
-export interface EntryOutcome {
+export interface OutboxEntryOutcome {
   /** False if the application rejected the entry, or did not find its item. */
   isAccepted: boolean
   json: JsonObject
@@ -89,26 +89,27 @@ export const createOutboxEntry = (content: OutboxEntryContent): OutboxEntry => (
   at: Date.now()
 })
 
-export const isPendingEntry = ({ outcome, refusal }: OutboxEntry): boolean =>
+export const isPendingOutboxEntry = ({ outcome, refusal }: OutboxEntry): boolean =>
   outcome === undefined && refusal === undefined
 
-export const isReceipt = ({ outcome, refusal }: OutboxEntry): boolean => outcome !== undefined && refusal === undefined
+export const isCompletedOutboxEntry = ({ outcome, refusal }: OutboxEntry): boolean =>
+  outcome !== undefined && refusal === undefined
 
 /** Returns the list version that the entry's change produced; undefined if it has changed nothing so far. */
-export const getChangeVersion = ({ outcome }: OutboxEntry): number | undefined =>
+export const getOutboxEntryListVersion = ({ outcome }: OutboxEntry): number | undefined =>
   (outcome?.json.version ?? outcome?.json.change) as number | undefined
 
 /** Returns the validation error for an addition's text, which is shown at the field; undefined if there is none. */
-export const findTextError = ({ json }: EntryOutcome): string | undefined =>
+export const findQuickEntryFieldError = ({ json }: OutboxEntryOutcome): string | undefined =>
   (json.fields as { entry?: string } | undefined)?.entry
 
 /** Builds the id that a new item has until a server assigns one, from its entry's idempotency key and its line. */
-export const createTemporaryId = (key: string, lineIndex: number): string => `${key}_${lineIndex}`
+export const createTemporaryItemId = (key: string, lineIndex: number): string => `${key}_${lineIndex}`
 
-export const isTemporaryId = (id: string): boolean => id.includes('_')
+export const isTemporaryItemId = (id: string): boolean => id.includes('_')
 
 /** Returns the ids of the items that an outbox entry changes. */
-export function getAffectedItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
+export function getOutboxEntryItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
   const { done, open, id, step, was = '' } = fields
   const references = [done, open, id, step, ...was.split(','), /^artigo\/(\d+)/.exec(action)?.[1]]
   return [...references.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]

@@ -1,16 +1,27 @@
 import { withJitter } from '../shared/request.ts'
-import { type EntryOutcome, findTextError, isPendingEntry, isReceipt, type OutboxEntry } from './entry.ts'
-import { findNextToSend, INITIAL_OUTBOX_RETRY_MS, isStuckEntry, MAX_OUTBOX_RETRY_MS } from './schedule.ts'
+import {
+  findQuickEntryFieldError,
+  isCompletedOutboxEntry,
+  isPendingOutboxEntry,
+  type OutboxEntry,
+  type OutboxEntryOutcome
+} from './entry.ts'
+import {
+  findNextOutboxEntryToSend,
+  INITIAL_OUTBOX_RETRY_MS,
+  isStuckOutboxEntry,
+  MAX_OUTBOX_RETRY_MS
+} from './schedule.ts'
 import type { OutboxStore } from './storage.ts'
-import { discardEntries, recordOutcome, resolveLateReferences } from './transitions.ts'
-import { type CsrfTokenHolder, deliverEntry } from './transport.ts'
+import { discardOutboxEntries, recordOutboxEntryOutcome, resolveRefsToSettledOutboxEntries } from './transitions.ts'
+import { type CsrfTokenHolder, postOutboxEntry } from './transport.ts'
 
-/** After this long without a response, the page says that the change is waiting. */
+/** The time without a response after which the page shows that the change is waiting. */
 const SLOW_MS = 3_000
-/** A phone may freeze a background tab that holds the lock. */
+/** How long to wait for the lock that lets one tab send. A phone may freeze a background tab that holds it. */
 const LOCK_TIMEOUT_MS = 15_000
 /** The maximum number of pending outbox entries for an account on one device. */
-export const MAX_PENDING_ENTRIES = 1_000
+export const MAX_PENDING_OUTBOX_ENTRIES = 1_000
 /** The limit for the combined size of all pending pictures. */
 const MAX_PENDING_BYTES = 20_000_000
 
@@ -46,7 +57,7 @@ async function withLock(work: () => Promise<void>): Promise<void> {
  * Sends an account's offline changes in order, and retries each with the same idempotency key until the application
  * responds.
  */
-export class Outbox {
+export class OfflineOutbox {
   /** This account's entries, the oldest first. */
   entries: readonly OutboxEntry[] = []
   /** The latest attempt failed. */
@@ -76,7 +87,7 @@ export class Outbox {
   }
 
   get pending(): readonly OutboxEntry[] {
-    return this.entries.filter(isPendingEntry)
+    return this.entries.filter(isPendingOutboxEntry)
   }
 
   /** Whether sending is paused because the storage cannot be read: a new entry might overtake those stored there. */
@@ -88,7 +99,7 @@ export class Outbox {
   hasCapacity(file?: Blob): boolean {
     const { pending } = this
     const bytes = pending.reduce((sum, entry) => sum + (entry.file?.content.size ?? 0), file?.size ?? 0)
-    return pending.length < MAX_PENDING_ENTRIES && bytes <= MAX_PENDING_BYTES
+    return pending.length < MAX_PENDING_OUTBOX_ENTRIES && bytes <= MAX_PENDING_BYTES
   }
 
   /**
@@ -128,7 +139,7 @@ export class Outbox {
 
   async discard(entries: readonly OutboxEntry[]): Promise<void> {
     const keys = entries.map(({ key }) => key)
-    await this.store.update(all => discardEntries(all, keys))
+    await this.store.update(all => discardOutboxEntries(all, keys))
     await this.send()
   }
 
@@ -145,9 +156,9 @@ export class Outbox {
   }
 
   private async sendAll(): Promise<void> {
-    do await this.store.update(resolveLateReferences)
+    do await this.store.update(resolveRefsToSettledOutboxEntries)
     while (await this.sendNext())
-    const isBlocked = this.isOffline || this.isSignedOut || this.isPaused || !findNextToSend(this.pending)
+    const isBlocked = this.isOffline || this.isSignedOut || this.isPaused || !findNextOutboxEntryToSend(this.pending)
     const unmarked = this.pending.filter(({ hasWaited }) => !hasWaited)
     if (isBlocked && unmarked.length > 0) await this.modify(unmarked, { hasWaited: true })
     this.host.onChange()
@@ -156,15 +167,15 @@ export class Outbox {
 
   /** Sends the next entry, and returns whether to continue. */
   private async sendNext(): Promise<boolean> {
-    const entry = this.isPaused ? undefined : findNextToSend(this.pending)
-    const delivery = entry && (await deliverEntry(entry, this.host))
+    const entry = this.isPaused ? undefined : findNextOutboxEntryToSend(this.pending)
+    const delivery = entry && (await postOutboxEntry(entry, this.host))
     this.isOffline = delivery?.kind === 'unavailable'
     this.isIntercepted = delivery?.kind === 'unavailable' && delivery.isIntercepted
     this.isSignedOut = delivery?.kind === 'signedOut'
     if (entry && delivery?.kind === 'failed') {
       const failures = { count: (entry.failures?.count ?? 0) + 1, at: Date.now(), reason: delivery.reason }
       await this.modify([entry], { failures, hasWaited: true })
-      this.isOffline = !isStuckEntry({ ...entry, failures })
+      this.isOffline = !isStuckOutboxEntry({ ...entry, failures })
       return !this.isOffline
     }
     if (!entry || delivery?.kind !== 'settled') return false
@@ -173,21 +184,22 @@ export class Outbox {
     return true
   }
 
-  private async record(entry: OutboxEntry, outcome: EntryOutcome): Promise<void> {
+  private async record(entry: OutboxEntry, outcome: OutboxEntryOutcome): Promise<void> {
     const { key } = entry
     const listener = this.listeners.get(key)
     const isLate = listener?.onWait === undefined
-    if (isLate || !findTextError(outcome)) return this.store.update(all => recordOutcome(all, key, outcome, isLate))
+    if (isLate || !findQuickEntryFieldError(outcome))
+      return this.store.update(all => recordOutboxEntryOutcome(all, key, outcome, isLate))
     // The text of this addition is still in its field, and the error is shown there.
     this.listeners.delete(key)
     listener?.resolve({ ...entry, outcome })
-    await this.store.update(all => discardEntries(all, [key]))
+    await this.store.update(all => discardOutboxEntries(all, [key]))
   }
 
   private modify(entries: readonly OutboxEntry[], change: Partial<OutboxEntry>): Promise<void> {
     const keys = new Set(entries.map(({ key }) => key))
     return this.store.update(all =>
-      all.map(entry => (keys.has(entry.key) && isPendingEntry(entry) ? { ...entry, ...change } : entry))
+      all.map(entry => (keys.has(entry.key) && isPendingOutboxEntry(entry) ? { ...entry, ...change } : entry))
     )
   }
 
@@ -197,13 +209,13 @@ export class Outbox {
     this.entries = this.store.entries.filter(({ account }) => account === this.account)
     // An entry that has vanished is not counted: it may have been discarded.
     for (const entry of this.entries) {
-      if (!wasPending.has(entry.key) || isPendingEntry(entry) || !entry.hasWaited) continue
+      if (!wasPending.has(entry.key) || isPendingOutboxEntry(entry) || !entry.hasWaited) continue
       this.sent += 1
-      if (isReceipt(entry)) this.saved += 1
+      if (isCompletedOutboxEntry(entry)) this.saved += 1
     }
     for (const [key, { resolve }] of this.listeners) {
       const entry = this.entries.find(candidate => candidate.key === key)
-      if (!entry || !isPendingEntry(entry)) {
+      if (!entry || !isPendingOutboxEntry(entry)) {
         this.listeners.delete(key)
         resolve(entry)
       } else if (entry.hasWaited) this.notifyWaiting(key)

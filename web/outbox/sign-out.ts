@@ -1,24 +1,25 @@
 import { isSessionEndingPath } from '../shared/account.ts'
 import { sleep } from '../shared/request.ts'
-import { isReceipt } from './entry.ts'
-import { deleteReceipts, entryStore, outbox } from './page-outbox.ts'
+import { isCompletedOutboxEntry } from './entry.ts'
+import { deleteCompletedOutboxEntries, pageOutbox, pageOutboxStore } from './page-outbox.ts'
 
 /** How long signing out waits for the outbox. */
 const SEND_TIMEOUT_MS = 5_000
 
-const mayHaveEntries = (): boolean => entryStore.hasReadFailed || !entryStore.entries.every(isReceipt)
+const mayHaveEntries = (): boolean =>
+  pageOutboxStore.hasReadFailed || !pageOutboxStore.entries.every(isCompletedOutboxEntry)
 
 /** Sends the outbox before signing out. If entries remain, the first press only warns that they stay on this device. */
 async function signOut(form: HTMLFormElement): Promise<void> {
-  await Promise.race([outbox.send(), sleep(SEND_TIMEOUT_MS)])
+  await Promise.race([pageOutbox.send(), sleep(SEND_TIMEOUT_MS)])
   const warning = form.querySelector<HTMLElement>('[data-waiting]')
-  await entryStore.read()
-  if (warning?.hidden && !outbox.entries.every(isReceipt)) {
+  await pageOutboxStore.read()
+  if (warning?.hidden && !pageOutbox.entries.every(isCompletedOutboxEntry)) {
     warning.hidden = false
     return
   }
   // Some browsers ignore `Clear-Site-Data`, and all do on plain HTTP.
-  await deleteReceipts(() => true)
+  await deleteCompletedOutboxEntries(() => true)
   // Without this field the response clears the browser's storage.
   if (mayHaveEntries()) {
     form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'kept', value: '1' }))
@@ -36,7 +37,7 @@ addEventListener('submit', event => {
 /** The login page's message that changes are waiting. It is corrected below if none are left. */
 const waitingNotice = document.querySelector<HTMLElement>('[data-gone]')
 if (waitingNotice) {
-  void entryStore.read().then(() => {
+  void pageOutboxStore.read().then(() => {
     if (!mayHaveEntries()) waitingNotice.textContent = waitingNotice.dataset.gone ?? ''
   })
 }

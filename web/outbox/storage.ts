@@ -1,17 +1,18 @@
-import { OutboxDatabase } from './database.ts'
-import { isPendingEntry, isReceipt, type OutboxEntry } from './entry.ts'
+import { OutboxIndexedDbConnection } from './database.ts'
+import { isCompletedOutboxEntry, isPendingOutboxEntry, type OutboxEntry } from './entry.ts'
 
 type Entries = readonly OutboxEntry[]
 /** Entries by idempotency key. Null stands for a deletion. */
 type Writes = Map<string, OutboxEntry | null>
 
 /**
- * Release 1.0 has no receipts, but ignores a rejected entry of another account, so receipts are stored in that form.
+ * The prefix of the account id in a stored receipt. Release 1.0 has no receipts, but ignores a rejected entry of
+ * another account, so receipts are stored in that form.
  */
 const RECEIPT_PREFIX = 'receipt:'
 
 const toRecord = (entry: OutboxEntry): OutboxEntry =>
-  isReceipt(entry) ? { ...entry, account: RECEIPT_PREFIX + entry.account, refusal: '' } : entry
+  isCompletedOutboxEntry(entry) ? { ...entry, account: RECEIPT_PREFIX + entry.account, refusal: '' } : entry
 
 function fromRecord(record: OutboxEntry): OutboxEntry {
   if (!record.account.startsWith(RECEIPT_PREFIX)) return record
@@ -20,7 +21,8 @@ function fromRecord(record: OutboxEntry): OutboxEntry {
 }
 
 /** Ranks an entry's state, which only advances: from pending to rejected, and from either to accepted. */
-const getProgress = (entry: OutboxEntry): number => (entry.outcome?.isAccepted ? 2 : Number(!isPendingEntry(entry)))
+const getProgress = (entry: OutboxEntry): number =>
+  entry.outcome?.isAccepted ? 2 : Number(!isPendingOutboxEntry(entry))
 
 /** Applies writes that were not stored to the records, unless another tab has moved an entry further or removed it. */
 function merge(stored: Entries, writes: Writes): Entries {
@@ -51,7 +53,7 @@ export class OutboxStore {
   hasReadFailed = false
   private readonly isSharedComputer: boolean
   private readonly listeners: (() => void)[] = []
-  private readonly database = new OutboxDatabase()
+  private readonly database = new OutboxIndexedDbConnection()
   private readonly channel =
     typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('carrinho-outbox')
   private stored: Entries = []
@@ -162,7 +164,7 @@ export class OutboxStore {
   }
 
   private mayStore(entry: OutboxEntry): boolean {
-    return !this.isSharedComputer || (entry.id !== undefined && !isReceipt(entry))
+    return !this.isSharedComputer || (entry.id !== undefined && !isCompletedOutboxEntry(entry))
   }
 
   /**

@@ -1,20 +1,20 @@
 // Pure functions that transform the whole array of stored entries. Each runs in one transaction, and may run twice.
 
 import type { JsonObject } from '../shared/request.ts'
-import { refersToEntry, resolveReferences } from './dependencies.ts'
-import { type AddedRow, type EntryOutcome, isPendingEntry, type OutboxEntry } from './entry.ts'
+import { refersToOutboxEntry, resolveOutboxEntryReferences } from './dependencies.ts'
+import { type AddedItemResult, isPendingOutboxEntry, type OutboxEntry, type OutboxEntryOutcome } from './entry.ts'
 
 /**
  * Whether an addition named an item that was on the list already. Servers of release 1.0 show that only by offering a
  * follow-up action.
  */
 function hasPresentItem(json: JsonObject): boolean {
-  const { rows, action } = json as { rows?: AddedRow[]; action?: unknown }
+  const { rows, action } = json as { rows?: AddedItemResult[]; action?: unknown }
   return rows ? rows.some(row => row.outcome === 'present') : action !== undefined
 }
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */
-function needsAttention({ hasWaited }: OutboxEntry, { isAccepted, json }: EntryOutcome): boolean {
+function needsAttention({ hasWaited }: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
   const { status, deleted, quantityDropped } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
   if (!isAccepted || quantityDropped === true || kept?.length) return true
@@ -30,17 +30,18 @@ const withdraws = (entry: OutboxEntry, { key, rows }: OutboxEntry): boolean =>
 /**
  * Records the server's response to an outbox entry. If two tabs sent the entry, a confirmation wins over a rejection.
  */
-export function recordOutcome(
+export function recordOutboxEntryOutcome(
   entries: readonly OutboxEntry[],
   key: string,
-  outcome: EntryOutcome,
+  outcome: OutboxEntryOutcome,
   isLate: boolean
 ): readonly OutboxEntry[] {
   const entry = entries.find(candidate => candidate.key === key)
   if (!entry || entry.outcome?.isAccepted || (entry.outcome && !outcome.isAccepted)) return entries
   const { file: _, failures: __, refusal: ___, ...content } = entry
   const settled: OutboxEntry = { ...content, outcome, hasWaited: entry.hasWaited || isLate }
-  const isWithdrawn = outcome.isAccepted && entries.some(other => isPendingEntry(other) && withdraws(other, entry))
+  const isWithdrawn =
+    outcome.isAccepted && entries.some(other => isPendingOutboxEntry(other) && withdraws(other, entry))
   if (needsAttention(settled, outcome)) {
     // An entry that the user has undone needs no decision, and is not counted as saved either.
     if (isWithdrawn) settled.hasWaited = false
@@ -56,27 +57,27 @@ export function recordOutcome(
 function resolveAll(entries: readonly OutboxEntry[], parent: OutboxEntry): readonly OutboxEntry[] {
   const failed: OutboxEntry[] = []
   const resolved = entries.flatMap(entry => {
-    const result = isPendingEntry(entry) ? resolveReferences(entry, parent) : entry
-    if (isPendingEntry(entry) && !(result && isPendingEntry(result))) failed.push(entry)
+    const result = isPendingOutboxEntry(entry) ? resolveOutboxEntryReferences(entry, parent) : entry
+    if (isPendingOutboxEntry(entry) && !(result && isPendingOutboxEntry(result))) failed.push(entry)
     return result ?? []
   })
   return failed.reduce<readonly OutboxEntry[]>(resolveAll, resolved)
 }
 
 /** Resolves a new entry's references to entries that were settled while its page still showed them as unsent. */
-export function resolveLateReferences(entries: readonly OutboxEntry[]): readonly OutboxEntry[] {
+export function resolveRefsToSettledOutboxEntries(entries: readonly OutboxEntry[]): readonly OutboxEntry[] {
   const referring = entries.filter(
-    entry => isPendingEntry(entry) && /[\da-f]{8}-/.test(Object.values(entry.fields).join())
+    entry => isPendingOutboxEntry(entry) && /[\da-f]{8}-/.test(Object.values(entry.fields).join())
   )
   return entries
-    .filter(parent => !isPendingEntry(parent) && referring.some(entry => refersToEntry(entry, parent.key)))
+    .filter(parent => !isPendingOutboxEntry(parent) && referring.some(entry => refersToOutboxEntry(entry, parent.key)))
     .reduce(resolveAll, entries)
 }
 
 /**
  * Removes the pending entries and notices with these keys. An entry that the application accepted stays as a receipt.
  */
-export function discardEntries(entries: readonly OutboxEntry[], keys: readonly string[]): readonly OutboxEntry[] {
+export function discardOutboxEntries(entries: readonly OutboxEntry[], keys: readonly string[]): readonly OutboxEntry[] {
   const isChosen = (entry: OutboxEntry) => keys.includes(entry.key)
   const rest = entries.flatMap(entry => {
     if (!isChosen(entry)) return entry
@@ -84,6 +85,6 @@ export function discardEntries(entries: readonly OutboxEntry[], keys: readonly s
     return entry.outcome?.isAccepted ? receipt : []
   })
   return entries
-    .filter(entry => isChosen(entry) && isPendingEntry(entry))
+    .filter(entry => isChosen(entry) && isPendingOutboxEntry(entry))
     .reduce<readonly OutboxEntry[]>(resolveAll, rest)
 }

@@ -1,12 +1,18 @@
-import { probeSite } from '../shared/probe.ts'
-import { fetchText, isAppError, isSignedOutResponse, readAppJson, type TextResponse } from '../shared/request.ts'
-import type { EntryOutcome, OutboxEntry } from './entry.ts'
+import { checkConnectivityAndLogin } from '../shared/probe.ts'
+import {
+  type BufferedHttpResponse,
+  fetchBufferedWithTimeout,
+  isOwnAppJsonErrorResponse,
+  isSignedOutResponse,
+  parseOwnAppJsonResponse
+} from '../shared/request.ts'
+import type { OutboxEntry, OutboxEntryOutcome } from './entry.ts'
 
 const TIMEOUT_MS = 10_000
 const UPLOAD_TIMEOUT_MS = 60_000
 
-export type DeliveryResult =
-  | { kind: 'settled'; outcome: EntryOutcome }
+export type OutboxDeliveryResult =
+  | { kind: 'settled'; outcome: OutboxEntryOutcome }
   | { kind: 'signedOut' }
   /** `isIntercepted`: something else responds in the application's place, such as a proxy's login. */
   | { kind: 'unavailable'; isIntercepted: boolean }
@@ -23,18 +29,18 @@ export interface CsrfTokenHolder {
  * Posts an outbox entry, and repeats it only to renew the CSRF token. Only a JSON response from the application itself
  * counts as its outcome.
  */
-export async function deliverEntry(entry: OutboxEntry, tokens: CsrfTokenHolder): Promise<DeliveryResult> {
+export async function postOutboxEntry(entry: OutboxEntry, tokens: CsrfTokenHolder): Promise<OutboxDeliveryResult> {
   let response = await post(entry, tokens)
-  if (response && readAppJson(response).error === 'csrf') response = await post(entry, tokens)
+  if (response && parseOwnAppJsonResponse(response).error === 'csrf') response = await post(entry, tokens)
   if (response && isSignedOutResponse(response)) return { kind: 'signedOut' }
   const outcome = response && readOutcome(response)
   if (outcome) return { kind: 'settled', outcome }
 
-  const error = response && isAppError(response) ? readAppJson(response) : undefined
+  const error = response && isOwnAppJsonErrorResponse(response) ? parseOwnAppJsonResponse(response) : undefined
   // These errors affect every entry alike, except those of the picture storage, which only pictures need.
   const isBusy = error && [429, 503, 504].includes(Number(response?.status)) && !/^pictures_/.test(String(error.error))
   // If the site responds to a probe right after this failure, the entry itself is the likely cause.
-  const state = isBusy ? 'unavailable' : (await probeSite()).state
+  const state = isBusy ? 'unavailable' : (await checkConnectivityAndLogin()).state
   if (state === 'signedIn' || state === 'signedOut') return { kind: 'failed', reason: String(error?.message ?? '') }
   return { kind: 'unavailable', isIntercepted: state === 'intercepted' }
 }
@@ -43,19 +49,19 @@ async function post({ list, action, fields, key, account, file }: OutboxEntry, t
   const body = file ? new FormData() : new URLSearchParams()
   for (const [name, value] of Object.entries({ ...fields, operation: key })) body.append(name, value)
   if (file) (body as FormData).append(file.name, file.content, file.name)
-  const response = await fetchText(`${list}/${action}`, {
+  const response = await fetchBufferedWithTimeout(`${list}/${action}`, {
     method: 'POST',
     headers: { accept: 'application/json', 'x-csrf-token': tokens.getToken(), 'x-account': account },
     body,
     timeoutMs: file ? UPLOAD_TIMEOUT_MS : TIMEOUT_MS
   })
-  const token = response && readAppJson(response).csrfToken
+  const token = response && parseOwnAppJsonResponse(response).csrfToken
   if (typeof token === 'string') tokens.setToken(token)
   return response
 }
 
-function readOutcome(response: TextResponse): EntryOutcome | undefined {
-  const { csrfToken: _, ...json } = readAppJson(response)
+function readOutcome(response: BufferedHttpResponse): OutboxEntryOutcome | undefined {
+  const { csrfToken: _, ...json } = parseOwnAppJsonResponse(response)
   const { status, deleted, found, missing, error } = json
   if (response.ok) {
     const isKnownResponse =
@@ -63,6 +69,7 @@ function readOutcome(response: TextResponse): EntryOutcome | undefined {
     const isAccepted = found !== false && !(missing as unknown[] | undefined)?.length
     return isKnownResponse ? { isAccepted, json, at: Date.now() } : undefined
   }
-  const isFinal = isAppError(response) && response.status < 500 && response.status !== 429 && error !== 'csrf'
+  const isFinal =
+    isOwnAppJsonErrorResponse(response) && response.status < 500 && response.status !== 429 && error !== 'csrf'
   return isFinal ? { isAccepted: false, json, at: Date.now() } : undefined
 }

@@ -2,7 +2,7 @@
  * Returns the signed-in account's id, or ''. It is not in `data-account`, because scripts of release 0.3 must reload
  * the page, which they do when that attribute is missing.
  */
-export const getPageAccountId = (): string => document.body.dataset.user ?? ''
+export const readAccountIdFromPage = (): string => document.body.dataset.user ?? ''
 
 /** Whether the user signed in with "This is a shared computer", so that nothing of a list may be stored in the browser. */
 export const isSharedComputer = (): boolean => document.body.dataset.shared !== undefined
@@ -16,7 +16,7 @@ export const isSessionEndingPath = (path: string): boolean => ['/logout', '/cont
 /** The longest `next` URL that the server accepts: load balancers reject longer ones. */
 const MAX_NEXT_URL_LENGTH = 3_900
 
-/** If the login page has not loaded by then, it may be requested again. */
+/** How long a navigation to the login page counts as in progress. After that it may be requested again. */
 const NAVIGATION_TIMEOUT_MS = 10_000
 /** The navigation to the login page that is in progress. */
 const pendingNavigation = { login: '', at: Number.NEGATIVE_INFINITY }
@@ -30,7 +30,7 @@ export function redirectToLogin(areChangesStored?: boolean): void {
   const form = document.querySelector<HTMLFormElement>('add-item form')
   if (form?.querySelector('textarea')?.value) {
     returnUrl = `${form.getAttribute('action')}?`
-    for (const [name, value] of Object.entries(readFormFields(form))) {
+    for (const [name, value] of Object.entries(readFormElementValues(form))) {
       const longer = `${returnUrl}${returnUrl.endsWith('?') ? '' : '&'}${new URLSearchParams({ [name]: value })}`
       if (name !== 'csrf_token' && longer.length <= MAX_NEXT_URL_LENGTH) returnUrl = longer
     }
@@ -44,11 +44,11 @@ export function redirectToLogin(areChangesStored?: boolean): void {
 }
 
 /** Puts a new CSRF token, which an error response may contain, into every form of the page. */
-export function updateCsrfToken(token: unknown): void {
+export function setCsrfTokenInAllForms(token: unknown): void {
   if (typeof token !== 'string') return
   for (const input of document.querySelectorAll<HTMLInputElement>('input[name="csrf_token"]')) input.value = token
 }
 
 /** Returns the fields that a form would submit. The form must have no file inputs. */
-export const readFormFields = (form: HTMLFormElement): Record<string, string> =>
+export const readFormElementValues = (form: HTMLFormElement): Record<string, string> =>
   Object.fromEntries(new FormData(form)) as Record<string, string>

@@ -7,19 +7,19 @@ export function createElement<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 /** Creates a `type="button"` button, which submits no form. */
-export function createPlainButton(className: string, text: string, onClick: () => void): HTMLButtonElement {
+export function createNonSubmitButton(className: string, text: string, onClick: () => void): HTMLButtonElement {
   const button = Object.assign(createElement('button', className, text), { type: 'button' })
   button.addEventListener('click', onClick)
   return button
 }
 
 /** Sets an element's text only if it differs, so that a screen reader does not repeat it. */
-export function setText(element: Element | null, text: string): void {
+export function setElementTextIfChanged(element: Element | null, text: string): void {
   if (element && element.textContent !== text) element.textContent = text
 }
 
 /** Like `querySelector`, but throws if nothing matches. */
-export function queryRequired<E extends Element = HTMLElement>(parent: ParentNode, selector: string): E {
+export function querySelectorOrThrow<E extends Element = HTMLElement>(parent: ParentNode, selector: string): E {
   const found = parent.querySelector<E>(selector)
   if (!found) throw new Error(`the page has no ${selector}`)
   return found

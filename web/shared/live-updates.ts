@@ -1,7 +1,10 @@
-import { type ListVersion, probeSite, type SiteState } from './probe.ts'
+import { type ConnectivityAndLoginState, checkConnectivityAndLogin, type ListIdAndVersion } from './probe.ts'
 import { withJitter } from './request.ts'
 
-/** The server sends an event at least every 3 s (src/features/live/stream.ts). */
+/**
+ * The time without an event after which the stream counts as failed. The server sends one at least every 3 s
+ * (src/features/live/stream.ts).
+ */
 const STREAM_TIMEOUT_MS = 8_000
 const INITIAL_RETRY_MS = 1_000
 const MAX_RETRY_MS = 30_000
@@ -14,15 +17,15 @@ const MAX_RETRY_MS = 30_000
  */
 export function subscribeToListUpdates(
   getOwnListId: () => number,
-  onUpdate: (update: ListVersion) => void,
-  onState: (state: SiteState) => void
+  onUpdate: (update: ListIdAndVersion) => void,
+  onState: (state: ConnectivityAndLoginState) => void
 ): void {
   let source: EventSource | undefined
   let timer: number | undefined
   let retryMs = INITIAL_RETRY_MS
 
   /** `lists` is complete, so this page's list is gone if it is missing there. */
-  const checkOwnListExists = (lists: readonly ListVersion[]) => {
+  const checkOwnListExists = (lists: readonly ListIdAndVersion[]) => {
     onState('signedIn')
     if (!lists.some(({ list }) => list === getOwnListId())) onUpdate({ list: getOwnListId(), version: null })
   }
@@ -37,7 +40,7 @@ export function subscribeToListUpdates(
   }
   const onFailure = async () => {
     close()
-    const { state, lists } = await probeSite()
+    const { state, lists } = await checkConnectivityAndLogin()
     // The stream was reopened meanwhile.
     if (source || document.hidden) return
     if (state !== 'unavailable') onState(state)
@@ -54,7 +57,7 @@ export function subscribeToListUpdates(
     const stream = new EventSource('/eventos')
     source = stream
     const resetTimeout = () => schedule(() => void onFailure(), STREAM_TIMEOUT_MS)
-    const received: ListVersion[] = []
+    const received: ListIdAndVersion[] = []
     const onEvent = ({ type, data }: MessageEvent<string>) => {
       retryMs = INITIAL_RETRY_MS
       resetTimeout()

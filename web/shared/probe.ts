@@ -1,9 +1,15 @@
-import { fetchText, isAppError, isOutageResponse, isSignedOutResponse, readAppJson } from './request.ts'
+import {
+  fetchBufferedWithTimeout,
+  isOutageResponse,
+  isOwnAppJsonErrorResponse,
+  isSignedOutResponse,
+  parseOwnAppJsonResponse
+} from './request.ts'
 
 const TIMEOUT_MS = 8_000
 
 /** The version of a list's latest change. Null if the account no longer has the list. */
-export interface ListVersion {
+export interface ListIdAndVersion {
   list: number
   version: number | null
 }
@@ -12,22 +18,25 @@ export interface ListVersion {
  * Whether the application can be reached, and whether the user is signed in. `intercepted` means that something else
  * responds in its place, such as a proxy's login.
  */
-export type SiteState = 'signedIn' | 'signedOut' | 'intercepted' | 'unavailable'
+export type ConnectivityAndLoginState = 'signedIn' | 'signedOut' | 'intercepted' | 'unavailable'
 
 /**
  * Checks whether the application responds and the user is signed in. A login proxy may let health checks through, so
  * this requests a route that it guards.
  */
-export async function probeSite(): Promise<{ state: SiteState; lists?: ListVersion[] }> {
-  const response = await fetchText('/eventos', {
+export async function checkConnectivityAndLogin(): Promise<{
+  state: ConnectivityAndLoginState
+  lists?: ListIdAndVersion[]
+}> {
+  const response = await fetchBufferedWithTimeout('/eventos', {
     headers: { accept: 'application/json' },
     // Following a redirect to a login on another host would fail like a lost connection.
     redirect: 'manual',
     timeoutMs: TIMEOUT_MS
   })
   if (!response) return { state: 'unavailable' }
-  const { lists } = readAppJson(response)
+  const { lists } = parseOwnAppJsonResponse(response)
   if (Array.isArray(lists)) return { state: 'signedIn', lists }
   if (isSignedOutResponse(response)) return { state: 'signedOut' }
-  return { state: isOutageResponse(response) || isAppError(response) ? 'unavailable' : 'intercepted' }
+  return { state: isOutageResponse(response) || isOwnAppJsonErrorResponse(response) ? 'unavailable' : 'intercepted' }
 }

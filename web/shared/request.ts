@@ -1,7 +1,7 @@
 export type JsonObject = Record<string, unknown>
 
 /** An HTTP response whose body has been read completely. */
-export interface TextResponse {
+export interface BufferedHttpResponse {
   status: number
   ok: boolean
   headers: Headers
@@ -10,7 +10,7 @@ export interface TextResponse {
   redirectedTo: string | undefined
 }
 
-export interface RequestOptions extends RequestInit {
+export interface FetchOptionsWithTimeout extends RequestInit {
   /** The timeout includes reading the body. */
   timeoutMs: number
 }
@@ -24,15 +24,15 @@ export const withJitter = (ms: number): number => ms * (0.75 + Math.random() / 2
  * Fetches a URL with a timeout and reads the body. The response may be a proxy's. Returns undefined if no complete
  * response arrived.
  */
-export async function fetchText(
+export async function fetchBufferedWithTimeout(
   url: string,
-  { timeoutMs, ...options }: RequestOptions
-): Promise<TextResponse | undefined> {
+  { timeoutMs, ...options }: FetchOptionsWithTimeout
+): Promise<BufferedHttpResponse | undefined> {
   // Safari has `AbortSignal.timeout` only from 16 on.
   const controller = new AbortController()
   const timer = setTimeout(() => controller.abort(), timeoutMs)
   try {
-    return await readResponse(await fetch(url, { ...options, signal: controller.signal }))
+    return await bufferHttpResponse(await fetch(url, { ...options, signal: controller.signal }))
   } catch {
     return undefined
   } finally {
@@ -40,7 +40,7 @@ export async function fetchText(
   }
 }
 
-export async function readResponse(response: Response): Promise<TextResponse> {
+export async function bufferHttpResponse(response: Response): Promise<BufferedHttpResponse> {
   const { status, ok, headers, redirected, url } = response
   return {
     status,
@@ -55,24 +55,30 @@ export async function readResponse(response: Response): Promise<TextResponse> {
  * Fetches a URL, and returns the response only if it comes from the application and is not an outage. Undefined means
  * that the outcome is unknown, and the request may be retried.
  */
-export async function fetchFromApp(url: string, options: RequestOptions): Promise<TextResponse | undefined> {
-  const response = await fetchText(url, options)
-  return response && (isAppPage(response) || hasAppJson(response)) && !isOutageResponse(response) ? response : undefined
+export async function fetchOwnAppResponse(
+  url: string,
+  options: FetchOptionsWithTimeout
+): Promise<BufferedHttpResponse | undefined> {
+  const response = await fetchBufferedWithTimeout(url, options)
+  return response && (isOwnAppHtmlResponse(response) || hasAppJson(response)) && !isOutageResponse(response)
+    ? response
+    : undefined
 }
 
 /**
  * Whether a response is an HTML page of this application. Some CDNs also set `X-Served-By`, so the body is checked too.
  */
-export const isAppPage = ({ headers, text }: TextResponse): boolean =>
+export const isOwnAppHtmlResponse = ({ headers, text }: BufferedHttpResponse): boolean =>
   headers.has('x-served-by') && /<body [^>]*data-lang="/.test(text)
 
-const hasAppJson = (response: TextResponse): boolean => Object.keys(readAppJson(response)).length > 0
+const hasAppJson = (response: BufferedHttpResponse): boolean =>
+  Object.keys(parseOwnAppJsonResponse(response)).length > 0
 
 /**
  * Parses a JSON response of this application. Returns an empty object if the body is not a JSON object or `X-Served-By`
  * is missing. The caller must check for the members that it expects.
  */
-export function readAppJson({ headers, text }: TextResponse): JsonObject {
+export function parseOwnAppJsonResponse({ headers, text }: BufferedHttpResponse): JsonObject {
   try {
     const json: unknown = headers.has('x-served-by') && JSON.parse(text)
     return typeof json === 'object' && json !== null ? (json as JsonObject) : {}
@@ -82,21 +88,21 @@ export function readAppJson({ headers, text }: TextResponse): JsonObject {
 }
 
 /** Whether the application, or a proxy that cannot reach it, reports an outage. A proxy's login page does not count. */
-export function isOutageResponse(response: TextResponse): boolean {
+export function isOutageResponse(response: BufferedHttpResponse): boolean {
   const { status } = response
   if (status >= 502 && status <= 504) return true
-  return (status === 404 || status >= 500) && !isAppPage(response) && !isAppError(response)
+  return (status === 404 || status >= 500) && !isOwnAppHtmlResponse(response) && !isOwnAppJsonErrorResponse(response)
 }
 
 /**
  * Whether a response is a JSON error of this application, which always has a code, and a request id or a CSRF token.
  */
-export function isAppError(response: TextResponse): boolean {
-  const { error, requestId, csrfToken } = readAppJson(response)
+export function isOwnAppJsonErrorResponse(response: BufferedHttpResponse): boolean {
+  const { error, requestId, csrfToken } = parseOwnAppJsonResponse(response)
   return typeof error === 'string' && typeof (requestId ?? csrfToken) === 'string'
 }
 
-export const isSignedOutResponse = (response: TextResponse): boolean =>
+export const isSignedOutResponse = (response: BufferedHttpResponse): boolean =>
   response.status === 401
-    ? readAppJson(response).error === 'unauthenticated'
-    : response.redirectedTo === '/login' && isAppPage(response)
+    ? parseOwnAppJsonResponse(response).error === 'unauthenticated'
+    : response.redirectedTo === '/login' && isOwnAppHtmlResponse(response)

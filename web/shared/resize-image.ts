@@ -1,9 +1,9 @@
-/** Matches the size at which the server stores pictures. */
+/** The maximum length of a picture's longer side, in pixels. It equals the size at which the server stores pictures. */
 const MAX_SIDE_PX = 1600
 const JPEG_QUALITY = 0.85
 
 /** Scales a picture down to an upright JPEG. Returns the file itself if it is small already, or unreadable. */
-export async function resizeImage(file: File): Promise<Blob> {
+export async function downscaleImageBeforeUpload(file: File): Promise<Blob> {
   try {
     // Throws in old browsers and for unknown formats. The server then scales the picture, or rejects it.
     const image = await createImageBitmap(file, { imageOrientation: 'from-image' })

@@ -1,8 +1,8 @@
 import type { DbSession } from '../../store/db-session.ts'
 import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
 import type { AccountStore } from '../store.ts'
-import { purgeAccountWithin, purgeAccountWithRetry } from './purge.ts'
-import type { OwnedRow, RowKey } from './queries.ts'
+import { purgeAccountWithRetry, purgeAccountWithTimeLimit } from './purge.ts'
+import type { AccountOrListRow, OwnedRowKey } from './queries.ts'
 
 /** Rows that the export reads and streams per batch. */
 const EXPORT_BATCH_ROWS = 500
@@ -21,7 +21,7 @@ export function createAccountDataService(store: AccountStore) {
    * Yields the rows of an account or a list in batches. Each batch is read only after the previous one was consumed.
    */
   async function* readBatches(db: DbSession, table: OwnedTable, ownerId: number): AsyncGenerator<ExportedRow[], void> {
-    let after: RowKey | undefined
+    let after: OwnedRowKey | undefined
     while (true) {
       const { rows, last, hasMore } = await accountData.readBatch(
         db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS),
@@ -80,7 +80,7 @@ export function createAccountDataService(store: AccountStore) {
 
     /** Deletes a closed account's data: within the request if there is little, otherwise in the background. */
     async purge(db: DbSession, accountId: number, onError: (error: unknown) => void): Promise<void> {
-      if (!(await purgeAccountWithin(store, db, accountId, INLINE_PURGE_MS)))
+      if (!(await purgeAccountWithTimeLimit(store, db, accountId, INLINE_PURGE_MS)))
         purgeAccountWithRetry(store, accountId).catch(onError)
     },
 
@@ -96,7 +96,7 @@ async function* collectIds(batches: AsyncIterable<ExportedRow[]>, ids: number[])
 }
 
 /** Converts timestamps to ISO dates and parses stored JSON. */
-const toExportedRow = (row: OwnedRow): ExportedRow =>
+const toExportedRow = (row: AccountOrListRow): ExportedRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {
       if (typeof value === 'number' && /(^a|A)t$/.test(name)) return [name, new Date(value).toISOString()]

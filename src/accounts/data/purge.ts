@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { handOverOperations } from '../../lists/sharing/hand-over.ts'
+import { createListHandOverOperations } from '../../lists/sharing/hand-over.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { ACCOUNT_TABLES, AUTHORED_ROW_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
+import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable, TABLES_WITH_ROWS_ON_OTHERS_LISTS } from '../../store/tables.ts'
 import type { AccountStore } from '../store.ts'
 
 /** Rows deleted per statement: few enough that locks are short and a cluster replicates them at once. */
@@ -60,7 +60,7 @@ export async function deleteAccountRows(
   const db = nextSession()
   if (!db) return 'interrupted'
   await db.withRetry(() => pictures.anonymize(db, accountId))
-  for (const table of [listsTable, ...AUTHORED_ROW_TABLES, ...otherTables].filter(
+  for (const table of [listsTable, ...TABLES_WITH_ROWS_ON_OTHERS_LISTS, ...otherTables].filter(
     ({ name }) => !skipTables.includes(name)
   )) {
     if (!(await emptyTable(table, accountId))) return 'interrupted'
@@ -77,7 +77,7 @@ async function purgeAccount(
   accountId: number,
   nextSession: () => DbSession | undefined
 ): Promise<boolean> {
-  if (!(await handOverOperations(store).handOverAll(accountId, nextSession))) return false
+  if (!(await createListHandOverOperations(store).handOverAll(accountId, nextSession))) return false
   // Run twice: a request in flight when the account was closed may have created another list or stored a suggestion.
   for (let pass = 0; pass < 2; pass++) {
     if ((await deleteAccountRows(store, accountId, nextSession)) === 'interrupted') return false
@@ -89,7 +89,7 @@ async function purgeAccount(
 }
 
 /** Deletes as much of a closed account as `limitMs` allows. Returns true if the account is completely deleted. */
-export async function purgeAccountWithin(
+export async function purgeAccountWithTimeLimit(
   store: AccountStore,
   db: DbSession,
   accountId: number,
@@ -122,7 +122,7 @@ export async function purgeAccountWithRetry(store: AccountStore, accountId: numb
 }
 
 /** Finishes deleting closed accounts that a crashed server left half deleted. */
-export async function resumeAccountPurges(store: AccountStore): Promise<void> {
+export async function finishInterruptedAccountPurges(store: AccountStore): Promise<void> {
   const closedAccountIds = await store.accounts.findClosed(store.createJobSession('deleting accounts'))
   for (const accountId of closedAccountIds) await purgeAccountWithRetry(store, accountId)
 }

@@ -1,12 +1,12 @@
 import { and, asc, count, eq, getTableColumns, gt, lte, type SQL, sql } from 'drizzle-orm'
-import { toStoredItem } from '../../lists/frozen-formats.ts'
-import { resolveThousandths } from '../../lists/items/quantity.ts'
-import { byteLengthSql, type RowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
+import { renameItemNameToType } from '../../lists/frozen-formats.ts'
+import { getRowQuantityInThousandths } from '../../lists/items/quantity.ts'
+import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
 import { items, type OwnedTable } from '../../store/tables.ts'
 
-export type RowKey = number | string
-export type OwnedRow = Record<string, RowKey | null>
+export type OwnedRowKey = number | string
+export type AccountOrListRow = Record<string, OwnedRowKey | null>
 
 /** Generic queries that export and delete the rows of an account or a list, one table at a time. */
 export const accountDataQueries = {
@@ -20,9 +20,9 @@ export const accountDataQueries = {
     db: Db,
     ownedTable: OwnedTable,
     ownerId: number,
-    after: RowKey | undefined,
+    after: OwnedRowKey | undefined,
     limit: number
-  ): Promise<RowBatch<OwnedRow> & { last: RowKey | undefined }> {
+  ): Promise<DbRowBatch<AccountOrListRow> & { last: OwnedRowKey | undefined }> {
     const { table, ownerColumn, keyColumn, excludedFromExport } = ownedTable
     const isRemaining = and(eq(ownerColumn, ownerId), after === undefined ? undefined : gt(keyColumn, after))
     const { last, hasMore } = await findBatchEnd(db, ownedTable, isRemaining, limit)
@@ -35,9 +35,10 @@ export const accountDataQueries = {
       .from(table)
       .where(and(isRemaining, lte(keyColumn, last)))
       .orderBy(asc(keyColumn))
-    const rows = found as OwnedRow[]
+    const rows = found as AccountOrListRow[]
     return {
-      rows: table === items ? rows.map(row => toStoredItem(withEffectiveQuantity(row)) as OwnedRow) : rows,
+      rows:
+        table === items ? rows.map(row => renameItemNameToType(withEffectiveQuantity(row)) as AccountOrListRow) : rows,
       last,
       hasMore
     }
@@ -63,18 +64,18 @@ async function findBatchEnd(
   { table, keyColumn, largeColumn }: OwnedTable,
   condition: SQL | undefined,
   maxRows: number
-): Promise<{ last: RowKey | undefined; hasMore: boolean }> {
+): Promise<{ last: OwnedRowKey | undefined; hasMore: boolean }> {
   const columns = { key: keyColumn, bytes: largeColumn ? byteLengthSql(largeColumn) : sql`0`.mapWith(Number) }
   const probe = (limit: number) => db.select(columns).from(table).where(condition).orderBy(asc(keyColumn)).limit(limit)
   const { rows, hasMore } = await selectSizeLimitedBatch(probe, maxRows)
-  return { last: rows.at(-1)?.key as RowKey | undefined, hasMore }
+  return { last: rows.at(-1)?.key as OwnedRowKey | undefined, hasMore }
 }
 
 /**
  * Sets `thousandths` to the quantity that lists show, which differs if the integer column was edited directly in the
  * database.
  */
-const withEffectiveQuantity = (row: OwnedRow): OwnedRow =>
+const withEffectiveQuantity = (row: AccountOrListRow): AccountOrListRow =>
   row.thousandths === null
     ? row
-    : { ...row, thousandths: resolveThousandths(row as { quantity: number; thousandths: number }) }
+    : { ...row, thousandths: getRowQuantityInThousandths(row as { quantity: number; thousandths: number }) }

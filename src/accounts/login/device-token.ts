@@ -1,5 +1,5 @@
 import type { Language } from '../../i18n/index.ts'
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 
 export interface Account {
   id: number
@@ -35,4 +35,5 @@ export interface Authenticated {
 }
 
 /** Derives a value from the stored password hash that changes with the password but reveals nothing about it. */
-export const getPasswordFingerprint = (stored: string): string => computeDigest('password mark', stored).slice(0, 22)
+export const getPasswordFingerprint = (stored: string): string =>
+  computeSha256Digest('password mark', stored).slice(0, 22)

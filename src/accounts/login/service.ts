@@ -1,11 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { toLoginKey } from '../../shared/normalize-email.ts'
+import { toEmailLookupKey } from '../../shared/normalize-email.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { AccountDeps } from '../deps.ts'
-import { adoptAccount, findAccount } from '../find-account.ts'
+import { backfillAccountLoginKey, findAccountByEmail } from '../find-account.ts'
 import type { LoginInput } from '../schema.ts'
 import { type Authenticated, type ClientInfo, getPasswordFingerprint } from './device-token.ts'
-import { type ThrottledResult, type ThrottleSubjects, throttleSubjects, toThrottledResult } from './throttle.ts'
+import {
+  type ThrottledResult,
+  type ThrottleSubjectTuple,
+  throttleSubjectBuilders,
+  toThrottledResult
+} from './throttle.ts'
 
 /** On failure, `accountId` is the account that was tried, or undefined if no account has that e-mail address. */
 type LoginResult =
@@ -13,11 +18,11 @@ type LoginResult =
   | { failed: true; accountId: number | undefined }
   | (ThrottledResult & { accountId: number | undefined })
 
-/** A failed login takes at least this long, so that its timing does not reveal why it failed. */
+/** The minimum duration of a failed login, so that its timing does not reveal why it failed. */
 const MIN_FAILURE_RESPONSE_MS = 300
 
 /** Creates the password login part of the account service. */
-export function loginOperations({ store, passwords, throttle, limits, queueAttempt }: AccountDeps) {
+export function createLoginOperations({ store, passwords, throttle, limits, queueAttempt }: AccountDeps) {
   /** Replaces an outdated password hash, and returns the hash that is stored afterwards. */
   const upgradeHash = async (db: DbSession, id: number, stored: string, password: string): Promise<string> => {
     if (!passwords.needsUpgrade(stored)) return stored
@@ -36,27 +41,28 @@ export function loginOperations({ store, passwords, throttle, limits, queueAttem
     account: { id: number; password: string } | undefined,
     key: string,
     { network, deviceTokens }: ClientInfo
-  ): ThrottleSubjects => {
+  ): ThrottleSubjectTuple => {
     const deviceToken = deviceTokens.find(({ accountId }) => accountId === account?.id)
-    if (!deviceToken || !account) return [throttleSubjects.account(key), throttleSubjects.network(network, limits)]
+    if (!deviceToken || !account)
+      return [throttleSubjectBuilders.account(key), throttleSubjectBuilders.network(network, limits)]
     if (deviceToken.passwordFingerprint === getPasswordFingerprint(account.password))
-      return [throttleSubjects.device(deviceToken.nonce)]
+      return [throttleSubjectBuilders.device(deviceToken.nonce)]
     // These share one counter: anyone who knew an earlier password could have obtained any number of device tokens.
-    return [throttleSubjects.staleDevices(account.id)]
+    return [throttleSubjectBuilders.staleDevices(account.id)]
   }
 
   return {
     async logIn(db: DbSession, { email, password }: LoginInput, client: ClientInfo): Promise<LoginResult> {
       const respondAt = performance.now() + MIN_FAILURE_RESPONSE_MS
-      const key = toLoginKey(email)
+      const key = toEmailLookupKey(email)
       const result = await queueAttempt('login', `account ${key}`, async (): Promise<LoginResult> => {
-        const account = await findAccount(store, db, email)
+        const account = await findAccountByEmail(store, db, email)
         const outcome = await throttle.attempt(db, chooseSubjects(account, key, client), () =>
           passwords.verify(account?.password, password)
         )
         if (typeof outcome === 'object') return { ...toThrottledResult(outcome.waitMs), accountId: account?.id }
         if (!outcome || !account) return { failed: true, accountId: account?.id }
-        if (!account.isAdopted) await adoptAccount(store, db, account.id, key)
+        if (!account.isAdopted) await backfillAccountLoginKey(store, db, account.id, key)
         const stored = await upgradeHash(db, account.id, account.password, password)
         return {
           account: { id: account.id, name: account.name, email: account.email },

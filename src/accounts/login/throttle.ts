@@ -1,5 +1,5 @@
-import { computeDigest, generateUniqueKey } from '../../shared/crypto.ts'
-import { toLoginKey } from '../../shared/normalize-email.ts'
+import { computeSha256Digest, generateRandomId } from '../../shared/crypto.ts'
+import { toEmailLookupKey } from '../../shared/normalize-email.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { AccountStore } from '../store.ts'
 import type { DeviceToken } from './device-token.ts'
@@ -13,7 +13,7 @@ interface Allowance {
   freeFailures: number
 }
 
-/** Allows for a user who mistypes a few times. */
+/** The failed attempts that an account gets before throttling starts: enough for a user who mistypes a few times. */
 const ACCOUNT_ALLOWANCE: Allowance = { freeFailures: 5 }
 /** Only one in this many of a network's allowed sign-ups may get the response "this e-mail is taken". */
 const SIGNUPS_PER_TAKEN_EMAIL = 5
@@ -24,8 +24,8 @@ const MAX_WAIT_MS = 15 * 60_000
 const BACKOFF_STEPS = 6
 
 /**
- * Failures dated further ahead than this were written by a server with a wrong clock. They are ignored, or the user
- * would have to wait until that time.
+ * How far in the future a failure may be dated. Later ones were written by a server with a wrong clock. They are
+ * ignored, or the user would have to wait until that time.
  */
 const MAX_CLOCK_SKEW_MS = MAX_WAIT_MS
 
@@ -35,9 +35,9 @@ interface ThrottleSubject {
 }
 
 /** The one or two counters that a failure is charged to, such as an account and a network. */
-export type ThrottleSubjects = readonly [ThrottleSubject] | readonly [ThrottleSubject, ThrottleSubject]
+export type ThrottleSubjectTuple = readonly [ThrottleSubject] | readonly [ThrottleSubject, ThrottleSubject]
 
-export interface AuthLimits {
+export interface LoginAndSignupLimits {
   /** Failed logins allowed per network before throttling. A whole classroom may share one IP address. */
   loginLimit: number
   /** Sign-ups allowed per network before throttling. */
@@ -53,7 +53,7 @@ export const toThrottledResult = (waitMs: number): ThrottledResult => ({
 })
 
 const createSubject = (freeFailures: number, ...idParts: (string | number)[]): ThrottleSubject => ({
-  id: computeDigest(...idParts),
+  id: computeSha256Digest(...idParts),
   allowance: { freeFailures }
 })
 
@@ -61,9 +61,9 @@ const createSubject = (freeFailures: number, ...idParts: (string | number)[]): T
  * Builds the subjects whose failures are counted, each with its own counter. A network is a result of
  * `getClientNetwork`.
  */
-export const throttleSubjects = {
+export const throttleSubjectBuilders = {
   account: (emailKey: string): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'account', emailKey),
-  network: (network: string, { loginLimit }: AuthLimits): ThrottleSubject =>
+  network: (network: string, { loginLimit }: LoginAndSignupLimits): ThrottleSubject =>
     createSubject(loginLimit, 'address', network),
   /** A browser that has logged in to the account before. Other clients cannot use up its allowance. */
   device: (nonce: string): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'browser', nonce),
@@ -74,11 +74,11 @@ export const throttleSubjects = {
   session: (accountId: number): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'session', accountId),
   /** Password reset requests for one e-mail address. `resetByNetwork` counts those from one network. */
   reset: (emailKey: string): ThrottleSubject => createSubject(ACCOUNT_ALLOWANCE.freeFailures, 'reset', emailKey),
-  resetByNetwork: (network: string, { loginLimit }: AuthLimits): ThrottleSubject =>
+  resetByNetwork: (network: string, { loginLimit }: LoginAndSignupLimits): ThrottleSubject =>
     createSubject(loginLimit, 'reset from', network),
-  signup: (network: string, { signupLimit }: AuthLimits): ThrottleSubject =>
+  signup: (network: string, { signupLimit }: LoginAndSignupLimits): ThrottleSubject =>
     createSubject(signupLimit, 'signup', network),
-  takenEmail: (network: string, { signupLimit }: AuthLimits): ThrottleSubject =>
+  takenEmail: (network: string, { signupLimit }: LoginAndSignupLimits): ThrottleSubject =>
     createSubject(Math.ceil(signupLimit / SIGNUPS_PER_TAKEN_EMAIL), 'taken', network)
 }
 
@@ -87,7 +87,7 @@ export const throttleSubjects = {
  * with each further failure up to 15 minutes.
  * @param failures the times of the failures, newest first
  */
-export function getBackoffMs(failures: number[], { freeFailures }: Allowance, now: number): number {
+export function getLoginBackoffMs(failures: number[], { freeFailures }: Allowance, now: number): number {
   const [latest] = failures
   if (latest === undefined || failures.length < freeFailures) return 0
   const wait = Math.min(MAX_WAIT_MS, FIRST_WAIT_MS * 2 ** (failures.length - freeFailures))
@@ -99,10 +99,10 @@ export const getAccountThrottleSubjects = (
   { id, email }: { id: number; email: string },
   deviceTokens: DeviceToken[]
 ): ThrottleSubject[] => [
-  throttleSubjects.account(toLoginKey(email)),
-  throttleSubjects.session(id),
-  throttleSubjects.staleDevices(id),
-  ...deviceTokens.filter(({ accountId }) => accountId === id).map(({ nonce }) => throttleSubjects.device(nonce))
+  throttleSubjectBuilders.account(toEmailLookupKey(email)),
+  throttleSubjectBuilders.session(id),
+  throttleSubjectBuilders.staleDevices(id),
+  ...deviceTokens.filter(({ accountId }) => accountId === id).map(({ nonce }) => throttleSubjectBuilders.device(nonce))
 ]
 
 export type LoginThrottle = ReturnType<typeof createLoginThrottle>
@@ -115,7 +115,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
   /** Returns the milliseconds to wait before an attempt, or 0 if it may proceed. Ignores the rows in `ownFailures`. */
   const getWaitMs = async (
     db: DbSession,
-    subjects: ThrottleSubjects,
+    subjects: ThrottleSubjectTuple,
     ownFailures: LoginFailure[] = []
   ): Promise<number> => {
     const now = Date.now()
@@ -130,15 +130,15 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
     const others = rows.filter(({ id }) => !ownFailures.some(row => row.id === id))
     const waits = subjects.map(({ id, allowance }) => {
       const failures = others.filter(({ subject }) => subject === id).map(({ failedAt }) => failedAt)
-      return getBackoffMs(failures, allowance, now)
+      return getLoginBackoffMs(failures, allowance, now)
     })
     return Math.max(...waits)
   }
 
-  const record = (db: DbSession, subjects: ThrottleSubjects): Promise<LoginFailure[]> =>
+  const record = (db: DbSession, subjects: ThrottleSubjectTuple): Promise<LoginFailure[]> =>
     Promise.all(
       subjects.map(async ({ id: subject }) => {
-        const row = { id: generateUniqueKey(), subject, failedAt: Date.now() }
+        const row = { id: generateRandomId(), subject, failedAt: Date.now() }
         await db.withRetry(async maybeDone => {
           try {
             await loginFailures.add(db, row)
@@ -151,7 +151,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
     )
 
   return {
-    getWaitMs: (db: DbSession, subjects: ThrottleSubjects): Promise<number> => getWaitMs(db, subjects),
+    getWaitMs: (db: DbSession, subjects: ThrottleSubjectTuple): Promise<number> => getWaitMs(db, subjects),
     record,
 
     /**
@@ -162,7 +162,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
      */
     async attempt(
       db: DbSession,
-      subjects: ThrottleSubjects,
+      subjects: ThrottleSubjectTuple,
       verify: () => Promise<boolean>
     ): Promise<boolean | { waitMs: number }> {
       const waitBeforeMs = await getWaitMs(db, subjects)

@@ -14,7 +14,7 @@ export interface AuthorizationChecks {
 }
 
 /** A user's identity, as reported by the OpenID provider. */
-export interface OpenIdUser {
+export interface OpenIdUserClaims {
   issuer: string
   subject: string
   /** The e-mail address; undefined if the provider did not send one. */
@@ -53,13 +53,13 @@ const PROVIDER_TIMEOUT_SECONDS = 5
 /** How long the provider's discovery document is cached. */
 const DISCOVERY_TTL_MS = 60 * 60_000
 
-export type OpenIdProvider = ReturnType<typeof createOpenIdProvider>
+export type OpenIdClient = ReturnType<typeof createOpenIdClient>
 
 /**
  * Creates the client for an OpenID Connect provider.
  * @param redirectUri the callback URL that the provider redirects users to
  */
-export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdConfig, redirectUri: string) {
+export function createOpenIdClient({ issuer, clientId, clientSecret }: OpenIdConfig, redirectUri: string) {
   let cached: { configuration: Promise<Client.Configuration>; expiresAt: number } | undefined
 
   const discover = async (): Promise<Client.Configuration> => {
@@ -118,7 +118,10 @@ export function createOpenIdProvider({ issuer, clientId, clientSecret }: OpenIdC
      * Validates the callback's query string, redeems its code and returns the user's identity.
      * @throws OpenIdProviderError
      */
-    completeAuthorization: (query: string, { state, nonce, verifier }: AuthorizationChecks): Promise<OpenIdUser> =>
+    completeAuthorization: (
+      query: string,
+      { state, nonce, verifier }: AuthorizationChecks
+    ): Promise<OpenIdUserClaims> =>
       withProviderTimeout(async () => {
         const url = new URL(redirectUri)
         url.search = query

@@ -6,7 +6,7 @@ import type { Account } from '../login/device-token.ts'
 type OpenIdLoginRow = typeof openIdLogins.$inferSelect
 
 /** Queries on `openid_logins`, which links OpenID Connect users to accounts. */
-export const openIdLoginQueries = {
+export const openIdAccountLinkQueries = {
   async findAccount(db: Db, id: string): Promise<Account | undefined> {
     const [found] = await db
       .select({ id: accounts.id, name: accounts.name, email: accounts.email })

@@ -1,27 +1,27 @@
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { AccountDeps } from '../deps.ts'
-import { findAccount } from '../find-account.ts'
+import { findAccountByEmail } from '../find-account.ts'
 import type { Account, ClientInfo } from '../login/device-token.ts'
 import type { ThrottledResult } from '../login/throttle.ts'
-import { type AccountIdentity, buildNoPasswordMarker } from '../queries.ts'
-import { addAccount, claimEmailThrottled } from '../signup.ts'
+import { type AccountNameAndEmail, buildNoPasswordMarker } from '../queries.ts'
+import { addAccount, claimEmailWithSignupThrottle } from '../signup.ts'
 
 /** Identifies a user at an OpenID provider. The provider never gives the same subject to another user. */
-export interface OpenIdLogin {
+export interface OpenIdIdentity {
   issuer: string
   subject: string
 }
 
-const getLoginId = ({ issuer, subject }: OpenIdLogin): string => computeDigest('openid', issuer, subject)
+const getLoginId = ({ issuer, subject }: OpenIdIdentity): string => computeSha256Digest('openid', issuer, subject)
 
 /** Creates the part of the account service that links OpenID Connect users to accounts. */
-export function openIdOperations(deps: AccountDeps) {
+export function createOpenIdOperations(deps: AccountDeps) {
   const { store } = deps
   const { openIdLogins } = store
 
   /** Links a provider's user to an account. Returns false if that user is linked to another account. */
-  const link = (db: DbSession, accountId: number, login: OpenIdLogin): Promise<boolean> =>
+  const link = (db: DbSession, accountId: number, login: OpenIdIdentity): Promise<boolean> =>
     db.withRetry(async () => {
       const id = getLoginId(login)
       try {
@@ -37,11 +37,11 @@ export function openIdOperations(deps: AccountDeps) {
     linkOpenId: link,
 
     /** Finds the account of a provider's user. Returns undefined on their first login. */
-    async findByOpenId(db: DbSession, login: OpenIdLogin, email: string | undefined): Promise<Account | undefined> {
+    async findByOpenId(db: DbSession, login: OpenIdIdentity, email: string | undefined): Promise<Account | undefined> {
       const linked = await openIdLogins.findAccount(db, getLoginId(login))
       if (linked || email === undefined) return linked
       // The server that created the account may have crashed before it stored the link.
-      const account = await findAccount(store, db, email)
+      const account = await findAccountByEmail(store, db, email)
       if (account?.password !== buildNoPasswordMarker(getLoginId(login))) return undefined
       await link(db, account.id, login)
       return { id: account.id, name: account.name, email: account.email }
@@ -50,11 +50,11 @@ export function openIdOperations(deps: AccountDeps) {
     /** Creates an account without a password. Counts towards the network's sign-up limit. */
     signUpWithOpenId: (
       db: DbSession,
-      login: OpenIdLogin,
-      { name, email }: AccountIdentity,
+      login: OpenIdIdentity,
+      { name, email }: AccountNameAndEmail,
       { network }: ClientInfo
     ): Promise<Account | 'taken' | ThrottledResult> =>
-      claimEmailThrottled(deps, db, network, async () => {
+      claimEmailWithSignupThrottle(deps, db, network, async () => {
         const account = await addAccount(store, db, { name, email, password: buildNoPasswordMarker(getLoginId(login)) })
         if (account) await link(db, account.id, login)
         return account

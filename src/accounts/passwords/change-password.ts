@@ -1,11 +1,11 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
-import type { MailNotification } from '../notifications.ts'
+import type { NotificationMailRow } from '../notifications.ts'
 import type { AccountStore } from '../store.ts'
 
 interface PasswordReplacement {
   accountId: number
   hash: string
-  notifications?: MailNotification[]
+  notifications?: NotificationMailRow[]
   /** The hash of the only session that stays valid. */
   keepSessionHash?: string
   /** Runs first, in the same transaction. */
@@ -15,7 +15,7 @@ interface PasswordReplacement {
 /**
  * Sets a password, ends the account's sessions and invalidates its reset links. Returns the number of sessions ended.
  */
-export const replacePassword = (
+export const setPasswordAndEndSessions = (
   { accounts, sessions, resets, mails, openIdLogins }: AccountStore,
   db: DbSession,
   { accountId, hash, notifications = [], keepSessionHash, beforeReplace }: PasswordReplacement

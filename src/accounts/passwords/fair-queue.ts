@@ -4,14 +4,14 @@ import { serverBusyError } from '../../shared/errors.ts'
 const MAX_QUEUE_LENGTH = 200
 const MAX_WAIT_MS = 6000
 
-export type TaskQueue = <R>(kind: string, work: () => Promise<R>) => Promise<R>
+export type QueuedTaskRunner = <R>(kind: string, work: () => Promise<R>) => Promise<R>
 
 /**
  * Creates a queue that runs at most `concurrency` tasks at a time. Each kind of task waits in its own queue and the
  * queues are served round-robin, so a flood of one kind takes at most half of the slots from another. The returned
  * function throws AppError busy if its queue is full or the wait times out.
  */
-export function createFairQueue(concurrency: number): TaskQueue {
+export function createFairQueue(concurrency: number): QueuedTaskRunner {
   const queues = new Map<string, (() => void)[]>()
   let running = 0
 
@@ -62,8 +62,8 @@ export function createFairQueue(concurrency: number): TaskQueue {
 }
 
 /** Creates a queue that runs at most `concurrency` tasks per key at a time, in order of arrival. */
-export function createPerKeyQueue(concurrency: number): TaskQueue {
-  const queues = new Map<string, { run: TaskQueue; pending: number }>()
+export function createPerKeyQueue(concurrency: number): QueuedTaskRunner {
+  const queues = new Map<string, { run: QueuedTaskRunner; pending: number }>()
 
   return async (key, work) => {
     const entry = queues.get(key) ?? { run: createFairQueue(concurrency), pending: 0 }

@@ -4,7 +4,7 @@ import argon2 from 'argon2'
 import { PASSWORD_HASH_CONCURRENCY } from '../../config/config.ts'
 import { createFairQueue } from './fair-queue.ts'
 
-/** OWASP's first choice for argon2id: 19 MiB, two passes, one lane. */
+/** The parameters for hashing passwords with argon2id. They are OWASP's first choice: 19 MiB, two passes, one lane. */
 const ARGON2_OPTIONS = { type: argon2.argon2id, memoryCost: 19_456, timeCost: 2, parallelism: 1 }
 
 export type PasswordHasher = ReturnType<typeof createPasswordHasher>

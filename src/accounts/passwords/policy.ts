@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { MessageKey } from '../../i18n/index.ts'
-import { resolveReleasePath } from '../../shared/release.ts'
+import { resolveFromPackageRoot } from '../../shared/release.ts'
 
-const COMMON_PASSWORDS_FILE = resolveReleasePath('resources/common-passwords.txt')
+const COMMON_PASSWORDS_FILE = resolveFromPackageRoot('resources/common-passwords.txt')
 
 /** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
 let commonPasswordsText = readFileSync(COMMON_PASSWORDS_FILE, 'utf8')
@@ -12,7 +12,7 @@ let commonPasswords: Set<string> | undefined
 /** Up to this many digits beside the user's name are treated as a guessable year or date. */
 const MAX_DIGITS = 8
 
-export interface PasswordOwner {
+export interface OwnerNameAndEmail {
   name: string
   email: string
 }
@@ -21,7 +21,7 @@ export interface PasswordOwner {
  * Returns the message key for why a new password is easy to guess, whatever its length: it is common, a simple pattern,
  * or built from its owner's name and e-mail address. Returns undefined for an acceptable password.
  */
-export function findPasswordWeakness(password: string, { name, email }: PasswordOwner): MessageKey | undefined {
+export function findPasswordWeakness(password: string, { name, email }: OwnerNameAndEmail): MessageKey | undefined {
   if (isCommon(password) || isPattern(foldText(password))) return 'field.passwordCommon'
   return isPersonal(password, [name, email, 'carrinho']) ? 'field.passwordOwn' : undefined
 }

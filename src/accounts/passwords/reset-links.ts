@@ -1,4 +1,4 @@
-import { computeDigest, generateSecret } from '../../shared/crypto.ts'
+import { computeSha256Digest, generateSecretToken } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { AccountStore } from '../store.ts'
 
@@ -8,19 +8,23 @@ const RESET_LINK_TTL_MS = 60 * 60_000
  * The reason why a password reset link is no longer valid. `used` also applies if the password has since been set in
  * another way.
  */
-export type InvalidResetReason = 'used' | 'expired'
+export type InvalidResetLinkReason = 'used' | 'expired'
 
-export interface ResetLink {
+export interface PasswordResetLink {
   account: { id: number; name: string; email: string }
-  closed: InvalidResetReason | undefined
+  closed: InvalidResetLinkReason | undefined
 }
 
 /** Creates the token of a single-use password reset link that is valid for an hour. Only its hash is stored. */
-export async function createResetToken({ resets }: AccountStore, db: DbSession, accountId: number): Promise<string> {
-  const token = generateSecret()
+export async function createPasswordResetToken(
+  { resets }: AccountStore,
+  db: DbSession,
+  accountId: number
+): Promise<string> {
+  const token = generateSecretToken()
   const createdAt = Date.now()
   const row = {
-    hash: computeDigest(token),
+    hash: computeSha256Digest(token),
     accountId,
     createdAt,
     expiresAt: createdAt + RESET_LINK_TTL_MS,
@@ -31,12 +35,12 @@ export async function createResetToken({ resets }: AccountStore, db: DbSession, 
 }
 
 /** Finds a reset link and its account without consuming the link. Returns undefined for an unknown token. */
-export async function findResetLink(
+export async function findPasswordResetLink(
   { resets }: AccountStore,
   db: DbSession,
   token: string
-): Promise<ResetLink | undefined> {
-  const found = await resets.find(db, computeDigest(token))
+): Promise<PasswordResetLink | undefined> {
+  const found = await resets.find(db, computeSha256Digest(token))
   if (!found) return undefined
   const { accountId: id, name, email, closedAt, expiresAt } = found
   const closed = closedAt !== null ? 'used' : expiresAt <= Date.now() ? 'expired' : undefined

@@ -5,7 +5,7 @@ import { accounts, passwordResets } from '../../store/tables.ts'
 type ResetRow = typeof passwordResets.$inferSelect
 
 /** Queries on `password_resets`, which stores each reset link under the hash of its token. */
-export const resetQueries = {
+export const passwordResetQueries = {
   /** Inserts a reset link. Idempotent. */
   async add(db: Db, row: ResetRow): Promise<void> {
     await db.insertIfAbsent(passwordResets, row)

@@ -1,31 +1,31 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { toLoginKey } from '../../shared/normalize-email.ts'
+import { toEmailLookupKey } from '../../shared/normalize-email.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { AccountDeps } from '../deps.ts'
-import { findAccount } from '../find-account.ts'
+import { findAccountByEmail } from '../find-account.ts'
 import type { ClientInfo } from '../login/device-token.ts'
 import {
   getAccountThrottleSubjects,
   type ThrottledResult,
-  throttleSubjects,
+  throttleSubjectBuilders,
   toThrottledResult
 } from '../login/throttle.ts'
-import { buildNotifications } from '../notifications.ts'
-import { revokeAllTokens } from '../tokens/service.ts'
-import { replacePassword } from './change-password.ts'
+import { buildNotificationMails } from '../notifications.ts'
+import { revokeAccountApiTokens } from '../tokens/service.ts'
+import { setPasswordAndEndSessions } from './change-password.ts'
 import { findPasswordWeakness } from './policy.ts'
-import { createResetToken, findResetLink, type InvalidResetReason } from './reset-links.ts'
+import { createPasswordResetToken, findPasswordResetLink, type InvalidResetLinkReason } from './reset-links.ts'
 
-/** A reset request takes at least this long, so that its timing does not reveal whether the account exists. */
+/** The minimum duration of a password reset request, so that its timing does not reveal whether the account exists. */
 const MIN_RESPONSE_MS = 300
 /** An id that no account has. */
 const NO_ACCOUNT_ID = 0
 
 /** Creates the part of the account service that sets a new password without the old one. */
-export function resetOperations(deps: AccountDeps) {
+export function createPasswordResetOperations(deps: AccountDeps) {
   const { store, passwords, throttle, limits, hashQueue, queueAttempt } = deps
 
   return {
@@ -38,17 +38,20 @@ export function resetOperations(deps: AccountDeps) {
       { network, language }: ClientInfo
     ): Promise<{ accountId: number | undefined } | ThrottledResult> {
       const respondAt = performance.now() + MIN_RESPONSE_MS
-      const key = toLoginKey(email)
-      const subjects = [throttleSubjects.reset(key), throttleSubjects.resetByNetwork(network, limits)] as const
+      const key = toEmailLookupKey(email)
+      const subjects = [
+        throttleSubjectBuilders.reset(key),
+        throttleSubjectBuilders.resetByNetwork(network, limits)
+      ] as const
       // Every request counts as a failed attempt, whatever its outcome.
       const outcome = await queueAttempt('reset', `reset ${key}`, () =>
         throttle.attempt(db, subjects, async () => false)
       )
       if (typeof outcome === 'object') return toThrottledResult(outcome.waitMs)
-      const account = await findAccount(store, db, email)
+      const account = await findAccountByEmail(store, db, email)
       // A mail is queued for an unknown address too, so that both cases take the same time. The mail worker drops it.
       const recipient = { accountId: account?.id ?? NO_ACCOUNT_ID, language }
-      for (const mail of buildNotifications(deps, recipient, [{ kind: 'reset', address: null }])) {
+      for (const mail of buildNotificationMails(deps, recipient, [{ kind: 'reset', address: null }])) {
         await db.withRetry(() => store.mails.add(db, mail))
       }
       await sleep(Math.max(0, respondAt - performance.now()))
@@ -60,11 +63,11 @@ export function resetOperations(deps: AccountDeps) {
      * exist.
      */
     async createResetToken(db: DbSession, email: string): Promise<string | undefined> {
-      const account = await findAccount(store, db, email)
-      return account && createResetToken(store, db, account.id)
+      const account = await findAccountByEmail(store, db, email)
+      return account && createPasswordResetToken(store, db, account.id)
     },
 
-    findResetLink: (db: DbSession, token: string) => findResetLink(store, db, token),
+    findResetLink: (db: DbSession, token: string) => findPasswordResetLink(store, db, token),
 
     /** Sets the password of the link's account, and clears the account's failed login attempts. */
     async resetPassword(
@@ -73,23 +76,25 @@ export function resetOperations(deps: AccountDeps) {
       password: string,
       { deviceTokens, language }: ClientInfo,
       { revokeTokens = false }: { revokeTokens?: boolean } = {}
-    ): Promise<{ accountId: number; ended: number; revoked: number } | InvalidResetReason | 'unknown'> {
-      const link = await findResetLink(store, db, token)
+    ): Promise<{ accountId: number; ended: number; revoked: number } | InvalidResetLinkReason | 'unknown'> {
+      const link = await findPasswordResetLink(store, db, token)
       if (!link || link.closed) return link?.closed ?? 'unknown'
       const { id: accountId, email } = link.account
       const hash = await hashQueue('reset', () => passwords.hash(password))
-      const notifications = buildNotifications(deps, { accountId, language }, [{ kind: 'password', address: email }])
+      const notifications = buildNotificationMails(deps, { accountId, language }, [
+        { kind: 'password', address: email }
+      ])
       let revoked = 0
       const beforeReplace = async (tx: Db) => {
-        if (!(await store.resets.consume(tx, computeDigest(token), Date.now()))) throw new Rollback('used')
+        if (!(await store.resets.consume(tx, computeSha256Digest(token), Date.now()))) throw new Rollback('used')
         for (const { id } of getAccountThrottleSubjects(link.account, deviceTokens))
           await store.loginFailures.removeAll(tx, id)
-        if (revokeTokens) revoked = await revokeAllTokens(store, tx, accountId)
+        if (revokeTokens) revoked = await revokeAccountApiTokens(store, tx, accountId)
       }
       try {
-        const ended = await replacePassword(store, db, { accountId, hash, notifications, beforeReplace })
+        const ended = await setPasswordAndEndSessions(store, db, { accountId, hash, notifications, beforeReplace })
         // Until the commit, the old password could still create a token.
-        if (revokeTokens) revoked += await db.withRetry(() => revokeAllTokens(store, db, accountId))
+        if (revokeTokens) revoked += await db.withRetry(() => revokeAccountApiTokens(store, db, accountId))
         return { accountId, ended, revoked }
       } catch (error) {
         if (!(error instanceof Rollback)) throw error
@@ -100,15 +105,15 @@ export function resetOperations(deps: AccountDeps) {
 
     /** Sets a password without the old one and ends all sessions. For the operator's command line. */
     async setPassword(db: DbSession, email: string, password: string): Promise<'set' | 'unknown' | FieldError> {
-      const account = await findAccount(store, db, email)
+      const account = await findAccountByEmail(store, db, email)
       if (!account) return 'unknown'
       const weakness = findPasswordWeakness(password, account)
       if (weakness) return { key: weakness }
       const hash = await passwords.hash(password)
       const beforeReplace = async (tx: Db) => {
-        if (!account.isAdopted) await store.accounts.setEmailKey(tx, account.id, toLoginKey(email))
+        if (!account.isAdopted) await store.accounts.setEmailKey(tx, account.id, toEmailLookupKey(email))
       }
-      await replacePassword(store, db, { accountId: account.id, hash, beforeReplace })
+      await setPasswordAndEndSessions(store, db, { accountId: account.id, hash, beforeReplace })
       return 'set'
     }
   }

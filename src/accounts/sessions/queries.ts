@@ -1,5 +1,5 @@
 import { and, desc, eq, gt, ne, sql } from 'drizzle-orm'
-import { type Db, defineCachedQuery } from '../../store/db.ts'
+import { type Db, definePrebuiltSqlQuery } from '../../store/db.ts'
 import { accounts, sessions } from '../../store/tables.ts'
 
 /** A row of `sessions`. Times are milliseconds since the Unix epoch. */
@@ -15,12 +15,12 @@ interface LiveSession {
   madeOn: string
 }
 
-export type SessionQueries = ReturnType<typeof createSessionQueries>
+export type LoginSessionQueries = ReturnType<typeof createLoginSessionQueries>
 
 /** Creates the queries on `sessions`, which stores each login session under the hash of its id. */
-export function createSessionQueries() {
+export function createLoginSessionQueries() {
   // Runs on every signed-in request, so it loads the account in the same query.
-  const selectLive = defineCachedQuery(db =>
+  const selectLive = definePrebuiltSqlQuery(db =>
     db
       .select({
         accountId: sessions.accountId,

@@ -1,10 +1,13 @@
 import { randomBytes } from 'node:crypto'
 import type { DbSession } from '../../store/db-session.ts'
-import type { SessionQueries } from './queries.ts'
+import type { LoginSessionQueries } from './queries.ts'
 
 /** An id that no account has. */
 const NO_ACCOUNT_ID = 0
-/** About 30 KB in total: more than fits in a partly filled page of any of the databases. */
+/**
+ * The number of rows that the probe inserts. They total about 30 KB: more than fits in a partly filled page of any of
+ * the databases.
+ */
 const PROBE_ROWS = 64
 
 /**
@@ -12,7 +15,7 @@ const PROBE_ROWS = 64
  * in 1970, so they sign in no user, and are pruned if the probe is interrupted. The insert is not retried.
  * @throws a `full` error if the disk is full
  */
-export async function probeDatabaseWrite(sessions: SessionQueries, db: DbSession): Promise<void> {
+export async function probeDatabaseDiskSpace(sessions: LoginSessionQueries, db: DbSession): Promise<void> {
   const probeId = randomBytes(12).toString('base64url')
   await db.transaction(async tx => {
     for (let row = 0; row < PROBE_ROWS; row++) {

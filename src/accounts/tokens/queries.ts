@@ -17,7 +17,7 @@ const visibleColumns = {
 /** The details of an API token that its owner can see. The secret is not among them. */
 type ApiToken = Pick<TokenRow, keyof typeof visibleColumns>
 
-export type TokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> & { accountName: string; email: string }
+export type ApiTokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> & { accountName: string; email: string }
 
 const isUnrevokedToken = (accountId: number, id: string) =>
   and(eq(tokens.id, id), eq(tokens.accountId, accountId), isNull(tokens.revokedAt))
@@ -30,9 +30,9 @@ const isValidToken = (accountId: number, now: number) =>
   )
 
 /** Queries on `tokens`, which stores each API token under its hash. */
-export const tokenQueries = {
+export const apiTokenQueries = {
   /** Finds revoked and expired tokens too, so that the caller can report why they are rejected. */
-  async findByHash(db: Db, hash: string): Promise<TokenWithAccount | undefined> {
+  async findByHash(db: Db, hash: string): Promise<ApiTokenWithAccount | undefined> {
     const { id, accountId, scope, expiresAt, revokedAt, lastUsedAt } = tokens
     const [token] = await db
       .select({

@@ -1,7 +1,13 @@
 import Type from 'typebox'
-import { type FieldResult, failField } from '../../shared/field-error.ts'
-import { customIntegerField, customTextField, defineForm, secretField, textField } from '../../shared/form-schema.ts'
-import { checkExistingPassword } from '../schema.ts'
+import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
+import {
+  customIntegerField,
+  customTextField,
+  defineForm,
+  secretTextField,
+  textField
+} from '../../shared/form-schema.ts'
+import { validateCurrentPasswordField } from '../schema.ts'
 
 export const TOKEN_SCOPES = ['read', 'write'] as const
 export type TokenScope = (typeof TOKEN_SCOPES)[number]
@@ -14,7 +20,7 @@ const tokenSchema = Type.Object({
   name: textField({ label: 'label.name' }),
   scope: customTextField({ label: 'label.tokenScope' }),
   days: customIntegerField({ label: 'label.tokenDays' }),
-  current: secretField({ field: 'password', label: 'label.confirmPassword' })
+  current: secretTextField({ field: 'password', label: 'label.confirmPassword' })
 })
 
 export const isTokenScope = (raw: unknown): raw is TokenScope => TOKEN_SCOPES.includes(raw as TokenScope)
@@ -26,21 +32,21 @@ export function parseTokenLifetimeDays(raw: unknown): number | undefined {
   return Number(text) <= MAX_TOKEN_LIFETIME_DAYS ? Number(text) : undefined
 }
 
-function checkDays(raw: unknown): FieldResult<number> {
+function checkDays(raw: unknown): FieldValidationResult<number> {
   const days = parseTokenLifetimeDays(raw)
-  return days === undefined ? failField('field.days', { max: MAX_TOKEN_LIFETIME_DAYS }) : { value: days }
+  return days === undefined ? createFieldErrorResult('field.days', { max: MAX_TOKEN_LIFETIME_DAYS }) : { value: days }
 }
 
 /**
  * The form that creates an API token. The token's id is derived from `operation`, so resubmitting the form creates no
  * second token.
  */
-export const newTokenForm = defineForm(tokenSchema, {
+export const newApiTokenForm = defineForm(tokenSchema, {
   hidden: ['operation'],
   validators: {
-    scope: raw => (isTokenScope(raw) ? { value: raw } : failField('field.invalid')),
+    scope: raw => (isTokenScope(raw) ? { value: raw } : createFieldErrorResult('field.invalid')),
     days: checkDays,
-    current: checkExistingPassword
+    current: validateCurrentPasswordField
   }
 })
 /** The form behind the buttons that revoke an API token. */

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import { computeDigest, deriveSecrets, generateUniqueKey } from '../../shared/crypto.ts'
+import { computeSha256Digest, deriveSecretsFromSeed, generateRandomId } from '../../shared/crypto.ts'
 import { hasControlCharacters } from '../../shared/text.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
-import { lockAccount } from '../../store/lock-account.ts'
+import { lockAccountRow } from '../../store/lock-account.ts'
 import type { AccountStore } from '../store.ts'
-import type { TokenWithAccount } from './queries.ts'
+import type { ApiTokenWithAccount } from './queries.ts'
 import type { TokenScope } from './schema.ts'
 
 /** The maximum number of valid API tokens that an account may have. */
@@ -60,7 +60,7 @@ export function createTokenService(
    * Records a token's use in the background. The request does not wait, and after a failure the next request tries
    * again.
    */
-  const touch = ({ id, lastUsedAt }: TokenWithAccount, now: number) => {
+  const touch = ({ id, lastUsedAt }: ApiTokenWithAccount, now: number) => {
     const before = now - TOUCH_AFTER_MS
     if (lastUsedAt !== null && lastUsedAt >= before) return
     const db = createJobSession('token use')
@@ -78,28 +78,28 @@ export function createTokenService(
       accountId: number,
       { name, scope, days }: NewToken,
       { operation, secrets }: TokenFormContext = {
-        operation: generateUniqueKey(),
+        operation: generateRandomId(),
         secrets: [randomBytes(32).toString('hex')]
       }
     ): Promise<{ token: string; id: string } | 'full' | 'used'> {
       const now = Date.now()
-      const id = computeDigest('token', accountId, operation)
+      const id = computeSha256Digest('token', accountId, operation)
       const deriveTokens = (createdAt: number) =>
-        deriveSecrets(
+        deriveSecretsFromSeed(
           'token',
           secrets,
-          computeDigest(accountId, operation, name, scope, createdAt),
-          TOKEN_SECRET_BYTES
-        ).map(encodeToken)
+          computeSha256Digest(accountId, operation, name, scope, createdAt),
+          API_TOKEN_SECRET_BYTE_COUNT
+        ).map(encodeApiToken)
       const expiresAt = days === 0 ? null : now + days * DAY_MS
       const insertToken = async (tx: Db): Promise<{ token: string; id: string } | 'full' | 'used'> => {
-        await lockAccount(tx, accountId)
+        await lockAccountRow(tx, accountId)
         const validTokens = await tokens.listValid(tx, accountId, now, MAX_TOKENS_PER_ACCOUNT)
         const existing = validTokens.find(candidate => candidate.id === id)
         if (existing) {
           if (existing.lastUsedAt !== null || existing.createdAt <= now - REPLAY_WINDOW_MS) return 'used'
           for (const token of deriveTokens(existing.createdAt))
-            if (await tokens.findByHash(tx, computeDigest(token))) return { token, id }
+            if (await tokens.findByHash(tx, computeSha256Digest(token))) return { token, id }
           return 'used'
         }
         if (validTokens.length >= MAX_TOKENS_PER_ACCOUNT) return 'full'
@@ -107,7 +107,7 @@ export function createTokenService(
         await tokens.add(tx, {
           id,
           accountId,
-          hash: computeDigest(token),
+          hash: computeSha256Digest(token),
           name,
           scope,
           createdAt: now,
@@ -129,8 +129,8 @@ export function createTokenService(
 
     /** Returns the caller that a token authenticates, or the reason why the token is rejected. */
     async authenticate(db: DbSession, text: string): Promise<ApiCaller | TokenRejection> {
-      if (!isWellFormedToken(text)) return { reason: 'mistyped' }
-      const found = await tokens.findByHash(db, computeDigest(text))
+      if (!isWellFormedApiToken(text)) return { reason: 'mistyped' }
+      const found = await tokens.findByHash(db, computeSha256Digest(text))
       if (!found) return { reason: 'unknown' }
       const now = Date.now()
       const { id: tokenId, accountId, accountName: name, email, scope } = found
@@ -156,24 +156,24 @@ export function createTokenService(
 }
 
 /** Revokes the account's valid tokens and returns their number. The caller retries it, or runs it in a transaction. */
-export function revokeAllTokens({ tokens }: AccountStore, db: Db, accountId: number): Promise<number> {
+export function revokeAccountApiTokens({ tokens }: AccountStore, db: Db, accountId: number): Promise<number> {
   const now = Date.now()
   return tokens.revokeAll(db, accountId, now, now + INVALID_TOKEN_RETENTION_MS)
 }
 
 const TOKEN_PREFIX = 'carrinho_'
 const ALPHABET = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
-/** 32 base-62 characters hold 190 bits. */
+/** The number of characters in an API token's secret. 32 base-62 characters hold 190 bits. */
 const SECRET_LENGTH = 32
 /** The bytes needed for an API token's secret: four per character, so that all characters are equally likely. */
-export const TOKEN_SECRET_BYTES = 4 * SECRET_LENGTH
+export const API_TOKEN_SECRET_BYTE_COUNT = 4 * SECRET_LENGTH
 const CHECKSUM_LENGTH = 6
 
 /**
  * Encodes secret bytes as an API token: a prefix that users and secret scanners recognise, the secret, and a checksum
  * that detects typos.
  */
-export function encodeToken(bytes: Buffer): string {
+export function encodeApiToken(bytes: Buffer): string {
   const secret = Array.from(
     { length: SECRET_LENGTH },
     (_, n) => ALPHABET[bytes.readUInt32BE(4 * n) % ALPHABET.length]
@@ -182,7 +182,7 @@ export function encodeToken(bytes: Buffer): string {
 }
 
 /** Checks an API token's format and checksum, which detects mistyped and truncated tokens without a query. */
-export function isWellFormedToken(text: string): boolean {
+export function isWellFormedApiToken(text: string): boolean {
   if (!/^carrinho_[\dA-Za-z]{38}$/.test(text)) return false
   const secret = text.slice(TOKEN_PREFIX.length, -CHECKSUM_LENGTH)
   return text.endsWith(checksum(secret))

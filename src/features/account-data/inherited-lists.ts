@@ -2,7 +2,7 @@ import type { ListStore } from '../../lists/store.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 /** A shared list that outlives the deletion of its owner's account. */
-export interface InheritedList {
+export interface ListPassedToNewOwner {
   /** The list's name; empty for a first list that was never renamed. */
   name: string
   isFirst: boolean
@@ -11,11 +11,11 @@ export interface InheritedList {
   heir: string
 }
 
-export async function findInheritedLists(
+export async function findListsPassedToNewOwners(
   { lists, members }: Pick<ListStore, 'lists' | 'members'>,
   db: DbSession,
   ownerId: number
-): Promise<InheritedList[]> {
+): Promise<ListPassedToNewOwner[]> {
   const heirs = await members.findHeirs(db, ownerId)
   if (heirs.size === 0) return []
   const memberNames = await members.findNames(db, [...heirs.keys()])

@@ -1,25 +1,25 @@
 import { Readable } from 'node:stream'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { AccountDataService } from '../../accounts/data/export.ts'
-import { passwordConfirmationForm } from '../../accounts/schema.ts'
+import { currentPasswordForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { AccountStore } from '../../accounts/store.ts'
 import { getClientInfo, removeDeviceToken } from '../../http/auth/device-cookie.ts'
-import { rejectPassword } from '../../http/auth/failed-attempts.ts'
+import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
 import { listDisplayName } from '../../http/auth/list-access.ts'
-import { clearBrowserStorage } from '../../http/auth/logout.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
-import { signOut } from '../../http/auth/session.ts'
+import { setClearSiteDataHeader } from '../../http/auth/logout.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { endLoginSession } from '../../http/auth/session.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { isolateBidi } from '../../shared/text.ts'
-import { findInheritedLists } from './inherited-lists.ts'
+import { findListsPassedToNewOwners } from './inherited-lists.ts'
 
 const DELETE_ACCOUNT_PATH = '/conta/apagar'
 
 /** Registers the routes that export all of an account's data and delete the account. */
-export function registerAccountDataRoutes(
+export function registerAccountExportDeleteRoutes(
   app: FastifyInstance,
   {
     store,
@@ -29,11 +29,11 @@ export function registerAccountDataRoutes(
 ): void {
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) => {
     const { db } = request
-    const { id } = getAccount(request)
-    const inherited = await findInheritedLists(store, db, id)
+    const { id } = getSignedInAccount(request)
+    const inherited = await findListsPassedToNewOwners(store, db, id)
     const inheritedItemCount = inherited.reduce((sum, { itemCount }) => sum + itemCount, 0)
     return reply.page('account/delete', {
-      fields: passwordConfirmationForm.fields,
+      fields: currentPasswordForm.fields,
       lacksPassword: !(await accountService.hasPassword(db, id)),
       // A member may delete items between the two counts.
       itemCount: Math.max(0, (await accountDataService.countItems(db, id)) - inheritedItemCount),
@@ -47,7 +47,7 @@ export function registerAccountDataRoutes(
 
   app.get('/conta/copia.json', { config: { readsHistory: true } }, async (request, reply) => {
     const now = new Date()
-    const chunks = accountDataService.exportJson(request.db, getAccount(request).id, now)
+    const chunks = accountDataService.exportJson(request.db, getSignedInAccount(request).id, now)
     // Read before the response starts, so that an outage gets the usual error page.
     const first = await chunks.next()
     logSecurityEvent(request, 'data.copied')
@@ -60,28 +60,28 @@ export function registerAccountDataRoutes(
   })
 
   app.get(DELETE_ACCOUNT_PATH, (request, reply) =>
-    respond(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
+    sendRouteOutcome(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
   )
 
   app.post(
     DELETE_ACCOUNT_PATH,
-    { config: { form: passwordConfirmationForm, page: DELETE_ACCOUNT_PATH } },
+    { config: { form: currentPasswordForm, page: DELETE_ACCOUNT_PATH } },
     async (request, reply) => {
       const form = { error: 'account', page: (formErrors: FormErrors) => renderPage(request, reply, formErrors) }
-      const checked = passwordConfirmationForm.check(getFormBody(request))
-      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
-      const { id } = getAccount(request)
+      const checked = currentPasswordForm.check(getFormBody(request))
+      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+      const { id } = getSignedInAccount(request)
       const result = await accountService.close(request.db, id, checked.value.current, getClientInfo(request))
-      if (result !== 'closed') return rejectPassword(request, reply, result, form)
+      if (result !== 'closed') return rejectFailedPasswordCheck(request, reply, result, form)
       logSecurityEvent(request, 'account.deleted', { account: id })
-      await signOut(request, reply)
+      await endLoginSession(request, reply)
       removeDeviceToken(request, reply, id)
-      clearBrowserStorage(request, reply)
+      setClearSiteDataHeader(request, reply)
       const { log } = request
       await accountDataService.purge(request.db, id, error =>
         log.warn({ err: error }, 'account deletion is incomplete')
       )
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: '/',
         flash: { kind: 'info', key: 'flash.accountDeleted' },
         json: { status: 'deleted' }

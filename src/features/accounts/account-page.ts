@@ -2,28 +2,28 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { EmailTypo } from '../../accounts/email-typos.ts'
 import {
   changePasswordForm,
-  checkIdentityChange,
-  checkPasswordChange,
-  identityForm,
-  passwordConfirmationForm
+  currentPasswordForm,
+  nameAndEmailForm,
+  validateNameAndEmailChange,
+  validatePasswordChangeForm
 } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { AccountStore } from '../../accounts/store.ts'
 import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectPassword, rejectThrottled } from '../../http/auth/failed-attempts.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
-import { getCurrentSessionHash, signIn } from '../../http/auth/session.ts'
+import { rejectFailedPasswordCheck, rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { getCurrentSessionHash, startLoginSession } from '../../http/auth/session.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import {
+  applyEmailTypoChoice,
   findEmailTypoToConfirm,
-  toEmailTypoErrors,
-  withConfirmedEmail
+  toEmailTypoErrors
 } from '../../http/response/email-confirmation.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const ACCOUNT_PATH = '/conta'
 /** The query parameter that names the open section. */
@@ -42,7 +42,7 @@ interface AccountRoutesDeps {
   config: Config
 }
 
-export function registerAccountRoutes(
+export function registerAccountSettingsRoutes(
   app: FastifyInstance,
   { store, accountService, tokenService, config }: AccountRoutesDeps
 ): void {
@@ -50,10 +50,10 @@ export function registerAccountRoutes(
     request: FastifyRequest,
     reply: FastifyReply,
     errorsByForm: Partial<Record<FormName, FormErrors>> = {},
-    raw: RawForm = {},
+    raw: RawFormValues = {},
     emailTypo: EmailTypo | null = null
   ) => {
-    const { id, name, email } = getAccount(request)
+    const { id, name, email } = getSignedInAccount(request)
     const savedValues = { name, email, was_name: name, was_email: email }
     const submittedValues = Object.fromEntries(Object.keys(savedValues).map(field => [field, rawValue(raw, field)]))
     const currentSessionHash = getCurrentSessionHash(request)
@@ -68,14 +68,14 @@ export function registerAccountRoutes(
     }))
     return reply.page('account/account', {
       identity: {
-        fields: identityForm.fields,
+        fields: nameAndEmailForm.fields,
         form: errorsByForm.identity ? submittedValues : savedValues,
         ...(errorsByForm.identity ?? NO_ERRORS),
         emailTypo
       },
       password: { fields: changePasswordForm.fields, ...(errorsByForm.password ?? NO_ERRORS) },
-      ending: { fields: passwordConfirmationForm.fields, ...(errorsByForm.ending ?? NO_ERRORS) },
-      opened: Object.keys(errorsByForm)[0] ?? rawValue(request.query as RawForm, OPEN_SECTION_PARAM),
+      ending: { fields: currentPasswordForm.fields, ...(errorsByForm.ending ?? NO_ERRORS) },
+      opened: Object.keys(errorsByForm)[0] ?? rawValue(request.query as RawFormValues, OPEN_SECTION_PARAM),
       tokenCount: (await tokenService.list(request.db, id)).length,
       lacksPassword: !(await accountService.hasPassword(request.db, id)),
       isJoined: await accountService.isLinkedToOpenId(request.db, id),
@@ -91,48 +91,48 @@ export function registerAccountRoutes(
     page: (formErrors: FormErrors) => renderPage(request, reply, { [name]: formErrors }, getFormBody(request))
   })
 
-  app.get('/conta', (request, reply) => respond(request, reply, { page: () => renderPage(request, reply) }))
+  app.get('/conta', (request, reply) => sendRouteOutcome(request, reply, { page: () => renderPage(request, reply) }))
   // Password managers send users here: https://w3c.github.io/webappsec-change-password-url/
   app.get('/.well-known/change-password', (_request, reply) =>
     reply.redirect(`${ACCOUNT_PATH}?${OPEN_SECTION_PARAM}=password#password`, 302)
   )
 
-  app.post('/conta/identidade', { config: { form: identityForm, page: ACCOUNT_PATH } }, async (request, reply) => {
-    const account = getAccount(request)
-    const fields = withConfirmedEmail(getFormBody(request))
+  app.post('/conta/identidade', { config: { form: nameAndEmailForm, page: ACCOUNT_PATH } }, async (request, reply) => {
+    const account = getSignedInAccount(request)
+    const fields = applyEmailTypoChoice(getFormBody(request))
     const form = formContext(request, reply, 'identity')
-    const checked = checkIdentityChange(fields, account)
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    const checked = validateNameAndEmailChange(fields, account)
+    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
     const { current, change } = checked.value
     const emailTypo = change.email === undefined ? undefined : findEmailTypoToConfirm(fields, change.email)
     if (emailTypo) {
       const page = (formErrors: FormErrors) => renderPage(request, reply, { identity: formErrors }, fields, emailTypo)
-      return respond(request, reply, { ...form, status: 400, errors: toEmailTypoErrors(emailTypo), page })
+      return sendRouteOutcome(request, reply, { ...form, status: 400, errors: toEmailTypoErrors(emailTypo), page })
     }
     const result = await accountService.changeIdentity(request.db, account.id, current, change, getClientInfo(request))
     if (result === 'taken') {
       logSecurityEvent(request, 'email.taken')
       const errors = { email: { key: 'field.emailTakenByOther' } } as const
-      return respond(request, reply, { ...form, status: 400, errors })
+      return sendRouteOutcome(request, reply, { ...form, status: 400, errors })
     }
     if (typeof result === 'object' && 'tooManyEmails' in result) {
       logSecurityEvent(request, 'email.throttled', result.tooManyEmails)
-      return rejectThrottled(request, reply, result.tooManyEmails, 'account.identity.throttled', form)
+      return rejectThrottledForm(request, reply, result.tooManyEmails, 'account.identity.throttled', form)
     }
-    if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
+    if (result === 'wrong' || 'waitSeconds' in result) return rejectFailedPasswordCheck(request, reply, result, form)
     if (change.name !== undefined) logSecurityEvent(request, 'name.changed')
     if (result.isEmailChanged) logSecurityEvent(request, 'email.changed')
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: ACCOUNT_PATH,
       flash: { kind: 'success', key: 'flash.identityChanged' }
     })
   })
 
   app.post('/conta/password', { config: { form: changePasswordForm, page: ACCOUNT_PATH } }, async (request, reply) => {
-    const account = getAccount(request)
+    const account = getSignedInAccount(request)
     const form = formContext(request, reply, 'password')
-    const checked = checkPasswordChange(getFormBody(request), account)
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    const checked = validatePasswordChangeForm(getFormBody(request), account)
+    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
     const currentSessionHash = getCurrentSessionHash(request)
     const result = await accountService.changePassword(
       request.db,
@@ -141,35 +141,31 @@ export function registerAccountRoutes(
       currentSessionHash,
       getClientInfo(request)
     )
-    if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
+    if (result === 'wrong' || 'waitSeconds' in result) return rejectFailedPasswordCheck(request, reply, result, form)
     // Starts a new session, so that a stolen copy of the old cookie is useless.
-    await signIn(request, account)
+    await startLoginSession(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
     logSecurityEvent(request, 'password.changed', { ended: result.ended })
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: ACCOUNT_PATH,
       flash: { kind: 'success', key: 'flash.passwordChanged' }
     })
   })
 
-  app.post(
-    '/conta/sessoes',
-    { config: { form: passwordConfirmationForm, page: ACCOUNT_PATH } },
-    async (request, reply) => {
-      const form = formContext(request, reply, 'ending')
-      const checked = passwordConfirmationForm.check(getFormBody(request))
-      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
-      const currentSessionHash = getCurrentSessionHash(request)
-      const { id } = getAccount(request)
-      const result = await accountService.endOtherSessions(request.db, id, checked.value.current, currentSessionHash)
-      if (result === 'wrong' || 'waitSeconds' in result) return rejectPassword(request, reply, result, form)
-      logSecurityEvent(request, 'sessions.ended', { ended: result.ended })
-      return respond(request, reply, {
-        redirectTo: ACCOUNT_PATH,
-        flash: { kind: 'success', key: 'flash.sessionsEnded', params: { count: result.ended } }
-      })
-    }
-  )
+  app.post('/conta/sessoes', { config: { form: currentPasswordForm, page: ACCOUNT_PATH } }, async (request, reply) => {
+    const form = formContext(request, reply, 'ending')
+    const checked = currentPasswordForm.check(getFormBody(request))
+    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+    const currentSessionHash = getCurrentSessionHash(request)
+    const { id } = getSignedInAccount(request)
+    const result = await accountService.endOtherSessions(request.db, id, checked.value.current, currentSessionHash)
+    if (result === 'wrong' || 'waitSeconds' in result) return rejectFailedPasswordCheck(request, reply, result, form)
+    logSecurityEvent(request, 'sessions.ended', { ended: result.ended })
+    return sendRouteOutcome(request, reply, {
+      redirectTo: ACCOUNT_PATH,
+      flash: { kind: 'success', key: 'flash.sessionsEnded', params: { count: result.ended } }
+    })
+  })
 }
 
 const BROWSERS: [RegExp, string][] = [

@@ -3,16 +3,16 @@ import { loginForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
+import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
 import { getPostLoginPath } from '../../http/auth/list-access.ts'
-import { toSafeNextPath } from '../../http/auth/require-login.ts'
-import { signIn } from '../../http/auth/session.ts'
-import { isSharedComputerChecked, withSharedComputerField } from '../../http/auth/shared-computer.ts'
+import { toSafeRedirectPath } from '../../http/auth/require-login.ts'
+import { startLoginSession } from '../../http/auth/session.ts'
+import { isSharedComputerBoxChecked, withSharedComputerField } from '../../http/auth/shared-computer.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
-import { type FormErrors, NO_ERRORS, respond, setFlash } from '../../http/response/respond.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome, setFlashMessage } from '../../http/response/respond.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 type UnsavedChangesKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'
 
@@ -41,29 +41,33 @@ export function registerLoginRoutes(
 ): void {
   const renderPage = (
     reply: FastifyReply,
-    raw: RawForm,
+    raw: RawFormValues,
     formErrors: FormErrors,
     unsavedChangesKey?: UnsavedChangesKey
   ) =>
     reply.page('auth/login', {
       unsavedChangesKey,
       fields: loginForm.fields,
-      form: { email: rawValue(raw, 'email'), next: toSafeNextPath(raw.next), isShared: isSharedComputerChecked(raw) },
+      form: {
+        email: rawValue(raw, 'email'),
+        next: toSafeRedirectPath(raw.next),
+        isShared: isSharedComputerBoxChecked(raw)
+      },
       ...formErrors,
       hasMail: config.mail !== undefined
     })
 
-  app.get<{ Querystring: RawForm }>('/login', async (request, reply) => {
-    const next = toSafeNextPath(request.query.next)
+  app.get<{ Querystring: RawFormValues }>('/login', async (request, reply) => {
+    const next = toSafeRedirectPath(request.query.next)
     const unsavedChangesKey = getUnsavedChangesKey(request.query.kept)
     if (request.account) {
       // The user has meanwhile signed in from another tab, to a different account than the one that the page belonged
       // to.
-      if (unsavedChangesKey) setFlash(reply, { kind: 'info', key: unsavedChangesKey })
+      if (unsavedChangesKey) setFlashMessage(reply, { kind: 'info', key: unsavedChangesKey })
       return reply.redirect(next, 302)
     }
     const shared = request.isSharedComputer ? '1' : request.query.shared
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       page: () => renderPage(reply, { next, shared }, NO_ERRORS, unsavedChangesKey)
     })
   })
@@ -72,23 +76,27 @@ export function registerLoginRoutes(
     const fields = getFormBody(request)
     const form = { error: 'login', page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors) }
     const checked = loginForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
 
     const result = await accountService.logIn(request.db, checked.value, getClientInfo(request))
     if ('waitSeconds' in result) {
       const { waitSeconds, accountId = null } = result
       logSecurityEvent(request, 'login.throttled', { account: accountId, waitSeconds })
-      return rejectThrottled(request, reply, result, 'login.throttled', form)
+      return rejectThrottledForm(request, reply, result, 'login.throttled', form)
     }
     if ('failed' in result) {
       logSecurityEvent(request, 'login.failed', { account: result.accountId ?? null })
-      return respond(request, reply, { ...form, status: 401, message: getRequestTranslator(request)('login.failed') })
+      return sendRouteOutcome(request, reply, {
+        ...form,
+        status: 401,
+        message: getRequestTranslator(request)('login.failed')
+      })
     }
-    await signIn(request, result.account, isSharedComputerChecked(fields))
+    await startLoginSession(request, result.account, isSharedComputerBoxChecked(fields))
     addDeviceToken(request, reply, result)
     logSecurityEvent(request, 'login')
-    return respond(request, reply, {
-      redirectTo: getPostLoginPath(request, result.account.id, toSafeNextPath(fields.next))
+    return sendRouteOutcome(request, reply, {
+      redirectTo: getPostLoginPath(request, result.account.id, toSafeRedirectPath(fields.next))
     })
   })
 }

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { logOut } from '../../http/auth/logout.ts'
+import { handleLogoutRequest } from '../../http/auth/logout.ts'
 
 export function registerLogoutRoutes(app: FastifyInstance): void {
   app.get('/logout', async (request, reply) => {
@@ -7,5 +7,5 @@ export function registerLogoutRoutes(app: FastifyInstance): void {
     return reply.page('auth/logout')
   })
 
-  app.post('/logout', logOut)
+  app.post('/logout', handleLogoutRequest)
 }

@@ -4,22 +4,22 @@ import { signupForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
-import { toSafeNextPath } from '../../http/auth/require-login.ts'
-import { signIn } from '../../http/auth/session.ts'
-import { isSharedComputerChecked, withSharedComputerField } from '../../http/auth/shared-computer.ts'
+import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
+import { toSafeRedirectPath } from '../../http/auth/require-login.ts'
+import { startLoginSession } from '../../http/auth/session.ts'
+import { isSharedComputerBoxChecked, withSharedComputerField } from '../../http/auth/shared-computer.ts'
 import { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import {
+  applyEmailTypoChoice,
   findEmailTypoToConfirm,
-  toEmailTypoErrors,
-  withConfirmedEmail
+  toEmailTypoErrors
 } from '../../http/response/email-confirmation.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
-import type { RawForm } from '../../shared/form-schema.ts'
+import type { RawFormValues } from '../../shared/form-schema.ts'
 
 export function registerSignupRoutes(
   app: FastifyInstance,
@@ -33,35 +33,39 @@ export function registerSignupRoutes(
 
   const renderPage = (
     reply: FastifyReply,
-    raw: RawForm,
+    raw: RawFormValues,
     formErrors: FormErrors,
     { emailTypo = null, signupOpen = true }: { emailTypo?: EmailTypo | null; signupOpen?: boolean } = {}
   ) =>
     reply.page('auth/signup', {
       fields: signupForm.fields,
-      form: { ...signupForm.rawValues(raw), next: toSafeNextPath(raw.next), isShared: isSharedComputerChecked(raw) },
+      form: {
+        ...signupForm.rawValues(raw),
+        next: toSafeRedirectPath(raw.next),
+        isShared: isSharedComputerBoxChecked(raw)
+      },
       ...formErrors,
       emailTypo,
       signupOpen
     })
 
-  const rejectClosedSignup = (request: FastifyRequest, reply: FastifyReply, raw: RawForm) =>
-    respond(request, reply, {
+  const rejectClosedSignup = (request: FastifyRequest, reply: FastifyReply, raw: RawFormValues) =>
+    sendRouteOutcome(request, reply, {
       status: 403,
       error: 'signup',
       message: getRequestTranslator(request)('signup.closed'),
       page: formErrors => renderPage(reply, raw, formErrors, { signupOpen: false })
     })
 
-  app.get<{ Querystring: RawForm }>('/signup', async (request, reply) => {
-    const next = toSafeNextPath(request.query.next)
+  app.get<{ Querystring: RawFormValues }>('/signup', async (request, reply) => {
+    const next = toSafeRedirectPath(request.query.next)
     if (request.account) return reply.redirect(next, 302)
     if (!(await canSignUp(request, next))) return rejectClosedSignup(request, reply, { next })
-    return respond(request, reply, { page: () => renderPage(reply, { next }, NO_ERRORS) })
+    return sendRouteOutcome(request, reply, { page: () => renderPage(reply, { next }, NO_ERRORS) })
   })
 
   app.post('/signup', { config: { form: withSharedComputerField(signupForm) } }, async (request, reply) => {
-    const fields = withConfirmedEmail(getFormBody(request))
+    const fields = applyEmailTypoChoice(getFormBody(request))
     if (!(await canSignUp(request, fields.next))) {
       logSecurityEvent(request, 'signup.closed')
       return rejectClosedSignup(request, reply, fields)
@@ -71,26 +75,34 @@ export function registerSignupRoutes(
       page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors, { emailTypo })
     })
     const checked = signupForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { ...formContext(), status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRouteOutcome(request, reply, { ...formContext(), status: 400, errors: checked.errors })
     const emailTypo = findEmailTypoToConfirm(fields, checked.value.email)
     if (emailTypo)
-      return respond(request, reply, { ...formContext(emailTypo), status: 400, errors: toEmailTypoErrors(emailTypo) })
+      return sendRouteOutcome(request, reply, {
+        ...formContext(emailTypo),
+        status: 400,
+        errors: toEmailTypoErrors(emailTypo)
+      })
 
     const result = await accountService.signUp(request.db, checked.value, getClientInfo(request))
     if (result === 'taken') {
       logSecurityEvent(request, 'signup.taken')
-      return respond(request, reply, { ...formContext(), status: 400, errors: { email: { key: 'field.emailTaken' } } })
+      return sendRouteOutcome(request, reply, {
+        ...formContext(),
+        status: 400,
+        errors: { email: { key: 'field.emailTaken' } }
+      })
     }
     if ('waitSeconds' in result) {
       logSecurityEvent(request, 'signup.throttled', result)
-      return rejectThrottled(request, reply, result, 'signup.throttled', formContext())
+      return rejectThrottledForm(request, reply, result, 'signup.throttled', formContext())
     }
     const { account } = result
-    await signIn(request, account, isSharedComputerChecked(fields))
+    await startLoginSession(request, account, isSharedComputerBoxChecked(fields))
     addDeviceToken(request, reply, result)
     logSecurityEvent(request, 'signup')
-    return respond(request, reply, {
-      redirectTo: toSafeNextPath(fields.next),
+    return sendRouteOutcome(request, reply, {
+      redirectTo: toSafeRedirectPath(fields.next),
       flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
     })
   })

@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { API_PREFIX } from '../../http/api/plugin.ts'
-import { PROBLEM_STATUSES, type ProblemCode } from '../../http/api/problem.ts'
-import { getProblemParams } from '../../http/response/error-map.ts'
+import { type ApiProblemCode, HTTP_STATUS_BY_PROBLEM_CODE } from '../../http/api/problem.ts'
+import { getProblemMessageParams } from '../../http/response/error-map.ts'
 
 interface MediaType {
   schema?: Schema
@@ -42,13 +42,13 @@ export function registerApiDocsRoute(
   { getOpenApiDocument, config }: { getOpenApiDocument: () => object; config: Config }
 ): void {
   const getMessageParams = (code: string) =>
-    code === 'rate_limited' ? { max: config.apiLimit, wait: '…' } : getProblemParams(code as ProblemCode)
+    code === 'rate_limited' ? { max: config.apiLimit, wait: '…' } : getProblemMessageParams(code as ApiProblemCode)
   let cachedView: object | undefined
   app.get('/api', (_request, reply) => {
     cachedView ??= toViewModel(getOpenApiDocument() as OpenApiDocument)
     return reply.page('site/api', {
       document: `${API_PREFIX}/openapi.json`,
-      problems: Object.entries(PROBLEM_STATUSES).map(([code, status]) => ({
+      problems: Object.entries(HTTP_STATUS_BY_PROBLEM_CODE).map(([code, status]) => ({
         code,
         status,
         params: getMessageParams(code)

@@ -3,12 +3,12 @@ import type { ServerState } from '../../cluster/server-state.ts'
 import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
-/** The database ping's timeout is short, because the calling peer has a request waiting. */
+/** The timeout of the database ping. It is short, because the calling peer has a request waiting. */
 const PING_TIMEOUT_MS = 250
 
 /**
- * Pads the response to more than one packet. Behind a wrong MTU, where only small packets pass, the health check then
- * fails as pages would, and the load balancer uses another server.
+ * Spaces that pad the response to more than one packet. Behind a wrong MTU, where only small packets pass, the health
+ * check then fails as pages would, and the load balancer uses another server.
  */
 const PADDING = ' '.repeat(2000)
 

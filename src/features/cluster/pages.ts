@@ -1,18 +1,18 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { createSlowNodeFinder } from '../../cluster/slow-nodes.ts'
+import { createSlowDbNodeFinder } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
-import { respond } from '../../http/response/respond.ts'
-import { fetchDatabaseNode, type ServerInfoDeps } from './server-page.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { identifyDatabaseNode, type ServerInfoRouteDeps } from './server-page.ts'
 
 /**
  * Registers `/cluster`, the demonstration page: which server and database node respond, by which route, and whether any
  * acknowledged write is missing.
  */
-export function registerClusterRoute(
+export function registerClusterDemoPage(
   app: FastifyInstance,
-  { config, serverState, store }: ServerInfoDeps & { config: Config }
+  { config, serverState, store }: ServerInfoRouteDeps & { config: Config }
 ): void {
-  const findSlowNodes = createSlowNodeFinder(store)
+  const findSlowNodes = createSlowDbNodeFinder(store)
   const describeSession = ({ session: { signedIn } }: FastifyRequest) =>
     signedIn
       ? { madeOn: signedIn.madeOn, since: new Date(signedIn.createdAt).toISOString(), email: signedIn.account.email }
@@ -20,7 +20,7 @@ export function registerClusterRoute(
 
   app.get('/cluster', { config: { worksInOutage: true } }, async (request, reply) => {
     const session = describeSession(request)
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: () => {
         // Scripts must not mistake an outage for being signed out.
         if (request.outage) throw request.outage
@@ -32,7 +32,7 @@ export function registerClusterRoute(
         }
       },
       page: async () => {
-        const { node } = await fetchDatabaseNode(request, store)
+        const { node } = await identifyDatabaseNode(request, store)
         return reply.page('site/cluster', {
           node,
           slowNodes: findSlowNodes().join(', '),

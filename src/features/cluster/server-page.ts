@@ -1,17 +1,17 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerState } from '../../cluster/server-state.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
-import { formatDate, formatDuration, formatTime } from '../../i18n/index.ts'
+import { formatDuration, formatLongDate, formatTime } from '../../i18n/index.ts'
 import type { Database } from '../../store/database.ts'
 
-/** A database node that does not respond in this time is shown as absent. */
+/** The timeout of the database ping. A node that does not respond in time is shown as absent. */
 const NODE_PING_TIMEOUT_MS = 1000
 
 /**
  * Pings the database and returns the engine, and the name and role of the node that responded. Both are null if none
  * did.
  */
-export async function fetchDatabaseNode(request: FastifyRequest, { dialect: { engine } }: Database) {
+export async function identifyDatabaseNode(request: FastifyRequest, { dialect: { engine } }: Database) {
   try {
     const { node, role } = await request.db.ping(NODE_PING_TIMEOUT_MS)
     return { engine, node, role }
@@ -22,7 +22,7 @@ export async function fetchDatabaseNode(request: FastifyRequest, { dialect: { en
 
 const getLocalAddress = (request: FastifyRequest) => request.socket.localAddress?.replace(/^::ffff:/, '') ?? '?'
 
-export interface ServerInfoDeps {
+export interface ServerInfoRouteDeps {
   serverState: ServerState
   store: Database
 }
@@ -31,7 +31,7 @@ export interface ServerInfoDeps {
  * Registers `/whoami`, which identifies this server and its database node as JSON. It costs one round trip and waits
  * for nothing else.
  */
-export function registerWhoamiRoute(app: FastifyInstance, { serverState, store }: ServerInfoDeps): void {
+export function registerWhoamiRoute(app: FastifyInstance, { serverState, store }: ServerInfoRouteDeps): void {
   app.get('/whoami', async (request, reply) => {
     reply.header('cache-control', 'no-store')
     return {
@@ -40,24 +40,24 @@ export function registerWhoamiRoute(app: FastifyInstance, { serverState, store }
       time: new Date().toISOString(),
       version: serverState.version,
       uptimeSeconds: Math.round(process.uptime()),
-      database: await fetchDatabaseNode(request, store)
+      database: await identifyDatabaseNode(request, store)
     }
   })
 }
 
 /** Registers `/servidor`, the HTML version of `/whoami`, modelled on the lab guide's test page. */
-export function registerServerInfoRoute(app: FastifyInstance, { serverState, store }: ServerInfoDeps): void {
+export function registerServerInfoPage(app: FastifyInstance, { serverState, store }: ServerInfoRouteDeps): void {
   app.get('/servidor', { config: { worksInOutage: true } }, async (request, reply) => {
     const lang = getRequestLanguage(request)
     const now = new Date()
     const info = {
       server: serverState.serverName,
       address: getLocalAddress(request),
-      date: formatDate(lang, now),
+      date: formatLongDate(lang, now),
       time: formatTime(lang, now),
       version: serverState.version,
       uptime: formatDuration(lang, process.uptime()),
-      ...(await fetchDatabaseNode(request, store))
+      ...(await identifyDatabaseNode(request, store))
     }
     return reply.page('site/server', { info })
   })

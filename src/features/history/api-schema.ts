@@ -1,7 +1,7 @@
 import Type from 'typebox'
-import { listParamsSchema } from '../../http/api/resources/item.ts'
-import { schemaRef } from '../../http/api/response-schemas.ts'
-import { mapItemFields } from '../../lists/items/fields.ts'
+import { listPathParamsSchema } from '../../http/api/resources/item.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
+import { buildRecordFromItemFields } from '../../lists/items/fields.ts'
 
 const MAX_PAGE_SIZE = 100
 
@@ -18,7 +18,7 @@ const changesSinceSchema = Type.Object(
     full: Type.Boolean({
       description: 'Whether these are all the items of the list. If so, the client should discard any others.'
     }),
-    items: Type.Array(Type.Union([schemaRef('Item'), schemaRef('RemovedItem')]), {
+    items: Type.Array(Type.Union([createSchemaRef('Item'), createSchemaRef('RemovedItem')]), {
       description: 'The items that were touched since, as they are now; those that are gone have `removed`.'
     })
   },
@@ -37,7 +37,7 @@ export const changesSinceQuerySchema = Type.Object(
 )
 
 /** Only the fields' types: the history of an adopted database may hold values outside today's limits. */
-const unconstrainedFieldSchemas = mapItemFields((_key, { apiName, apiSchema }) => [
+const unconstrainedFieldSchemas = buildRecordFromItemFields((_key, { apiName, apiSchema }) => [
   apiName,
   Type.Optional(Type.Unsafe({ type: (apiSchema as { type: unknown }).type }))
 ])
@@ -84,10 +84,12 @@ const historyEntrySchema = Type.Object(
     items: Type.Array(
       Type.Object({
         id: Type.String({ description: 'The item.' }),
-        before: Type.Union([schemaRef('Fields'), Type.Null()], {
+        before: Type.Union([createSchemaRef('Fields'), Type.Null()], {
           description: 'What it was; null where it was not there.'
         }),
-        after: Type.Union([schemaRef('Fields'), Type.Null()], { description: 'What it became; null where it is gone.' })
+        after: Type.Union([createSchemaRef('Fields'), Type.Null()], {
+          description: 'What it became; null where it is gone.'
+        })
       }),
       { description: 'What it did to which items.' }
     )
@@ -96,7 +98,7 @@ const historyEntrySchema = Type.Object(
 )
 const historySchema = Type.Object(
   {
-    changes: Type.Array(schemaRef('HistoryEntry'), { description: 'The latest first.' }),
+    changes: Type.Array(createSchemaRef('HistoryEntry'), { description: 'The latest first.' }),
     next: Type.Union([Type.String(), Type.Null()], {
       description: 'The path of the page of older ones; null on the last.'
     })
@@ -117,7 +119,7 @@ export const historyQuerySchema = Type.Object(
   },
   { additionalProperties: false }
 )
-export const undoSinceSchema = Type.Object(
+export const undoSinceVersionBodySchema = Type.Object(
   {
     since: Type.Integer({
       minimum: 0,
@@ -132,17 +134,17 @@ export const undoSinceSchema = Type.Object(
     examples: [{ since: 12 }]
   }
 )
-export const changeParamsSchema = Type.Object({
-  ...listParamsSchema.properties,
+export const listChangePathParamsSchema = Type.Object({
+  ...listPathParamsSchema.properties,
   version: Type.String({ description: 'The number of a change.', examples: ['12'] })
 })
 
 /** The history schemas that the OpenAPI document lists as named components. */
-export const historySchemas = [
+export const historyOpenApiSchemas = [
   removedItemSchema,
   changesSinceSchema,
   itemFieldsSchema,
   historyEntrySchema,
   historySchema,
-  undoSinceSchema
+  undoSinceVersionBodySchema
 ]

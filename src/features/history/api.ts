@@ -1,23 +1,33 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
-import { Problem } from '../../http/api/problem.ts'
-import { emptyQuerySchema, getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
-import { getPublicItemId, listParamsSchema, toChangeJson, toItemJson } from '../../http/api/resources/item.ts'
-import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { ApiProblem } from '../../http/api/problem.ts'
+import {
+  apiWriteHeadersSchema,
+  emptyQueryStringSchema,
+  getIdempotencyKey,
+  setHeaderIfReplayed
+} from '../../http/api/request.ts'
+import {
+  getPublicItemId,
+  listPathParamsSchema,
+  toItemJson,
+  toListIdAndVersionJson
+} from '../../http/api/resources/item.ts'
+import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { GUEST_ACTOR_ID } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
-import type { HistoryEntry, HistoryService } from '../../lists/history/service.ts'
-import { parseVersion } from '../../lists/ids.ts'
-import { toFieldsJson } from '../../lists/items/fields.ts'
+import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
+import { parseListVersion } from '../../lists/ids.ts'
+import { itemFieldsToApiJson } from '../../lists/items/fields.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { parsePictureHashes } from '../../lists/pictures/hashes.ts'
 import {
-  changeParamsSchema,
   changesSinceQuerySchema,
+  historyOpenApiSchemas,
   historyQuerySchema,
-  historySchemas,
-  type undoSinceSchema
+  listChangePathParamsSchema,
+  type undoSinceVersionBodySchema
 } from './api-schema.ts'
 
 /** A version that no list will ever reach. Requesting the changes since it returns all items. */
@@ -27,14 +37,14 @@ const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   if (content === null) return null
   const { doneAt, pictures } = content
   return {
-    ...toFieldsJson(content),
+    ...itemFieldsToApiJson(content),
     done: doneAt === undefined ? undefined : doneAt !== null,
     pictures: pictures === undefined ? undefined : parsePictureHashes(pictures)
   }
 }
 
 const toHistoryEntryJson = (
-  { version, kind, at, accountId, who, canUndo, undoneBy, detail }: HistoryEntry,
+  { version, kind, at, accountId, who, canUndo, undoneBy, detail }: ChangeWithUndoFlag,
   toPublicId: (id: number) => string
 ) => ({
   version,
@@ -59,14 +69,14 @@ export function registerHistoryApiRoutes(
   api: FastifyInstance,
   { historyService, itemService }: { historyService: HistoryService; itemService: ItemService }
 ): void {
-  for (const schema of historySchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['changes'], params: listParamsSchema }
+  for (const schema of historyOpenApiSchemas) api.addSchema(schema)
+  const baseSchema = { tags: ['changes'], params: listPathParamsSchema }
 
   /**
    * Returns a function that maps an item's row id to its id in the API. Ids that the changes lack are read from the
    * items.
    */
-  const loadPublicIds = async ({ db, list }: FastifyRequest, entries: readonly HistoryEntry[]) => {
+  const loadPublicIds = async ({ db, list }: FastifyRequest, entries: readonly ChangeWithUndoFlag[]) => {
     const itemChanges = entries.flatMap(({ detail }) => detail.items)
     const idsFromChanges = new Map<number, string>()
     for (const { id, before, after } of itemChanges) {
@@ -87,7 +97,7 @@ export function registerHistoryApiRoutes(
         operationId: 'listChanges',
         summary: 'What happened to a list since a version',
         querystring: changesSinceQuerySchema,
-        response: responseSchemas({ description: 'The changes.', body: schemaRef('Changes') }, 404)
+        response: responseSchemas({ description: 'The changes.', body: createSchemaRef('Changes') }, 404)
       }
     },
     async request => {
@@ -96,7 +106,7 @@ export function registerHistoryApiRoutes(
         request.list,
         request.query.since ?? UNREACHABLE_VERSION
       )
-      if (!changes) throw new Problem('not_found')
+      if (!changes) throw new ApiProblem('not_found')
       const { version, full, items, removed } = changes
       return {
         version,
@@ -118,7 +128,7 @@ export function registerHistoryApiRoutes(
         operationId: 'listHistory',
         summary: 'Who did what to a list, and when',
         querystring: historyQuerySchema,
-        response: responseSchemas({ description: 'A page of changes.', body: schemaRef('History') }, 404)
+        response: responseSchemas({ description: 'A page of changes.', body: createSchemaRef('History') }, 404)
       }
     },
     async request => {
@@ -128,7 +138,7 @@ export function registerHistoryApiRoutes(
         ...(before && { before })
       })
       if (entries.length === 0 && !(await itemService.listExists(request.db, request.list)))
-        throw new Problem('not_found')
+        throw new ApiProblem('not_found')
       const toPublicId = await loadPublicIds(request, entries)
       return {
         changes: entries.map(entry => toHistoryEntryJson(entry, toPublicId)),
@@ -145,26 +155,26 @@ export function registerHistoryApiRoutes(
         ...baseSchema,
         operationId: 'undoChange',
         summary: 'Undo a change, within 30 days',
-        querystring: emptyQuerySchema,
-        params: changeParamsSchema,
-        headers: writeHeadersSchema,
+        querystring: emptyQueryStringSchema,
+        params: listChangePathParamsSchema,
+        headers: apiWriteHeadersSchema,
         response: responseSchemas(
-          { description: 'The undo, which is a change that can be undone in turn.', body: schemaRef('Change') },
+          { description: 'The undo, which is a change that can be undone in turn.', body: createSchemaRef('Change') },
           ...WRITE_ERROR_STATUSES,
           404
         )
       }
     },
     async (request, reply) => {
-      const version = parseVersion((request.params as Static<typeof changeParamsSchema>).version)
-      if (!version) throw new Problem('not_found')
+      const version = parseListVersion((request.params as Static<typeof listChangePathParamsSchema>).version)
+      if (!version) throw new ApiProblem('not_found')
       const outcome = await historyService.undo(request.db, request.list, version, getIdempotencyKey(request))
       if (!('listId' in outcome)) throw problemForReason(outcome.status)
-      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
+      return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
 
-  api.post<{ Body: Static<typeof undoSinceSchema> }>(
+  api.post<{ Body: Static<typeof undoSinceVersionBodySchema> }>(
     '/lists/:list/undo',
     {
       config: { readsHistory: true },
@@ -172,11 +182,14 @@ export function registerHistoryApiRoutes(
         ...baseSchema,
         operationId: 'undoSince',
         summary: 'Undo all that happened since a version, within 30 days',
-        querystring: emptyQuerySchema,
-        headers: writeHeadersSchema,
-        body: schemaRef('UndoSince'),
+        querystring: emptyQueryStringSchema,
+        headers: apiWriteHeadersSchema,
+        body: createSchemaRef('UndoSince'),
         response: responseSchemas(
-          { description: 'The undo, which is a single change that can be undone in turn.', body: schemaRef('Change') },
+          {
+            description: 'The undo, which is a single change that can be undone in turn.',
+            body: createSchemaRef('Change')
+          },
           ...WRITE_ERROR_STATUSES,
           404
         )
@@ -189,9 +202,9 @@ export function registerHistoryApiRoutes(
         request.body.since,
         getIdempotencyKey(request)
       )
-      if (outcome.status === 'notThere') throw new Problem('nothing_to_undo')
+      if (outcome.status === 'notThere') throw new ApiProblem('nothing_to_undo')
       if (!('listId' in outcome)) throw problemForReason(outcome.status)
-      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
+      return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
 }

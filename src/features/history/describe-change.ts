@@ -1,14 +1,19 @@
-import type { Language, MessageKey, MessageParams, Translate } from '../../i18n/index.ts'
+import type { I18nMessageParams, Language, MessageKey, TranslateFunction } from '../../i18n/index.ts'
 import { type ChangeDetail, type ItemChange, type ItemContent, isEffectiveChange } from '../../lists/changes/diff.ts'
-import type { HistoryEntry } from '../../lists/history/service.ts'
-import { formatFieldValue, getFieldSpec, ITEM_FIELD_KEYS, type ItemFieldValue } from '../../lists/items/fields.ts'
-import { formatAmount, formatAmountLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
+import {
+  formatItemFieldValue,
+  getItemFieldSpec,
+  ITEM_FIELD_KEYS,
+  type ItemFieldValue
+} from '../../lists/items/fields.ts'
+import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
 import { isolateBidi } from '../../shared/text.ts'
-import type { ChangeKind } from '../../store/tables.ts'
+import type { ListChangeKind } from '../../store/tables.ts'
 
 /** The language, and the item and list details that a change does not store, needed to describe a history entry. */
-export interface HistoryTextContext {
-  t: Translate
+export interface HistoryDescriptionContext {
+  t: TranslateFunction
   lang: Language
   findItem(id: number): Partial<ItemContent> | undefined
   /** Returns a list's name; undefined if the list no longer exists. */
@@ -17,7 +22,7 @@ export interface HistoryTextContext {
   defaultListName: string
 }
 
-/** A sentence names this many items, and counts the rest. */
+/** The maximum number of items that a sentence names. It counts the rest. */
 const MAX_NAMED_ITEMS = 4
 
 type PluralKeys = Partial<Record<'one' | 'many', MessageKey>>
@@ -30,7 +35,7 @@ const ITEM_MESSAGE_KEYS = {
 } as const satisfies Record<string, PluralKeys>
 
 /** Describes a change as a translated sentence without a subject. */
-export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextContext): string {
+export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: HistoryDescriptionContext): string {
   const { t } = context
   const { items, list, undoes, again: isRedo, pair, from } = entry.detail
   const touched = items.filter(isEffectiveChange)
@@ -40,7 +45,7 @@ export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextCo
       : t(ITEM_MESSAGE_KEYS[action].many, { count: changed.length, names: formatItems(changed, context) })
   const getListName = (id: number | undefined) =>
     (id === undefined ? undefined : context.findListName(id)) ?? t('history.otherList')
-  const translateWithItems = (key: MessageKey, params: MessageParams = {}) =>
+  const translateWithItems = (key: MessageKey, params: I18nMessageParams = {}) =>
     t(key, { ...params, count: touched.length, names: formatItems(touched, context) })
 
   switch (entry.kind) {
@@ -107,7 +112,7 @@ export function describeHistoryEntry(entry: HistoryEntry, context: HistoryTextCo
 }
 
 /** Reconstructs the change that an undo reverted, by inverting the undo. */
-function invertEntry(entry: HistoryEntry): HistoryEntry {
+function invertEntry(entry: ChangeWithUndoFlag): ChangeWithUndoFlag {
   const { items, list, pair } = entry.detail
   const before = items.filter(isEffectiveChange).map(({ id, before, after }) => ({ id, before: after, after: before }))
   const detail = {
@@ -118,7 +123,7 @@ function invertEntry(entry: HistoryEntry): HistoryEntry {
   return { ...entry, kind: inferChangeKind(detail), detail }
 }
 
-function inferChangeKind({ items, list, pair }: ChangeDetail): ChangeKind {
+function inferChangeKind({ items, list, pair }: ChangeDetail): ListChangeKind {
   if (list) {
     if ('name' in list.after) return 'rename'
     if ('isTemplate' in list.after) return 'template'
@@ -133,36 +138,36 @@ function inferChangeKind({ items, list, pair }: ChangeDetail): ChangeKind {
 }
 
 /** Formats an item as `laranjas (2 kg)`, because `2 kg de laranjas` would need the grammar of each language. */
-function formatItem({ id, before, after }: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
+function formatItem({ id, before, after }: ItemChange, { t, lang, findItem }: HistoryDescriptionContext): string {
   const content = { ...findItem(id), ...before, ...after }
   if (content.name === undefined) return t('history.someItem')
   const { name, thousandths = QUANTITY_SCALE, unit = '' } = content
-  const amount = before && after ? '' : formatAmountLabel(thousandths, unit, lang)
+  const amount = before && after ? '' : formatItemQuantityLabel(thousandths, unit, lang)
   return amount ? `${isolateBidi(name)} (${isolateBidi(amount)})` : isolateBidi(name)
 }
 
-function formatItems(changes: readonly ItemChange[], context: HistoryTextContext): string {
+function formatItems(changes: readonly ItemChange[], context: HistoryDescriptionContext): string {
   const names = changes.slice(0, MAX_NAMED_ITEMS).map(change => formatItem(change, context))
   const more = changes.length - names.length
   return more > 0 ? context.t('history.namesAndMore', { names: names.join(', '), count: more }) : names.join(', ')
 }
 
 /** Describes an edit of one item, with the old and new value of each changed field. */
-function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryTextContext): string {
+function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryDescriptionContext): string {
   const { before, after } = change
   const content = { ...findItem(change.id), ...before }
   const parts: string[] = []
   const oldAmount = { thousandths: content.thousandths ?? QUANTITY_SCALE, unit: content.unit ?? '' }
   const newAmount = { ...oldAmount, ...pickAmount(after) }
   if (oldAmount.thousandths !== newAmount.thousandths || oldAmount.unit !== newAmount.unit) {
-    const format = (value: typeof oldAmount) => formatAmount(value.thousandths, value.unit, lang)
+    const format = (value: typeof oldAmount) => formatQuantityWithUnit(value.thousandths, value.unit, lang)
     parts.push(t('history.field.amount', { before: format(oldAmount), after: format(newAmount) }))
   }
   for (const key of ITEM_FIELD_KEYS) {
-    const { historyText } = getFieldSpec(key)
+    const { historyText } = getItemFieldSpec(key)
     const [from, to] = [before?.[key], after?.[key]]
     if (historyText === null || to === undefined || from === to) continue
-    const format = (value: ItemFieldValue = '') => formatFieldValue(key, value, lang) || t('history.field.none')
+    const format = (value: ItemFieldValue = '') => formatItemFieldValue(key, value, lang) || t('history.field.none')
     parts.push(t(historyText, { before: format(from), after: format(to) }))
   }
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
@@ -180,7 +185,10 @@ const pickAmount = (content: Partial<ItemContent> | null) => ({
  * Describes a membership change. A member who changes their own membership joins or leaves; any other change is the
  * owner's.
  */
-function describeMemberChange({ detail: { member }, accountId }: HistoryEntry, { t }: HistoryTextContext): string {
+function describeMemberChange(
+  { detail: { member }, accountId }: ChangeWithUndoFlag,
+  { t }: HistoryDescriptionContext
+): string {
   if (!member) return t('history.nothing')
   const { id, name, after } = member
   if (id === Math.abs(accountId)) return t(after === null ? 'history.left' : 'history.joined')

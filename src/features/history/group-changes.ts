@@ -1,42 +1,42 @@
 import { type ItemChange, isEffectiveChange } from '../../lists/changes/diff.ts'
-import type { HistoryEntry } from '../../lists/history/service.ts'
-import { MAX_UNDO_TICKS } from '../../lists/history/undo.ts'
+import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
+import { MAX_TICK_CHANGES_PER_UNDO } from '../../lists/history/undo.ts'
 
-/** Ticks that are less than this apart belong to one shopping trip. */
+/** The pause between two ticks that ends a shopping trip. Ticks that are closer together belong to the same trip. */
 const MAX_TICK_GAP_MS = 60 * 60_000
 
 /** A line of the history page: a single change, or several consecutive ticks. */
-export interface HistoryGroup extends HistoryEntry {
+export interface HistoryEntryGroup extends ChangeWithUndoFlag {
   /** The version of the group's earliest change; `version` is that of its latest. */
   firstVersion: number
 }
 
-const getChangedItems = ({ detail }: HistoryEntry): ItemChange[] => detail.items.filter(isEffectiveChange)
+const getChangedItems = ({ detail }: ChangeWithUndoFlag): ItemChange[] => detail.items.filter(isEffectiveChange)
 
 /** Returns false for a change that only set values to what they already were. Such a change is not shown. */
-function hasEffect(entry: HistoryEntry): boolean {
+function hasEffect(entry: ChangeWithUndoFlag): boolean {
   const { list, member } = entry.detail
   return list !== undefined || member?.before !== member?.after || getChangedItems(entry).length > 0
 }
 
 /** Whether a change only ticked items (`isTicked`), or only unticked them. */
-const isUniformTick = (entry: HistoryEntry, isTicked: boolean): boolean =>
+const isUniformTick = (entry: ChangeWithUndoFlag, isTicked: boolean): boolean =>
   entry.kind === 'tick' && getChangedItems(entry).every(({ after }) => Boolean(after?.doneAt) === isTicked)
 
-const isSameGroup = (later: HistoryEntry, earlier: HistoryEntry): boolean =>
+const isSameGroup = (later: ChangeWithUndoFlag, earlier: ChangeWithUndoFlag): boolean =>
   [true, false].some(isTicked => isUniformTick(later, isTicked) && isUniformTick(earlier, isTicked)) &&
   later.accountId === earlier.accountId &&
   later.undoneBy === earlier.undoneBy &&
   later.canUndo === earlier.canUndo &&
   later.at - earlier.at < MAX_TICK_GAP_MS &&
   // Versions jump at a restore, and ticks on both sides of it cannot be undone together.
-  later.version - earlier.version < MAX_UNDO_TICKS
+  later.version - earlier.version < MAX_TICK_CHANGES_PER_UNDO
 
 /** Groups consecutive ticks into single lines of the history page. Input and output are ordered latest first. */
-export function groupHistoryEntries(entries: readonly HistoryEntry[]): HistoryGroup[] {
-  const groups: HistoryGroup[] = []
+export function groupConsecutiveTicks(entries: readonly ChangeWithUndoFlag[]): HistoryEntryGroup[] {
+  const groups: HistoryEntryGroup[] = []
   /** The previous entry of the loop, which is the earliest of its group so far. */
-  let later: HistoryEntry | undefined
+  let later: ChangeWithUndoFlag | undefined
   for (const entry of entries.filter(hasEffect)) {
     const group = groups.at(-1)
     if (group && later && isSameGroup(later, entry)) {

@@ -3,29 +3,27 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
-import { respond } from '../../http/response/respond.ts'
-import { formatDate, formatDateTime } from '../../i18n/index.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { formatDateTime, formatLongDate } from '../../i18n/index.ts'
 import { GUEST_ACTOR_ID, hasRole } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
-import { toStoredItem } from '../../lists/frozen-formats.ts'
-import type { HistoryEntry, HistoryService } from '../../lists/history/service.ts'
-import { findListById, parseVersion } from '../../lists/ids.ts'
-import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import { renameItemNameToType } from '../../lists/frozen-formats.ts'
+import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
+import { findListById, parseListVersion } from '../../lists/ids.ts'
+import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { getStorageProblemKey } from '../../lists/pictures/problems.ts'
+import { getPictureStorageMessageKey } from '../../lists/pictures/problems.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { listActionForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
-import { EMPTY_ORDERING, groupByShop } from '../../lists/shops/groups.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { EMPTY_SHOP_ORDERING, groupItemsByShop } from '../../lists/shops/groups.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
-import type { RawForm } from '../../shared/form-schema.ts'
-import { describeHistoryEntry, type HistoryTextContext } from './describe-change.ts'
-import { groupHistoryEntries, type HistoryGroup } from './group-changes.ts'
+import type { RawFormValues } from '../../shared/form-schema.ts'
+import { describeHistoryEntry, type HistoryDescriptionContext } from './describe-change.ts'
+import { groupConsecutiveTicks, type HistoryEntryGroup } from './group-changes.ts'
 
-/**
- * History entries show the item names of their time, up to this many changes back. Older entries use the current names.
- */
+/** How many changes back history entries show the item names of their time. Older entries use the current names. */
 const MAX_REPLAY_DISTANCE = 3000
 
 interface HistoryRoutesDeps {
@@ -56,7 +54,7 @@ export function registerHistoryRoutes(
   const createEntryPresenter = async (
     request: FastifyRequest,
     { list, allLists }: LoadedList,
-    entries: readonly HistoryEntry[]
+    entries: readonly ChangeWithUndoFlag[]
   ) => {
     const t = getRequestTranslator(request)
     const lang = getRequestLanguage(request)
@@ -73,7 +71,7 @@ export function registerHistoryRoutes(
       for (const item of items)
         if (itemStates.has(item.id)) itemStates.set(item.id, { ...item, ...itemStates.get(item.id) })
     }
-    const context: HistoryTextContext = {
+    const context: HistoryDescriptionContext = {
       t,
       lang,
       findItem: id => itemStates.get(id),
@@ -88,7 +86,7 @@ export function registerHistoryRoutes(
       texts.set(entry.version, describeHistoryEntry(entry, context))
       for (const { id, after } of entry.detail.items) itemStates.set(id, { ...itemStates.get(id), ...after })
     }
-    return (entry: HistoryEntry) => ({
+    return (entry: ChangeWithUndoFlag) => ({
       version: entry.version,
       kind: entry.kind,
       text: texts.get(entry.version) ?? '',
@@ -101,45 +99,49 @@ export function registerHistoryRoutes(
     })
   }
 
-  scope.get<{ Querystring: RawForm }>('/historico', { config: { readsHistory: true } }, async (request, reply) => {
-    const loaded = await loadList(request)
-    const before = parseVersion(request.query.antes)
-    const { entries, older } = await historyService.getPage(
-      request.db,
-      request.list,
-      before === undefined ? {} : { before }
-    )
-    const { base } = request.list
-    return respond(request, reply, {
-      json: async () => ({
-        version: loaded.list.version,
-        changes: entries.map(await createEntryPresenter(request, loaded, entries)),
-        older: older ?? null
-      }),
-      page: async () => {
-        const groups = groupHistoryEntries(entries)
-        const presentEntry = await createEntryPresenter(request, loaded, groups)
-        const lang = getRequestLanguage(request)
-        const formatDay = (group?: HistoryGroup) => group && formatDate(lang, new Date(group.at))
-        return reply.page('lists/history', {
-          base,
-          name: loaded.name,
-          lines: groups.map((group, index) => ({
-            ...presentEntry(group),
-            first: group.firstVersion,
-            isNewDay: formatDay(group) !== formatDay(groups[index - 1])
-          })),
-          newer: before === undefined ? null : `${base}/historico`,
-          older: older === undefined ? null : `${base}/historico?antes=${older}`,
-          operation: generateUniqueKey()
-        })
-      }
-    })
-  })
+  scope.get<{ Querystring: RawFormValues }>(
+    '/historico',
+    { config: { readsHistory: true } },
+    async (request, reply) => {
+      const loaded = await loadList(request)
+      const before = parseListVersion(request.query.antes)
+      const { entries, older } = await historyService.getPage(
+        request.db,
+        request.list,
+        before === undefined ? {} : { before }
+      )
+      const { base } = request.list
+      return sendRouteOutcome(request, reply, {
+        json: async () => ({
+          version: loaded.list.version,
+          changes: entries.map(await createEntryPresenter(request, loaded, entries)),
+          older: older ?? null
+        }),
+        page: async () => {
+          const groups = groupConsecutiveTicks(entries)
+          const presentEntry = await createEntryPresenter(request, loaded, groups)
+          const lang = getRequestLanguage(request)
+          const formatDay = (group?: HistoryEntryGroup) => group && formatLongDate(lang, new Date(group.at))
+          return reply.page('lists/history', {
+            base,
+            name: loaded.name,
+            lines: groups.map((group, index) => ({
+              ...presentEntry(group),
+              first: group.firstVersion,
+              isNewDay: formatDay(group) !== formatDay(groups[index - 1])
+            })),
+            newer: before === undefined ? null : `${base}/historico`,
+            older: older === undefined ? null : `${base}/historico?antes=${older}`,
+            operation: generateRandomId()
+          })
+        }
+      })
+    }
+  )
 
   scope.get('/historico/:version', { config: { readsHistory: true } }, async (request, reply) => {
     const loaded = await loadList(request)
-    const version = parseVersion((request.params as { version: string }).version)
+    const version = parseListVersion((request.params as { version: string }).version)
     const snapshot =
       version === undefined ? undefined : await historyService.findSnapshot(request.db, request.list, version)
     if (!snapshot) throw notFoundError()
@@ -158,7 +160,7 @@ export function registerHistoryRoutes(
       name,
       shop,
       note,
-      amount: formatAmountLabel(thousandths, unit, lang),
+      amount: formatItemQuantityLabel(thousandths, unit, lang),
       isDone: doneAt !== null
     }))
     const hashesByItem = new Map(snapshot.items.map(item => [item.id, pictureService.getHashes(item)]))
@@ -174,24 +176,27 @@ export function registerHistoryRoutes(
       const stored = hashes.filter(hash => storedHashes.has(hash))
       return { ...row, photos: problem === undefined ? stored : [], lost: hashes.length - stored.length }
     }
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: () => ({
         version: snapshot.version,
-        items: rows.map(row => toStoredItem({ ...row, amount: row.amount || '1' }))
+        items: rows.map(row => renameItemNameToType({ ...row, amount: row.amount || '1' }))
       }),
       page: () =>
         reply.page('lists/snapshot', {
-          problem: hadPictures && problem !== undefined ? getStorageProblemKey(problem) : null,
+          problem: hadPictures && problem !== undefined ? getPictureStorageMessageKey(problem) : null,
           base: request.list.base,
           name: loaded.name,
           version: snapshot.version,
           at: entries[0]?.at ?? null,
-          groups: groupByShop(rows.filter(({ isDone }) => !isDone).map(withPictures), ordering ?? EMPTY_ORDERING),
+          groups: groupItemsByShop(
+            rows.filter(({ isDone }) => !isDone).map(withPictures),
+            ordering ?? EMPTY_SHOP_ORDERING
+          ),
           done: rows.filter(({ isDone }) => isDone).map(withPictures),
           // A restore advances the list's version without a change.
           isLatest: [loaded.list.version, latest.entries[0]?.version].includes(snapshot.version),
           mayWrite: hasRole(request.list.role, 'writer'),
-          operation: generateUniqueKey()
+          operation: generateRandomId()
         })
     })
   })
@@ -207,18 +212,18 @@ export function registerHistoryRoutes(
     scope.post(`/historico/:version/${path}`, options, async (request, reply) => {
       const { db, list } = request
       await loadList(request)
-      const version = parseVersion((request.params as { version: string }).version)
+      const version = parseListVersion((request.params as { version: string }).version)
       if (version === undefined) throw notFoundError()
       const fields = getFormBody(request)
       const operation = formIdempotencyKey(fields, kind, version)
-      const first = kind === 'undo' ? parseVersion(fields.from) : undefined
+      const first = kind === 'undo' ? parseListVersion(fields.from) : undefined
       const result =
         first === undefined || first === version
           ? await historyService[kind](db, list, version, operation)
           : await historyService.undoTicks(db, list, { first, last: version }, operation)
       const redirectTo = `${list.base}/historico`
       if (!('listId' in result)) return rejectAction(request, reply, result.status, { redirectTo })
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: {
           kind: 'success',
@@ -236,7 +241,7 @@ const isPartial = ({ name, thousandths, unit }: ItemState): boolean =>
   name === undefined || thousandths === undefined || unit === undefined
 
 /** Infers the state of each item before these changes, as far as the changes record it. */
-function inferInitialStates(oldestFirst: readonly HistoryEntry[]): Map<number, ItemState> {
+function inferInitialStates(oldestFirst: readonly ChangeWithUndoFlag[]): Map<number, ItemState> {
   const itemStates = new Map<number, ItemState>()
   for (const { detail } of oldestFirst) {
     for (const { id, before, after } of detail.items)

@@ -1,9 +1,9 @@
 import Type from 'typebox'
-import { EXAMPLE_ITEM, itemFieldSchemas } from '../../http/api/resources/item.ts'
-import { schemaRef } from '../../http/api/response-schemas.ts'
+import { itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { MAX_IMPORT_MB } from '../../lists/import-export/types.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
-import { MAX_ITEMS } from '../../lists/items/service.ts'
+import { MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
 
 const remarkSchema = Type.Object({
@@ -17,7 +17,7 @@ const remarkProperties = {
   unread: Type.Array(remarkSchema, { description: 'Lines that were left out.' }),
   doubts: Type.Array(remarkSchema, { description: 'Lines that may mean something else.' })
 }
-const { id: _, ...exampleItem } = EXAMPLE_ITEM
+const { id: _, ...exampleItem } = OPENAPI_EXAMPLE_ITEM
 
 const previewSchema = Type.Object(
   {
@@ -49,10 +49,10 @@ const previewSchema = Type.Object(
   }
 )
 const importedSchema = Type.Object(
-  { lists: Type.Array(schemaRef('List'), { description: 'In the order of the file.' }), ...remarkProperties },
+  { lists: Type.Array(createSchemaRef('List'), { description: 'In the order of the file.' }), ...remarkProperties },
   { $id: 'ImportedLists', description: 'The lists that were made of a file.' }
 )
-export const importSchemas = [previewSchema, importedSchema]
+export const importOpenApiSchemas = [previewSchema, importedSchema]
 
 export const importQuerySchema = Type.Object(
   {
@@ -75,4 +75,4 @@ export const exportQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
-export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none.`
+export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none.`

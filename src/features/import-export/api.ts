@@ -1,34 +1,34 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { getCaller } from '../../http/api/bearer.ts'
-import { getApiLanguage, invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
-import { getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
-import { listParamsSchema } from '../../http/api/resources/item.ts'
+import { getApiCaller } from '../../http/api/bearer.ts'
+import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../http/api/problem.ts'
+import { apiWriteHeadersSchema, getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/request.ts'
+import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
-import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
-import { registerRawUploads, type Upload, type UploadLimiter } from '../../http/request/uploads.ts'
+import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
-import { createOwnerAccess } from '../../lists/access.ts'
-import { decodeFile } from '../../lists/import-export/parsers/decode.ts'
-import { parseListsQueued } from '../../lists/import-export/parsers/queue.ts'
+import { createOwnerListAccess } from '../../lists/access.ts'
+import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
+import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import { getImportedListVersion, type ImportService } from '../../lists/import-export/service.ts'
 import {
   type DecimalSeparator,
-  type ImportOptions,
-  type ImportRemark,
+  type ImportLineWarning,
+  type ImportParseOptions,
   type ListData,
   MAX_IMPORT_MB,
   type ParsedFile
 } from '../../lists/import-export/types.ts'
 import type { ExportFormat } from '../../lists/import-export/writers/write.ts'
-import { toListDataJson } from '../../lists/import-export/writers/write.ts'
-import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
-import { listForm } from '../../lists/schema.ts'
+import { toListExportJson } from '../../lists/import-export/writers/write.ts'
+import { type ItemService, MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
+import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { exportQuerySchema, IMPORT_API_DESCRIPTION, importQuerySchema, importSchemas } from './api-schema.ts'
+import { exportQuerySchema, IMPORT_API_DESCRIPTION, importOpenApiSchemas, importQuerySchema } from './api-schema.ts'
 import { EXPORT_CONTENT_TYPES, loadAllListsForExport, loadListForExport, sendListsAsFile } from './list-files.ts'
 
 /** The accepted Content-Types. The file's format is detected from its content. */
@@ -43,15 +43,15 @@ interface ImportExportApiDeps {
   importUploadLimiter: UploadLimiter
 }
 
-const invalidBodyProblem = (error: FieldError): Problem =>
-  invalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
+const invalidBodyProblem = (error: FieldError): ApiProblem =>
+  createInvalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
 
 /** Registers the API routes that export lists as files and import them. */
 export function registerImportExportApiRoutes(
   api: FastifyInstance,
   { itemService, listService, importService, shopService, importUploadLimiter }: ImportExportApiDeps
 ): void {
-  for (const schema of importSchemas) api.addSchema(schema)
+  for (const schema of importOpenApiSchemas) api.addSchema(schema)
   const fileSchema = Type.Unsafe<unknown>({ type: 'string', format: 'binary', description: 'The file.' })
   const types = Object.values(EXPORT_CONTENT_TYPES).map(type => type.split(';')[0] as string)
   const fileResponse = { description: 'The file.', body: fileSchema, type: types }
@@ -65,7 +65,7 @@ export function registerImportExportApiRoutes(
         tags: ['files'],
         operationId: 'exportList',
         summary: 'A list as a file',
-        params: listParamsSchema,
+        params: listPathParamsSchema,
         querystring: exportQuerySchema,
         response: responseSchemas(fileResponse, 404)
       }
@@ -83,13 +83,13 @@ export function registerImportExportApiRoutes(
         tags: ['files'],
         operationId: 'exportLists',
         summary: 'All lists as one file',
-        description: `Of up to ${MAX_ITEMS} items in all; more are a 409 \`list_full\`.`,
+        description: `Of up to ${MAX_ITEMS_PER_LIST} items in all; more are a 409 \`list_full\`.`,
         querystring: exportQuerySchema,
         response: responseSchemas(fileResponse, 409)
       }
     },
     async (request, reply) => {
-      const all = await loadAllListsForExport(request, { itemService, listService }, getCaller(request).account.id)
+      const all = await loadAllListsForExport(request, { itemService, listService }, getApiCaller(request).account.id)
       if (!all) throw problemForReason('full')
       return sendListsAsFile(reply, 'carrinho', all, getFormat(request) ?? 'json')
     }
@@ -98,7 +98,7 @@ export function registerImportExportApiRoutes(
   api.register(async uploadScope => {
     registerRawUploads(uploadScope, importUploadLimiter, ACCEPTED_TYPE)
 
-    uploadScope.post<{ Body: Upload | undefined }>(
+    uploadScope.post<{ Body: ReceivedUpload | undefined }>(
       '/import',
       {
         schema: {
@@ -107,12 +107,12 @@ export function registerImportExportApiRoutes(
           summary: 'Import lists from a file',
           description: IMPORT_API_DESCRIPTION,
           querystring: importQuerySchema,
-          headers: writeHeadersSchema,
+          headers: apiWriteHeadersSchema,
           body: { content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: fileSchema }])) },
           response: responseSchemas(
             [
-              { description: 'With `preview`: what would be made.', body: schemaRef('ListsInFile') },
-              { status: 201, description: 'The lists.', body: schemaRef('ImportedLists') }
+              { description: 'With `preview`: what would be made.', body: createSchemaRef('ListsInFile') },
+              { status: 201, description: 'The lists.', body: createSchemaRef('ImportedLists') }
             ],
             ...WRITE_ERROR_STATUSES
           )
@@ -120,40 +120,40 @@ export function registerImportExportApiRoutes(
       },
       async (request, reply) => {
         const { preview, name = '', decimal } = request.query as Static<typeof importQuerySchema>
-        const knownShops = await shopService.findKnownNames(request.db, getCaller(request).account.id)
+        const knownShops = await shopService.findKnownNames(request.db, getApiCaller(request).account.id)
         const parsed = await parseUpload(request.body, {
           ...(decimal && { decimal: decimal as DecimalSeparator }),
           shops: knownShops
         })
         request.db.resetDeadline()
         const t = getTranslatorForLanguage(getApiLanguage(request))
-        const toRemarksJson = (all: readonly ImportRemark[]) =>
+        const toRemarksJson = (all: readonly ImportLineWarning[]) =>
           all.map(({ line, text, why }) => ({
             line: line ?? null,
             text,
             detail: t(why.key, why.params)
           }))
         const remarks = { unread: toRemarksJson(parsed.unread), doubts: toRemarksJson(parsed.doubts) }
-        if (preview === 'true') return reply.send({ lists: parsed.lists.map(toListDataJson), ...remarks })
+        if (preview === 'true') return reply.send({ lists: parsed.lists.map(toListExportJson), ...remarks })
 
-        const checkedName = listForm.check({ name: name || t('lists.new') })
+        const checkedName = listNameForm.check({ name: name || t('lists.new') })
         if (!checkedName.ok)
-          throw invalidFieldsProblem({ field: 'name', in: 'query', error: checkedName.errors.name as FieldError })
+          throw createInvalidFieldsProblem({ field: 'name', in: 'query', error: checkedName.errors.name as FieldError })
         if (parsed.lists.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
         const namedLists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
-        const { id: accountId } = getCaller(request).account
+        const { id: accountId } = getApiCaller(request).account
         const outcome = await importService.importLists(request.db, accountId, namedLists, getIdempotencyKey(request))
         if (!('lists' in outcome)) throw problemForReason(outcome.status)
         const createdLists = []
         for (const [index, listId] of outcome.lists.entries()) {
           const version = getImportedListVersion(namedLists[index] as ListData)
-          const created = await listService.findAtVersion(request.db, createOwnerAccess(accountId, listId), {
+          const created = await listService.findAtVersion(request.db, createOwnerListAccess(accountId, listId), {
             listId,
             version
           })
           if (created) createdLists.push(toListJson(created))
         }
-        return markIfReplayed(reply, outcome.status)
+        return setHeaderIfReplayed(reply, outcome.status)
           .status(201)
           .send({ lists: createdLists, ...remarks })
       }
@@ -161,25 +161,25 @@ export function registerImportExportApiRoutes(
   })
 }
 
-const busyProblem = (): Problem => new Problem('busy', { headers: { 'retry-after': '5' } })
+const busyProblem = (): ApiProblem => new ApiProblem('busy', { headers: { 'retry-after': '5' } })
 
 /**
  * Decodes and parses an uploaded file.
  * @throws Problem if it is empty, too large or unreadable, or the server is busy
  */
 async function parseUpload(
-  { bytes, refused: rejection }: Upload = {},
-  options: ImportOptions = {}
+  { bytes, refused: rejection }: ReceivedUpload = {},
+  options: ImportParseOptions = {}
 ): Promise<ParsedFile> {
   if (rejection === 'busy') throw busyProblem()
   if (rejection === 'tooLarge') {
     const error: FieldError = { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } }
-    throw new Problem('too_large', { fields: [{ field: 'body', in: 'body', pointer: '', error }] })
+    throw new ApiProblem('too_large', { fields: [{ field: 'body', in: 'body', pointer: '', error }] })
   }
   if (!bytes || bytes.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
-  const decoded = await decodeFile(bytes)
+  const decoded = await decodeImportFileToText(bytes)
   if ('why' in decoded) throw invalidBodyProblem(decoded.why)
-  const parsed = await parseListsQueued(decoded.text, options)
+  const parsed = await parseImportTextQueued(decoded.text, options)
   if (parsed === 'busy') throw busyProblem()
   if ('why' in parsed) throw invalidBodyProblem(parsed.why)
   return parsed

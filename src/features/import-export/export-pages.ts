@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
-import { getAccount } from '../../http/auth/require-login.ts'
-import { respond } from '../../http/response/respond.ts'
-import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { type ItemService, MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
 import type { ListService } from '../../lists/service.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { isExportFormat, loadAllListsForExport, loadListForExport, sendListsAsFile } from './list-files.ts'
@@ -24,11 +24,11 @@ export function registerAllListsExportRoute(
   scope.get<{ Params: { type: string } }>('/listas/ficheiro.:type', async (request, reply) => {
     const { type } = request.params
     if (!isExportFormat(type)) throw notFoundError()
-    const all = await loadAllListsForExport(request, { itemService, listService }, getAccount(request).id)
+    const all = await loadAllListsForExport(request, { itemService, listService }, getSignedInAccount(request).id)
     if (all) return sendListsAsFile(reply, 'carrinho', all, type)
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: '/listas/',
-      flash: { kind: 'error', key: 'export.tooMany', params: { max: MAX_ITEMS } }
+      flash: { kind: 'error', key: 'export.tooMany', params: { max: MAX_ITEMS_PER_LIST } }
     })
   })
 }

@@ -1,35 +1,35 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import {
   isNonEmptyUpload,
   registerMultipartUploads,
-  UPLOAD_LOST_PARAM,
+  UPLOAD_LOST_QUERY_PARAM,
   type UploadLimiter
 } from '../../http/request/uploads.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { toStoredListData } from '../../lists/frozen-formats.ts'
-import { parseVersion } from '../../lists/ids.ts'
-import { decodeFile } from '../../lists/import-export/parsers/decode.ts'
-import { parseListsQueued } from '../../lists/import-export/parsers/queue.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
+import { parseListVersion } from '../../lists/ids.ts'
+import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
+import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import type { ImportService } from '../../lists/import-export/service.ts'
 import {
   type DecimalSeparator,
   type ListData,
+  MAX_IMPORT_BYTES,
   MAX_IMPORT_MB,
-  MAX_IMPORT_SIZE,
   type ParsedFile
 } from '../../lists/import-export/types.ts'
-import { formatAmountLabel } from '../../lists/items/quantity.ts'
-import { listForm } from '../../lists/schema.ts'
+import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
+import { listNameForm } from '../../lists/schema.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { customTextField, defineForm, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { stripInvisible } from '../../shared/text.ts'
 
 const IMPORT_PATH = '/listas/importar'
@@ -38,9 +38,12 @@ const importForm = defineForm(Type.Object({ text: customTextField({ label: 'impo
   hidden: ['operation', 'do', 'name', 'decimal']
 })
 const TEXT_FIELD = importForm.fields.text.name
-/** The preview sends the text back, which may be longer than its file: it is UTF-8, and its lines end with CRLF. */
-const MAX_TEXT_BYTES = 2 * MAX_IMPORT_SIZE
-/** The preview shows this many items of each list, and this many unparsed lines. It counts the rest. */
+/**
+ * The maximum size of the text that the preview sends back. It may be longer than its file: it is UTF-8, and its lines
+ * end with CRLF.
+ */
+const MAX_TEXT_BYTES = 2 * MAX_IMPORT_BYTES
+/** The maximum number of items per list, and of unparsed lines, that the preview shows. It counts the rest. */
 const MAX_PREVIEW_ROWS = 50
 
 interface ImportRoutesDeps {
@@ -78,8 +81,8 @@ export async function registerImportRoutes(
       file: FILE_FIELD,
       textField: TEXT_FIELD,
       maxMegabytes: MAX_IMPORT_MB,
-      operation: generateUniqueKey(),
-      fields: listForm.fields,
+      operation: generateRandomId(),
+      fields: listNameForm.fields,
       form: { name },
       read: parsed && {
         ...parsed,
@@ -90,7 +93,7 @@ export async function registerImportRoutes(
           ...list,
           items: list.items
             .slice(0, MAX_PREVIEW_ROWS)
-            .map(item => ({ ...item, amount: formatAmountLabel(item.thousandths, item.unit, lang) })),
+            .map(item => ({ ...item, amount: formatItemQuantityLabel(item.thousandths, item.unit, lang) })),
           more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
         }))
       },
@@ -99,16 +102,16 @@ export async function registerImportRoutes(
   }
 
   // Text pasted before a login arrives in the query string, if it was short enough for a URL.
-  scope.get<{ Querystring: RawForm }>(IMPORT_PATH, ({ query }, reply) => {
+  scope.get<{ Querystring: RawFormValues }>(IMPORT_PATH, ({ query }, reply) => {
     const text = rawValue(query, TEXT_FIELD)
-    const isLost = query[UPLOAD_LOST_PARAM] !== undefined && text === ''
+    const isLost = query[UPLOAD_LOST_QUERY_PARAM] !== undefined && text === ''
     return renderPage(reply, { ...EMPTY_INPUT, text }, NO_ERRORS, isLost)
   })
 
   await scope.register(async uploadScope => {
     registerMultipartUploads(uploadScope, importUploadLimiter, { maxTextBytes: MAX_TEXT_BYTES })
     const options = {
-      config: { form: importForm, page: `${IMPORT_PATH}?${UPLOAD_LOST_PARAM}=1`, hasFileUpload: true },
+      config: { form: importForm, page: `${IMPORT_PATH}?${UPLOAD_LOST_QUERY_PARAM}=1`, hasFileUpload: true },
       errorHandler: handleUploadError
     }
 
@@ -119,7 +122,7 @@ export async function registerImportRoutes(
         name: rawValue(fields, 'name')
       }
       const rejectField = (field: string, fieldError: FieldError) =>
-        respond(request, reply, {
+        sendRouteOutcome(request, reply, {
           status: 400,
           error: 'invalid',
           errors: { [field]: fieldError },
@@ -128,18 +131,18 @@ export async function registerImportRoutes(
       const upload = fields[FILE_FIELD]
       const hasFile = isNonEmptyUpload(upload)
       if (hasFile) {
-        const decoded = await decodeFile(upload.bytes)
+        const decoded = await decodeImportFileToText(upload.bytes)
         if ('why' in decoded) return rejectField(FILE_FIELD, decoded.why)
         input.text = decoded.text
         input.name = fileNameToListName(upload.name)
       }
       input.name ||= getRequestTranslator(request)('lists.new')
       if (input.text.trim() === '') return rejectField(TEXT_FIELD, { key: 'import.nothing' })
-      const knownShops = await shopService.findKnownNames(request.db, getAccount(request).id)
-      const parsed = await parseListsQueued(input.text, { ...getDecimalOption(fields), shops: knownShops })
+      const knownShops = await shopService.findKnownNames(request.db, getSignedInAccount(request).id)
+      const parsed = await parseImportTextQueued(input.text, { ...getDecimalOption(fields), shops: knownShops })
       request.db.resetDeadline()
       if (parsed === 'busy') {
-        return respond(request, reply, {
+        return sendRouteOutcome(request, reply, {
           status: 503,
           error: 'busy',
           errors: { [TEXT_FIELD]: { key: 'import.busy' } },
@@ -149,18 +152,18 @@ export async function registerImportRoutes(
       if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
       input.parsed = parsed
       if (rawValue(fields, 'do') !== 'import') {
-        return respond(request, reply, {
-          json: () => ({ ...parsed, lists: toStoredListData(parsed.lists) }),
+        return sendRouteOutcome(request, reply, {
+          json: () => ({ ...parsed, lists: toFrozenImportFormat(parsed.lists) }),
           page: () => renderPage(reply, input, NO_ERRORS)
         })
       }
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
-      const checkedName = listForm.check({ name: input.name })
+      const checkedName = listNameForm.check({ name: input.name })
       if (!checkedName.ok) return rejectField('name', checkedName.errors.name as FieldError)
       const lists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
       const result = await importService.importLists(
         request.db,
-        getAccount(request).id,
+        getSignedInAccount(request).id,
         lists,
         formIdempotencyKey(fields, 'import')
       )
@@ -168,7 +171,7 @@ export async function registerImportRoutes(
         return rejectForm(request, reply, result.status, { page: formErrors => renderPage(reply, input, formErrors) })
       }
       const { status, listId, version } = result
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
         flash: {
           kind: 'success',
@@ -190,7 +193,7 @@ export async function registerImportRoutes(
     if (request.outage) throw request.outage
     const fieldError: FieldError =
       error.code === 'busy' ? { key: 'import.busy' } : { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } }
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       status: error.statusCode ?? 400,
       error: error.code,
       errors: { [FILE_FIELD]: fieldError },
@@ -209,13 +212,13 @@ export function registerImportUndoRoute(
     { config: { form: { fields: {}, hidden: ['operation', 'version'] }, page: '/listas/', requiredRole: 'owner' } },
     async (request, reply) => {
       const fields = getFormBody(request)
-      const version = parseVersion(fields.version)
+      const version = parseListVersion(fields.version)
       const { actorId, id } = request.list
       if (version === undefined || typeof id !== 'number') throw notFoundError()
-      const key = formIdempotencyKey(fields, 'take back', id) ?? generateUniqueKey()
+      const key = formIdempotencyKey(fields, 'take back', id) ?? generateRandomId()
       const lists = await importService.undoImport(request.db, actorId, { listId: id, version }, key)
       if (!lists) throw notFoundError()
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.importUndone', params: { count: lists.length } },
         json: { status: 'done', lists }
@@ -233,7 +236,7 @@ const fileNameToListName = (file = ''): string =>
     .trim()
 
 /** Returns the decimal separator that the preview used, or the other one if its button was pressed. */
-function getDecimalOption(fields: RawForm): { decimal?: DecimalSeparator } {
+function getDecimalOption(fields: RawFormValues): { decimal?: DecimalSeparator } {
   const { decimal } = fields
   if (decimal !== 'point' && decimal !== 'comma') return {}
   return { decimal: rawValue(fields, 'do') !== 'other' ? decimal : decimal === 'comma' ? 'point' : 'comma' }

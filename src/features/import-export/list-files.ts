@@ -3,9 +3,9 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
 import type { ListData } from '../../lists/import-export/types.ts'
-import { type ExportFormat, serializeLists } from '../../lists/import-export/writers/write.ts'
-import { withFieldDefaults } from '../../lists/items/fields.ts'
-import { type ItemService, MAX_ITEMS } from '../../lists/items/service.ts'
+import { type ExportFormat, serializeListsForExport } from '../../lists/import-export/writers/write.ts'
+import { withItemFieldDefaults } from '../../lists/items/fields.ts'
+import { type ItemService, MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
 import type { ListService } from '../../lists/service.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
 import { notFoundError } from '../../shared/errors.ts'
@@ -34,7 +34,7 @@ export async function loadListForExport(
   return {
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
-    items: view.items.map(item => ({ ...withFieldDefaults(item), done: item.doneAt !== null }))
+    items: view.items.map(item => ({ ...withItemFieldDefaults(item), done: item.doneAt !== null }))
   }
 }
 
@@ -46,7 +46,7 @@ export async function loadAllListsForExport(
 ): Promise<ListData[] | undefined> {
   const { db } = request
   const all = await listService.findAll(db, accountId)
-  if (all.reduce((sum, { open, done }) => sum + open + done, 0) > MAX_ITEMS) return undefined
+  if (all.reduce((sum, { open, done }) => sum + open + done, 0) > MAX_ITEMS_PER_LIST) return undefined
   const exported: ListData[] = []
   for (const { id } of all) {
     exported.push(await loadListForExport(request, itemService, await memberQueries.resolveAccess(db, accountId, id)))
@@ -73,5 +73,5 @@ export function sendListsAsFile(
       `attachment; filename="carrinho.${format}"; filename*=UTF-8''${encodedName}.${format}`
     )
     .type(EXPORT_CONTENT_TYPES[format])
-    .send(serializeLists(lists, format, getRequestLanguage(reply.request)))
+    .send(serializeListsForExport(lists, format, getRequestLanguage(reply.request)))
 }

@@ -1,30 +1,35 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { TSchema } from 'typebox'
-import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
-import { emptyQuerySchema, getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
-  itemNotFoundProblem,
-  listParamsSchema,
+  apiWriteHeadersSchema,
+  emptyQueryStringSchema,
+  getIdempotencyKey,
+  setHeaderIfReplayed
+} from '../../http/api/request.ts'
+import {
+  createItemNotFoundProblem,
+  listPathParamsSchema,
   parseItemRef,
-  parseNewItem,
-  toChangeJson,
-  toItemJson
+  parseNewItemBody,
+  toItemJson,
+  toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
-import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { parseListId } from '../../http/auth/list-access.ts'
-import { problemForReason, type RejectionReason } from '../../http/response/error-map.ts'
+import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ListId } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { ItemRef } from '../../lists/ids.ts'
 import type { AddedItem, ChangeApplied, ItemService } from '../../lists/items/service.ts'
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import type {
   AddedItemJson,
   AddItemsBody,
   ClearItemsBody,
   CopyItemsBody,
-  FillListBody,
+  FillFromListBody,
   MoveItemsBody
 } from './api-schema.ts'
 
@@ -33,18 +38,18 @@ const toItemRef = (text: string): ItemRef => parseItemRef(text) ?? text
 
 function parseListIdOrThrow(text: string): ListId {
   const list = parseListId(text)
-  if (list === undefined) throw new Problem('not_found')
+  if (list === undefined) throw new ApiProblem('not_found')
   return list
 }
 
 /** Builds the problem for a request that gives the same id to several items. It points at each repetition. */
-function duplicateIdProblem(items: AddItemsBody['items']): Problem {
+function duplicateIdProblem(items: AddItemsBody['items']): ApiProblem {
   const fields = items.flatMap(({ id }, index) =>
     id !== undefined && items.findIndex(other => other.id === id) < index
       ? [{ field: 'id', in: 'body', pointer: `/items/${index}/id`, error: { key: 'problem.field.repeated' } } as const]
       : []
   )
-  return new Problem('id_taken', { text: 'problem.id_taken.twice', fields })
+  return new ApiProblem('id_taken', { text: 'problem.id_taken.twice', fields })
 }
 
 /** Registers the API routes that change several items in a single change, which one undo reverts. */
@@ -70,10 +75,10 @@ export function registerBulkItemApiRoutes(
           tags: ['items'],
           operationId,
           summary,
-          params: listParamsSchema,
-          querystring: emptyQuerySchema,
-          headers: writeHeadersSchema,
-          body: schemaRef(body),
+          params: listPathParamsSchema,
+          querystring: emptyQueryStringSchema,
+          headers: apiWriteHeadersSchema,
+          body: createSchemaRef(body),
           response: responseSchemas(success, ...WRITE_ERROR_STATUSES, 404)
         }
       },
@@ -83,20 +88,20 @@ export function registerBulkItemApiRoutes(
   /** Converts a rejected outcome to a problem, which points at the missing items if there are any. */
   const toProblem = async (
     request: FastifyRequest,
-    outcome: { status: RejectionReason; missing?: readonly ItemRef[] },
+    outcome: { status: ServiceRejectionReason; missing?: readonly ItemRef[] },
     refs: readonly ItemRef[]
-  ): Promise<Problem> => {
+  ): Promise<ApiProblem> => {
     const { status, missing = refs } = outcome
     if (status !== 'notThere' && status !== 'noList') return problemForReason(status)
-    const { options } = await itemNotFoundProblem(request, itemService, missing)
-    if (status === 'noList') return new Problem('not_found', options)
+    const { options } = await createItemNotFoundProblem(request, itemService, missing)
+    if (status === 'noList') return new ApiProblem('not_found', options)
     const fields = missing.map(ref => ({
       field: 'items',
       in: 'body' as const,
       pointer: `/items/${refs.indexOf(ref)}`,
       error: { key: 'problem.not_found.text' as const }
     }))
-    return new Problem('not_found', { ...options, fields })
+    return new ApiProblem('not_found', { ...options, fields })
   }
 
   const sendAdditions = async (
@@ -106,7 +111,7 @@ export function registerBulkItemApiRoutes(
     merge: boolean
   ): Promise<FastifyReply> => {
     const items = await toAddedItemsJson(request, historyService, outcome, merge)
-    return markIfReplayed(reply, outcome.status).send({ ...toChangeJson(outcome), items })
+    return setHeaderIfReplayed(reply, outcome.status).send({ ...toListIdAndVersionJson(outcome), items })
   }
 
   registerOperation<AddItemsBody>(
@@ -115,14 +120,14 @@ export function registerBulkItemApiRoutes(
       operationId: 'addItems',
       summary: 'Add up to 200 items, all or none',
       body: 'ItemsToAdd',
-      success: { description: 'What they became.', body: schemaRef('Additions') }
+      success: { description: 'What they became.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {
       const { items, merge = false } = request.body
       const key = getIdempotencyKey(request)
       const newItems = items.map((item, index) => {
-        const id = item.id ?? computeDigest('item of', request.list.actorId, key, index)
-        return parseNewItem({ ...item, id }, `/items/${index}`)
+        const id = item.id ?? computeSha256Digest('item of', request.list.actorId, key, index)
+        return parseNewItemBody({ ...item, id }, `/items/${index}`)
       })
       const outcome = await itemService.addItems(request.db, request.list, newItems, { key, merge })
       if (outcome.status === 'uidTwice') throw duplicateIdProblem(items)
@@ -137,12 +142,17 @@ export function registerBulkItemApiRoutes(
       operationId: 'clearItems',
       summary: 'Take ticked-off items off a list, exactly as they were seen',
       body: 'Clearing',
-      success: { description: 'What was cleared, and what was not.', body: schemaRef('Cleared') }
+      success: { description: 'What was cleared, and what was not.', body: createSchemaRef('Cleared') }
     },
     async (request, reply) => {
       const seenItems = request.body.items.map(({ id, version }) => ({ id: toItemRef(id), version }))
       if (new Set(seenItems.map(({ id }) => id)).size < seenItems.length) {
-        throw invalidFieldsProblem({ field: 'items', in: 'body', pointer: '/items', error: { key: 'field.invalid' } })
+        throw createInvalidFieldsProblem({
+          field: 'items',
+          in: 'body',
+          pointer: '/items',
+          error: { key: 'field.invalid' }
+        })
       }
       const outcome = await itemService.clear(request.db, request.list, seenItems, getIdempotencyKey(request), {
         strict: true
@@ -155,9 +165,9 @@ export function registerBulkItemApiRoutes(
         )
       }
       const { removed, kept, missing } = outcome
-      if (missing.length > 0) await itemNotFoundProblem(request, itemService, missing)
-      return markIfReplayed(reply, outcome.status).send({
-        ...toChangeJson(outcome),
+      if (missing.length > 0) await createItemNotFoundProblem(request, itemService, missing)
+      return setHeaderIfReplayed(reply, outcome.status).send({
+        ...toListIdAndVersionJson(outcome),
         removed: removed.map(String),
         kept: kept.map(String),
         missing: missing.map(String)
@@ -171,7 +181,7 @@ export function registerBulkItemApiRoutes(
       operationId: 'moveItems',
       summary: 'Take items to another list, all or none',
       body: 'Move',
-      success: { description: 'They are on the other list.', body: schemaRef('Moved') }
+      success: { description: 'They are on the other list.', body: createSchemaRef('Moved') }
     },
     async (request, reply) => {
       const refs = request.body.items.map(toItemRef)
@@ -181,7 +191,10 @@ export function registerBulkItemApiRoutes(
       })
       if (!('to' in outcome)) throw await toProblem(request, outcome, refs)
       if (!outcome.to) throw new Error('move result has no target list')
-      return markIfReplayed(reply, outcome.status).send({ ...toChangeJson(outcome), to: toChangeJson(outcome.to) })
+      return setHeaderIfReplayed(reply, outcome.status).send({
+        ...toListIdAndVersionJson(outcome),
+        to: toListIdAndVersionJson(outcome.to)
+      })
     }
   )
 
@@ -191,7 +204,7 @@ export function registerBulkItemApiRoutes(
       operationId: 'copyItems',
       summary: 'Copy items to another list, unticked, all or none',
       body: 'Copy',
-      success: { description: 'What is on the other list now.', body: schemaRef('Additions') }
+      success: { description: 'What is on the other list now.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {
       const refs = request.body.items.map(toItemRef)
@@ -211,13 +224,13 @@ export function registerBulkItemApiRoutes(
     }
   )
 
-  registerOperation<FillListBody>(
+  registerOperation<FillFromListBody>(
     'fill',
     {
       operationId: 'fillList',
       summary: 'Copy all items of another list, such as a template, to this one, unticked',
       body: 'Filling',
-      success: { description: 'What is on the list now.', body: schemaRef('Additions') }
+      success: { description: 'What is on the list now.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {
       const { merge = true } = request.body
@@ -244,7 +257,7 @@ export async function toAddedItemsJson(
   const mergedItems = await history.getItemsAtVersion(request.db, change, mergedIds)
   const itemsJson = items.map(({ id, after, merged }) => {
     const item = merged ? mergedItems.get(id) : { ...(after as ItemContent), id, version }
-    if (!item) throw new Problem('not_found')
+    if (!item) throw new ApiProblem('not_found')
     return { ...toItemJson(item, listId), ...(merge && { merged }) }
   })
   return each.map(index => itemsJson[index] as AddedItemJson)

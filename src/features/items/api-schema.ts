@@ -1,15 +1,15 @@
 import Type, { type Static } from 'typebox'
 import {
-  adjustmentSchema,
-  EXAMPLE_ITEM,
+  clientItemIdConstraints,
   type ItemJson,
-  itemChangesSchema,
-  itemIdConstraints,
   itemJsonSchema,
+  itemPatchBodySchema,
   type NewItemBody,
-  newItemSchema
+  newItemBodySchema,
+  OPENAPI_EXAMPLE_ITEM,
+  quantityAdjustmentSchema
 } from '../../http/api/resources/item.ts'
-import { schemaRef } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 
 const MERGE_DESCRIPTION =
   'Whether to increase the quantity of an existing item with the same name, unit and shop (or no shop) instead, and untick it.'
@@ -17,7 +17,7 @@ const MERGE_DESCRIPTION =
 const MAX_IDS_PER_REQUEST = 500
 const MAX_NEW_ITEMS_PER_REQUEST = 200
 
-const idConstraints = { minLength: 1, maxLength: itemIdConstraints.maxLength, pattern: '^[A-Za-z0-9_-]+$' }
+const idConstraints = { minLength: 1, maxLength: clientItemIdConstraints.maxLength, pattern: '^[A-Za-z0-9_-]+$' }
 const itemId = Type.String({ ...idConstraints, description: 'The id of an item.' })
 const listId = (description: string) => Type.String({ ...idConstraints, description, examples: ['7'] })
 const itemIds = Type.Array(itemId, {
@@ -29,13 +29,13 @@ const itemIds = Type.Array(itemId, {
 const strict = { additionalProperties: false } as const
 
 const itemToAddSchema = Type.Object(
-  { ...newItemSchema.properties, merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION })) },
-  { $id: 'ItemToAdd', ...strict, description: 'An item to add.', examples: [{ ...EXAMPLE_ITEM, merge: true }] }
+  { ...newItemBodySchema.properties, merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION })) },
+  { $id: 'ItemToAdd', ...strict, description: 'An item to add.', examples: [{ ...OPENAPI_EXAMPLE_ITEM, merge: true }] }
 )
 
 const itemsToAddSchema = Type.Object(
   {
-    items: Type.Array(Type.Unsafe<NewItemBody>(schemaRef('NewItem')), {
+    items: Type.Array(Type.Unsafe<NewItemBody>(createSchemaRef('NewItem')), {
       minItems: 1,
       maxItems: MAX_NEW_ITEMS_PER_REQUEST,
       description:
@@ -63,7 +63,7 @@ const addedItemSchema = Type.Object(
   {
     $id: 'AddedItem',
     description: 'What an addition became.',
-    examples: [{ ...EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
+    examples: [{ ...OPENAPI_EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
   }
 )
 
@@ -71,7 +71,7 @@ const additionsSchema = Type.Object(
   {
     list: Type.String({ description: 'The id of the list that they are on now.' }),
     version: Type.Integer({ description: 'The number of the change on that list, by which it can be undone.' }),
-    items: Type.Array(Type.Unsafe<AddedItemJson>(schemaRef('AddedItem')), {
+    items: Type.Array(Type.Unsafe<AddedItemJson>(createSchemaRef('AddedItem')), {
       description: 'The resulting items, in the order of the request. Two that were merged into one appear twice.'
     })
   },
@@ -82,7 +82,7 @@ const additionsSchema = Type.Object(
       {
         list: '7',
         version: 12,
-        items: [{ ...EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
+        items: [{ ...OPENAPI_EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
       }
     ]
   }
@@ -94,7 +94,7 @@ const moveSchema = Type.Object(
     $id: 'Move',
     ...strict,
     description: 'Items to take to another list.',
-    examples: [{ items: [EXAMPLE_ITEM.id], to: '7' }]
+    examples: [{ items: [OPENAPI_EXAMPLE_ITEM.id], to: '7' }]
   }
 )
 
@@ -108,7 +108,7 @@ const copySchema = Type.Object(
     $id: 'Copy',
     ...strict,
     description: 'Items to put on another list, too, to buy.',
-    examples: [{ items: [EXAMPLE_ITEM.id], to: '7', merge: true }]
+    examples: [{ items: [OPENAPI_EXAMPLE_ITEM.id], to: '7', merge: true }]
   }
 )
 
@@ -134,7 +134,7 @@ const clearSchema = Type.Object(
     $id: 'Clearing',
     ...strict,
     description: 'Items to take off a list, if they still are as they were seen, and ticked off.',
-    examples: [{ items: [{ id: EXAMPLE_ITEM.id, version: 12 }] }]
+    examples: [{ items: [{ id: OPENAPI_EXAMPLE_ITEM.id, version: 12 }] }]
   }
 )
 
@@ -151,7 +151,7 @@ const changeSchema = Type.Object(changeProperties, {
 })
 
 const movedSchema = Type.Object(
-  { ...changeProperties, to: Type.Unsafe<Static<typeof changeSchema>>(schemaRef('Change')) },
+  { ...changeProperties, to: Type.Unsafe<Static<typeof changeSchema>>(createSchemaRef('Change')) },
   {
     $id: 'Moved',
     description: 'A move: a change of each of the two lists. Undoing one of them undoes both.',
@@ -169,14 +169,14 @@ const clearedSchema = Type.Object(
   {
     $id: 'Cleared',
     description: 'What was cleared, and what was not.',
-    examples: [{ list: '7', version: 13, removed: [EXAMPLE_ITEM.id], kept: [], missing: ['17'] }]
+    examples: [{ list: '7', version: 13, removed: [OPENAPI_EXAMPLE_ITEM.id], kept: [], missing: ['17'] }]
   }
 )
 
 const itemsSchema = Type.Object(
   {
     version: Type.Integer({ description: 'The version of the list that these items are of.' }),
-    items: Type.Array(Type.Unsafe<ItemJson>(schemaRef('Item')), { description: 'The newest first.' }),
+    items: Type.Array(Type.Unsafe<ItemJson>(createSchemaRef('Item')), { description: 'The newest first.' }),
     next: Type.Union([Type.String(), Type.Null()], {
       description: 'The path of the page of older ones; null on the last page.'
     })
@@ -185,15 +185,15 @@ const itemsSchema = Type.Object(
 )
 
 /** The item schemas that the OpenAPI document lists as named components. */
-export const itemSchemas = [
+export const itemOpenApiSchemas = [
   itemJsonSchema,
-  newItemSchema,
+  newItemBodySchema,
   itemToAddSchema,
   itemsToAddSchema,
   addedItemSchema,
   additionsSchema,
-  itemChangesSchema,
-  adjustmentSchema,
+  itemPatchBodySchema,
+  quantityAdjustmentSchema,
   moveSchema,
   movedSchema,
   copySchema,
@@ -209,5 +209,5 @@ export type AddItemBody = Static<typeof itemToAddSchema>
 export type AddItemsBody = Static<typeof itemsToAddSchema>
 export type MoveItemsBody = Static<typeof moveSchema>
 export type CopyItemsBody = Static<typeof copySchema>
-export type FillListBody = Static<typeof fillSchema>
+export type FillFromListBody = Static<typeof fillSchema>
 export type ClearItemsBody = Static<typeof clearSchema>

@@ -1,47 +1,47 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
-  emptyQuerySchema,
+  apiReadHeadersSchema,
+  apiWriteHeadersSchema,
+  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
-  markIfReplayed,
   optionalIfMatchHeadersSchema,
   parseIfMatch,
-  readHeadersSchema,
   requiredIfMatchHeadersSchema,
   sendWithEtag,
-  writeHeadersSchema
+  setHeaderIfReplayed
 } from '../../http/api/request.ts'
 import {
-  type AdjustmentBody,
-  getItemRef,
-  ITEM_ROUTE,
-  ITEMS_ROUTE,
-  type ItemChangesBody,
-  itemNotFoundProblem,
-  itemParamsSchema,
-  LOCATION_HEADER,
-  listParamsSchema,
-  parseItemFields,
-  parseNewItem,
-  toChangeJson,
+  API_ITEMS_ROUTE,
+  API_SINGLE_ITEM_ROUTE,
+  createItemNotFoundProblem,
+  type ItemPatchBody,
+  itemPathParamsSchema,
+  LOCATION_HEADER_SCHEMA,
+  listPathParamsSchema,
+  parseApiItemFields,
+  parseItemPathParam,
+  parseNewItemBody,
+  type QuantityAdjustmentBody,
   toItemEdits,
-  toItemJson
+  toItemJson,
+  toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
 import {
-  conditionalResponseSchemas,
+  buildEtagResponseSchemas,
+  createSchemaRef,
   responseSchemas,
-  schemaRef,
   WRITE_ERROR_STATUSES
 } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
-import { MAX_ID } from '../../lists/ids.ts'
+import { MAX_DATABASE_ID } from '../../lists/ids.ts'
 import { MAX_QUANTITY, toThousandths } from '../../lists/items/quantity.ts'
-import type { ChangeApplied, ChangeRejected, EditRejection, Item, ItemService } from '../../lists/items/service.ts'
+import type { ChangeApplied, ChangeRejected, Item, ItemEditRejection, ItemService } from '../../lists/items/service.ts'
 import { toAddedItemsJson } from './api-bulk.ts'
-import { type AddItemBody, itemSchemas } from './api-schema.ts'
+import { type AddItemBody, itemOpenApiSchemas } from './api-schema.ts'
 
 const MAX_PAGE_SIZE = 1000
 const pageQuerySchema = Type.Object(
@@ -58,9 +58,9 @@ export function registerItemApiRoutes(
   api: FastifyInstance,
   { itemService, historyService }: { itemService: ItemService; historyService: HistoryService }
 ): void {
-  for (const schema of itemSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['items'], querystring: emptyQuerySchema }
-  const itemResponse = { body: schemaRef('Item'), hasEtag: true }
+  for (const schema of itemOpenApiSchemas) api.addSchema(schema)
+  const baseSchema = { tags: ['items'], querystring: emptyQueryStringSchema }
+  const itemResponse = { body: createSchemaRef('Item'), hasEtag: true }
 
   /** Sends the item in its state right after the change, so that every retry gets the same response, however late. */
   const sendItem = async (
@@ -71,16 +71,20 @@ export function registerItemApiRoutes(
     const { db, list } = request
     const change = { ...result, accountId: list.ownerId }
     const item = (await historyService.getItemsAtVersion(db, change, [result.id], [result.item])).get(result.id)
-    if (!item) throw new Problem('not_found')
-    return markIfReplayed(reply.header('etag', formatVersionEtag(item.version)), result.status).send(
+    if (!item) throw new ApiProblem('not_found')
+    return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(item.version)), result.status).send(
       toItemJson(item, request.list.id)
     )
   }
 
   /** Converts a rejected write to a problem. A stale write also gets the current item and its ETag. */
-  const toProblem = async (request: FastifyRequest, reply: FastifyReply, outcome: ChangeRejected | EditRejection) => {
+  const toProblem = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    outcome: ChangeRejected | ItemEditRejection
+  ) => {
     if (outcome.status === 'noList' || outcome.status === 'notThere') {
-      return itemNotFoundProblem(request, itemService, [getItemRef(request)])
+      return createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
     }
     if (outcome.status !== 'stale') return problemForReason(outcome.status)
     reply.header('etag', formatVersionEtag(outcome.item.version))
@@ -88,19 +92,19 @@ export function registerItemApiRoutes(
   }
 
   api.get<{ Querystring: Static<typeof pageQuerySchema> }>(
-    ITEMS_ROUTE,
+    API_ITEMS_ROUTE,
     {
       schema: {
         ...baseSchema,
         operationId: 'listItems',
         summary: 'The items of a list, ticked off or not',
-        params: listParamsSchema,
-        headers: readHeadersSchema,
+        params: listPathParamsSchema,
+        headers: apiReadHeadersSchema,
         querystring: pageQuerySchema,
-        response: conditionalResponseSchemas(
+        response: buildEtagResponseSchemas(
           {
             description: 'A page of items.',
-            body: schemaRef('Items'),
+            body: createSchemaRef('Items'),
             headers: { Link: { type: 'string', description: 'The next page, as RFC 8288 has it.' } }
           },
           404
@@ -108,12 +112,12 @@ export function registerItemApiRoutes(
       }
     },
     async (request, reply) => {
-      const { limit = 500, before = MAX_ID } = request.query
+      const { limit = 500, before = MAX_DATABASE_ID } = request.query
       const page = await itemService.findPage(request.db, request.list, {
-        before: Math.min(before, MAX_ID),
+        before: Math.min(before, MAX_DATABASE_ID),
         limit: limit + 1
       })
-      if (!page) throw new Problem('not_found')
+      if (!page) throw new ApiProblem('not_found')
       const pageItems = page.items.slice(0, limit)
       const hasMore = page.items.length > limit
       const next = hasMore ? `${request.list.base}/items?limit=${limit}&before=${pageItems.at(-1)?.id}` : null
@@ -128,30 +132,30 @@ export function registerItemApiRoutes(
   )
 
   api.post<{ Body: AddItemBody }>(
-    ITEMS_ROUTE,
+    API_ITEMS_ROUTE,
     {
       schema: {
         ...baseSchema,
         operationId: 'addItem',
         summary: 'Add an item, or increase the quantity of an existing one',
-        params: listParamsSchema,
-        headers: writeHeadersSchema,
-        body: schemaRef('ItemToAdd'),
+        params: listPathParamsSchema,
+        headers: apiWriteHeadersSchema,
+        body: createSchemaRef('ItemToAdd'),
         response: responseSchemas(
           [
             {
               status: 200,
               description: 'With `merge`: the existing item, with its increased quantity.',
-              body: schemaRef('AddedItem'),
+              body: createSchemaRef('AddedItem'),
               hasEtag: true,
-              headers: LOCATION_HEADER
+              headers: LOCATION_HEADER_SCHEMA
             },
             {
               status: 201,
               description: 'The item, as it was added.',
-              body: schemaRef('AddedItem'),
+              body: createSchemaRef('AddedItem'),
               hasEtag: true,
-              headers: LOCATION_HEADER
+              headers: LOCATION_HEADER_SCHEMA
             }
           ],
           ...WRITE_ERROR_STATUSES,
@@ -161,7 +165,7 @@ export function registerItemApiRoutes(
     },
     async (request, reply) => {
       const { merge = false, ...body } = request.body
-      const outcome = await itemService.addItems(request.db, request.list, [parseNewItem(body)], {
+      const outcome = await itemService.addItems(request.db, request.list, [parseNewItemBody(body)], {
         key: getIdempotencyKey(request),
         merge
       })
@@ -171,41 +175,41 @@ export function registerItemApiRoutes(
       reply
         .header('etag', formatVersionEtag(added.version))
         .header('location', `${request.list.base}/items/${added.id}`)
-      return markIfReplayed(reply, outcome.status)
+      return setHeaderIfReplayed(reply, outcome.status)
         .status(added.merged ? 200 : 201)
         .send(added)
     }
   )
 
   api.get(
-    ITEM_ROUTE,
+    API_SINGLE_ITEM_ROUTE,
     {
       schema: {
         ...baseSchema,
         operationId: 'getItem',
         summary: 'One item',
-        params: itemParamsSchema,
-        headers: readHeadersSchema,
-        response: conditionalResponseSchemas({ ...itemResponse, description: 'The item.' }, 404)
+        params: itemPathParamsSchema,
+        headers: apiReadHeadersSchema,
+        response: buildEtagResponseSchemas({ ...itemResponse, description: 'The item.' }, 404)
       }
     },
     async (request, reply) => {
-      const item = await itemService.find(request.db, request.list, getItemRef(request))
-      if (!item) throw await itemNotFoundProblem(request, itemService, [getItemRef(request)])
+      const item = await itemService.find(request.db, request.list, parseItemPathParam(request))
+      if (!item) throw await createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
       return sendWithEtag(request, reply, item.version, toItemJson(item, request.list.id))
     }
   )
 
-  api.patch<{ Body: ItemChangesBody }>(
-    ITEM_ROUTE,
+  api.patch<{ Body: ItemPatchBody }>(
+    API_SINGLE_ITEM_ROUTE,
     {
       schema: {
         ...baseSchema,
         operationId: 'editItem',
         summary: 'Tick off an item, or set its fields',
-        params: itemParamsSchema,
+        params: itemPathParamsSchema,
         headers: requiredIfMatchHeadersSchema,
-        body: schemaRef('ItemChanges'),
+        body: createSchemaRef('ItemChanges'),
         response: responseSchemas(
           { ...itemResponse, description: 'The item, as it is now.' },
           ...WRITE_ERROR_STATUSES,
@@ -217,11 +221,11 @@ export function registerItemApiRoutes(
     },
     async (request, reply) => {
       const { done, ...rest } = request.body
-      const edits = toItemEdits(parseItemFields(rest), done)
+      const edits = toItemEdits(parseApiItemFields(rest), done)
       const outcome = await itemService.edit(
         request.db,
         request.list,
-        getItemRef(request),
+        parseItemPathParam(request),
         edits,
         getIdempotencyKey(request),
         parseIfMatch(request)
@@ -232,16 +236,16 @@ export function registerItemApiRoutes(
     }
   )
 
-  api.post<{ Body: AdjustmentBody }>(
-    `${ITEM_ROUTE}/adjust`,
+  api.post<{ Body: QuantityAdjustmentBody }>(
+    `${API_SINGLE_ITEM_ROUTE}/adjust`,
     {
       schema: {
         ...baseSchema,
         operationId: 'adjustItem',
         summary: 'Increase or decrease the quantity of an item',
-        params: itemParamsSchema,
-        headers: writeHeadersSchema,
-        body: schemaRef('Adjustment'),
+        params: itemPathParamsSchema,
+        headers: apiWriteHeadersSchema,
+        body: createSchemaRef('Adjustment'),
         response: responseSchemas(
           { ...itemResponse, description: 'The item, as it is now.' },
           ...WRITE_ERROR_STATUSES,
@@ -251,11 +255,11 @@ export function registerItemApiRoutes(
     },
     async (request, reply) => {
       const delta = toThousandths(request.body.by)
-      if (!delta) throw invalidFieldsProblem({ field: 'by', in: 'body', error: { key: 'field.invalid' } })
+      if (!delta) throw createInvalidFieldsProblem({ field: 'by', in: 'body', error: { key: 'field.invalid' } })
       const outcome = await itemService.adjust(
         request.db,
         request.list,
-        getItemRef(request),
+        parseItemPathParam(request),
         delta,
         getIdempotencyKey(request),
         {
@@ -263,7 +267,7 @@ export function registerItemApiRoutes(
         }
       )
       if (outcome.status === 'outOfBounds') {
-        throw invalidFieldsProblem({
+        throw createInvalidFieldsProblem({
           field: 'by',
           in: 'body',
           error: { key: 'field.amount', params: { max: MAX_QUANTITY } }
@@ -275,16 +279,16 @@ export function registerItemApiRoutes(
   )
 
   api.delete(
-    ITEM_ROUTE,
+    API_SINGLE_ITEM_ROUTE,
     {
       schema: {
         ...baseSchema,
         operationId: 'removeItem',
         summary: 'Take an item off its list',
-        params: itemParamsSchema,
+        params: itemPathParamsSchema,
         headers: optionalIfMatchHeadersSchema,
         response: responseSchemas(
-          { description: 'It is off the list.', body: schemaRef('Change') },
+          { description: 'It is off the list.', body: createSchemaRef('Change') },
           ...WRITE_ERROR_STATUSES,
           404,
           412
@@ -295,7 +299,7 @@ export function registerItemApiRoutes(
       const outcome = await itemService.removeItems(
         request.db,
         request.list,
-        [getItemRef(request)],
+        [parseItemPathParam(request)],
         getIdempotencyKey(request),
         {
           ...parseIfMatch(request),
@@ -303,7 +307,7 @@ export function registerItemApiRoutes(
         }
       )
       if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
-      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
+      return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
 }

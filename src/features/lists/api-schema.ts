@@ -1,5 +1,5 @@
 import Type from 'typebox'
-import { schemaRef } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
 
 const IS_TEMPLATE_DESCRIPTION = 'Whether it is kept to fill other lists with.'
@@ -42,11 +42,11 @@ const removedListSchema = Type.Object(
   }
 )
 const listsSchema = Type.Object(
-  { lists: Type.Array(schemaRef('List'), { description: 'The first list first.' }) },
+  { lists: Type.Array(createSchemaRef('List'), { description: 'The first list first.' }) },
   { $id: 'Lists', description: 'All lists of the account.' }
 )
 const removedListsSchema = Type.Object(
-  { lists: Type.Array(schemaRef('RemovedList'), { description: 'The latest first.' }) },
+  { lists: Type.Array(createSchemaRef('RemovedList'), { description: 'The latest first.' }) },
   { $id: 'RemovedLists', description: 'Lists that can be restored.' }
 )
 const name = Type.String({ minLength: 1, maxLength: MAX_LIST_NAME_LENGTH, description: 'What it is called.' })
@@ -71,7 +71,7 @@ export const listUpdateSchema = Type.Object(
 )
 
 /** The list schemas that the OpenAPI document lists as named components. */
-export const listSchemas = [
+export const listOpenApiSchemas = [
   listSchema,
   removedListSchema,
   listsSchema,

@@ -1,48 +1,49 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
-import { getCaller } from '../../http/api/bearer.ts'
+import { getApiCaller } from '../../http/api/bearer.ts'
 import { API_PREFIX } from '../../http/api/plugin.ts'
-import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
-  emptyQuerySchema,
+  apiReadHeadersSchema,
+  apiWriteHeadersSchema,
+  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
-  markIfReplayed,
   parseIfMatch,
-  readHeadersSchema,
   requiredIfMatchHeadersSchema,
   sendWithEtag,
-  writeHeadersSchema
+  setHeaderIfReplayed
 } from '../../http/api/request.ts'
-import { listParamsSchema, toChangeJson } from '../../http/api/resources/item.ts'
-import { toBaseListJson, toIsoDateOrNull, toListJson } from '../../http/api/resources/list.ts'
+import { listPathParamsSchema, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
+import { toBaseListJson, toIsoTimestampOrNull, toListJson } from '../../http/api/resources/list.ts'
 import {
-  conditionalResponseSchemas,
+  buildEtagResponseSchemas,
+  createSchemaRef,
   responseSchemas,
-  schemaRef,
   WRITE_ERROR_STATUSES
 } from '../../http/api/response-schemas.ts'
-import { problemForReason, type RejectionReason } from '../../http/response/error-map.ts'
+import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ChangeApplied } from '../../lists/items/service.ts'
-import { listForm } from '../../lists/schema.ts'
+import { listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { listSchemas, type listUpdateSchema, type newListSchema } from './api-schema.ts'
+import { listOpenApiSchemas, type listUpdateSchema, type newListSchema } from './api-schema.ts'
 
 function validateName(name: string): string {
-  const checked = listForm.check({ name })
-  if (!checked.ok) throw invalidFieldsProblem({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
+  const checked = listNameForm.check({ name })
+  if (!checked.ok)
+    throw createInvalidFieldsProblem({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
   return checked.value.name
 }
 
 export function registerListApiRoutes(api: FastifyInstance, { listService }: { listService: ListService }): void {
-  for (const schema of listSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['lists'], querystring: emptyQuerySchema }
-  const listResponse = { body: schemaRef('List'), hasEtag: true }
+  for (const schema of listOpenApiSchemas) api.addSchema(schema)
+  const baseSchema = { tags: ['lists'], querystring: emptyQueryStringSchema }
+  const listResponse = { body: createSchemaRef('List'), hasEtag: true }
 
   const getList = async (request: FastifyRequest): Promise<ListSummary> => {
     const list = await listService.find(request.db, request.list)
-    if (!list) throw new Problem('not_found')
+    if (!list) throw new ApiProblem('not_found')
     return list
   }
 
@@ -53,7 +54,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
   const sendOutcome = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    outcome: ChangeApplied | { status: RejectionReason }
+    outcome: ChangeApplied | { status: ServiceRejectionReason }
   ): Promise<FastifyReply> => {
     if (outcome.status === 'stale') {
       const current = await getList(request)
@@ -63,8 +64,8 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     if (!('listId' in outcome)) throw problemForReason(outcome.status)
     const { version, status } = outcome
     const list = await listService.findAtVersion(request.db, request.list, outcome)
-    if (!list) throw new Problem('not_found')
-    return markIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send(toListJson(list))
+    if (!list) throw new ApiProblem('not_found')
+    return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send(toListJson(list))
   }
 
   api.get(
@@ -74,10 +75,12 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'listLists',
         summary: 'All lists',
-        response: responseSchemas({ description: 'The lists, archived ones too.', body: schemaRef('Lists') })
+        response: responseSchemas({ description: 'The lists, archived ones too.', body: createSchemaRef('Lists') })
       }
     },
-    async request => ({ lists: (await listService.findAll(request.db, getCaller(request).account.id)).map(toListJson) })
+    async request => ({
+      lists: (await listService.findAll(request.db, getApiCaller(request).account.id)).map(toListJson)
+    })
   )
 
   api.get(
@@ -87,12 +90,14 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'listRemovedLists',
         summary: 'Lists that can be restored, for 30 days',
-        response: responseSchemas({ description: 'The removed lists.', body: schemaRef('RemovedLists') })
+        response: responseSchemas({ description: 'The removed lists.', body: createSchemaRef('RemovedLists') })
       }
     },
     async request => {
-      const removed = await listService.findRecentlyRemoved(request.db, getCaller(request).account.id)
-      return { lists: removed.map(list => ({ ...toBaseListJson(list), removedAt: toIsoDateOrNull(list.removedAt) })) }
+      const removed = await listService.findRecentlyRemoved(request.db, getApiCaller(request).account.id)
+      return {
+        lists: removed.map(list => ({ ...toBaseListJson(list), removedAt: toIsoTimestampOrNull(list.removedAt) }))
+      }
     }
   )
 
@@ -103,8 +108,8 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'makeList',
         summary: 'Make a list',
-        headers: writeHeadersSchema,
-        body: schemaRef('NewList'),
+        headers: apiWriteHeadersSchema,
+        body: createSchemaRef('NewList'),
         response: responseSchemas(
           {
             ...listResponse,
@@ -119,7 +124,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     },
     async (request, reply) => {
       const { isTemplate = false } = request.body
-      const { id: accountId } = getCaller(request).account
+      const { id: accountId } = getApiCaller(request).account
       const newList = { name: validateName(request.body.name), isTemplate }
       const outcome = await listService.create(request.db, accountId, newList, getIdempotencyKey(request))
       if (!('listId' in outcome)) throw problemForReason(outcome.status)
@@ -135,9 +140,9 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'getList',
         summary: 'One list',
-        params: listParamsSchema,
-        headers: readHeadersSchema,
-        response: conditionalResponseSchemas({ ...listResponse, description: 'The list.' }, 404)
+        params: listPathParamsSchema,
+        headers: apiReadHeadersSchema,
+        response: buildEtagResponseSchemas({ ...listResponse, description: 'The list.' }, 404)
       }
     },
     async (request, reply) => {
@@ -154,9 +159,9 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'editList',
         summary: 'Rename, archive or unarchive a list',
-        params: listParamsSchema,
+        params: listPathParamsSchema,
         headers: requiredIfMatchHeadersSchema,
-        body: schemaRef('ListChanges'),
+        body: createSchemaRef('ListChanges'),
         response: responseSchemas(
           { ...listResponse, description: 'The list, as it is now.' },
           ...WRITE_ERROR_STATUSES,
@@ -190,10 +195,10 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'removeList',
         summary: 'Remove a list and all that is on it',
-        params: listParamsSchema,
+        params: listPathParamsSchema,
         headers: requiredIfMatchHeadersSchema,
         response: responseSchemas(
-          { description: 'It is removed; for 30 days it can be restored.', body: schemaRef('Change') },
+          { description: 'It is removed; for 30 days it can be restored.', body: createSchemaRef('Change') },
           ...WRITE_ERROR_STATUSES,
           404,
           412,
@@ -209,7 +214,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         parseIfMatch(request)
       )
       if (!('listId' in outcome)) return sendOutcome(request, reply, outcome)
-      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
+      return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
 
@@ -221,8 +226,8 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         ...baseSchema,
         operationId: 'restoreList',
         summary: 'Bring a removed list back, with all that was on it',
-        params: listParamsSchema,
-        headers: writeHeadersSchema,
+        params: listPathParamsSchema,
+        headers: apiWriteHeadersSchema,
         response: responseSchemas({ ...listResponse, description: 'The list.' }, ...WRITE_ERROR_STATUSES, 404)
       }
     },

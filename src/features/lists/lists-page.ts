@@ -1,17 +1,17 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { checkListAccess, findLastListId, listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { checkListAccess, findLastViewedListId, listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { searchForm } from '../../http/request/search-form.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { toListId } from '../../lists/ids.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
-import { listActionForm, listForm, parseListIdField } from '../../lists/schema.ts'
+import { listActionForm, listNameForm, parseListIdField } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const LISTS_PATH = '/listas/'
 const UNCOMPRESSED = { compress: false } as const
@@ -22,9 +22,9 @@ export function registerListOverviewRoutes(
   { listService, itemService }: { listService: ListService; itemService: ItemService }
 ): void {
   const loadLists = async (request: FastifyRequest) => {
-    const { id } = getAccount(request)
+    const { id } = getSignedInAccount(request)
     const all = await listService.findAll(request.db, id)
-    const withPaths = all.map(list => ({ ...list, base: listBasePath(toListId(list)) }))
+    const withPaths = all.map(list => ({ ...list, base: listBasePath(toListIdOrFirst(list)) }))
     const active = withPaths.filter(({ putAwayAt }) => putAwayAt === null)
     return {
       lists: active.filter(({ isTemplate }) => !isTemplate),
@@ -34,18 +34,18 @@ export function registerListOverviewRoutes(
     }
   }
 
-  const renderPage = async (request: FastifyRequest, reply: FastifyReply, raw: RawForm, formErrors: FormErrors) =>
+  const renderPage = async (request: FastifyRequest, reply: FastifyReply, raw: RawFormValues, formErrors: FormErrors) =>
     reply.page('lists/lists', {
       ...(await loadLists(request)),
       displayName: (list: ListInfo) => listDisplayName(request, list),
       search: searchForm.fields,
-      fields: listForm.fields,
-      form: { ...listForm.rawValues(raw), operation: rawValue(raw, 'operation') || generateUniqueKey() },
+      fields: listNameForm.fields,
+      form: { ...listNameForm.rawValues(raw), operation: rawValue(raw, 'operation') || generateRandomId() },
       ...formErrors
     })
 
-  app.get<{ Querystring: RawForm }>(LISTS_PATH, (request, reply) =>
-    respond(request, reply, {
+  app.get<{ Querystring: RawFormValues }>(LISTS_PATH, (request, reply) =>
+    sendRouteOutcome(request, reply, {
       json: () => loadLists(request),
       page: () => renderPage(request, reply, request.query, NO_ERRORS)
     })
@@ -53,40 +53,49 @@ export function registerListOverviewRoutes(
 
   /** Redirects to the list that was open last in this browser. A login leads here. */
   app.get('/listas/ultima', async (request, reply) => {
-    const { id } = getAccount(request)
-    const lastListId = findLastListId(request, id)
+    const { id } = getSignedInAccount(request)
+    const lastListId = findLastViewedListId(request, id)
     const all = lastListId === undefined ? [] : await listService.findAll(request.db, id)
     const list = all.find(candidate => candidate.id === lastListId)
-    return reply.redirect(`${listBasePath(list ? toListId(list) : 'first')}/`, 302)
+    return reply.redirect(`${listBasePath(list ? toListIdOrFirst(list) : 'first')}/`, 302)
   })
 
-  app.post(LISTS_PATH, { ...UNCOMPRESSED, config: { form: listForm, page: LISTS_PATH } }, async (request, reply) => {
-    const fields = getFormBody(request)
-    const pageWith = (raw: RawForm) => ({
-      page: (formErrors: FormErrors) => renderPage(request, reply, raw, formErrors)
-    })
-    const checked = listForm.check(fields)
-    if (!checked.ok) {
-      return respond(request, reply, { status: 400, error: 'invalid', errors: checked.errors, ...pageWith(fields) })
+  app.post(
+    LISTS_PATH,
+    { ...UNCOMPRESSED, config: { form: listNameForm, page: LISTS_PATH } },
+    async (request, reply) => {
+      const fields = getFormBody(request)
+      const pageWith = (raw: RawFormValues) => ({
+        page: (formErrors: FormErrors) => renderPage(request, reply, raw, formErrors)
+      })
+      const checked = listNameForm.check(fields)
+      if (!checked.ok) {
+        return sendRouteOutcome(request, reply, {
+          status: 400,
+          error: 'invalid',
+          errors: checked.errors,
+          ...pageWith(fields)
+        })
+      }
+      const isTemplate = rawValue(fields, 'template') === '1'
+      const { name } = checked.value
+      const key = rawValue(fields, 'operation') || undefined
+      const result = await listService.create(request.db, getSignedInAccount(request).id, { name, isTemplate }, key)
+      if (result.status === 'reused') {
+        // The browser resubmitted an old page. Its current input needs a new idempotency key.
+        return rejectForm(request, reply, 'reused', pageWith({ ...fields, operation: generateRandomId() }))
+      }
+      if (!('listId' in result)) {
+        return rejectForm(request, reply, result.status, { ...pageWith(fields), field: listNameForm.fields.name.name })
+      }
+      return sendRouteOutcome(request, reply, {
+        redirectTo: `/listas/${result.listId}/`,
+        flash: { kind: 'success', key: isTemplate ? 'flash.templateMade' : 'flash.listMade', params: { name } },
+        status: result.status === 'done' ? 201 : 200,
+        json: { status: result.status, id: result.listId, version: result.version }
+      })
     }
-    const isTemplate = rawValue(fields, 'template') === '1'
-    const { name } = checked.value
-    const key = rawValue(fields, 'operation') || undefined
-    const result = await listService.create(request.db, getAccount(request).id, { name, isTemplate }, key)
-    if (result.status === 'reused') {
-      // The browser resubmitted an old page. Its current input needs a new idempotency key.
-      return rejectForm(request, reply, 'reused', pageWith({ ...fields, operation: generateUniqueKey() }))
-    }
-    if (!('listId' in result)) {
-      return rejectForm(request, reply, result.status, { ...pageWith(fields), field: listForm.fields.name.name })
-    }
-    return respond(request, reply, {
-      redirectTo: `/listas/${result.listId}/`,
-      flash: { kind: 'success', key: isTemplate ? 'flash.templateMade' : 'flash.listMade', params: { name } },
-      status: result.status === 'done' ? 201 : 200,
-      json: { status: result.status, id: result.listId, version: result.version }
-    })
-  })
+  )
 
   app.post(
     '/listas/encher',
@@ -99,7 +108,7 @@ export function registerListOverviewRoutes(
       const list = await checkListAccess(request, to)
       const result = await itemService.fill(request.db, list, from, formIdempotencyKey(fields, 'fill', from, to))
       if (result.status === 'nothing') {
-        return respond(request, reply, {
+        return sendRouteOutcome(request, reply, {
           redirectTo,
           flash: { kind: 'info', key: 'flash.filled', params: { count: 0 } },
           json: { status: 'done', count: 0 }
@@ -107,7 +116,7 @@ export function registerListOverviewRoutes(
       }
       if (!('items' in result)) return rejectAction(request, reply, result.status, { redirectTo })
       const { status, version, items } = result
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: {
           kind: 'success',

@@ -3,20 +3,20 @@ import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { hasRole } from '../../lists/access.ts'
-import { findListById, parseId, parseIds, toListId } from '../../lists/ids.ts'
-import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import { findListById, parseNumericId, parseNumericIds, toListIdOrFirst } from '../../lists/ids.ts'
+import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { parseListIdField } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
-import { type AnyForm, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
-const moveForm: AnyForm = { fields: {}, hidden: ['operation', 'to', 'do', 'pagina'], repeated: ['id'] }
+const moveForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'to', 'do', 'pagina'], repeated: ['id'] }
 
-/** The move page is paginated, because the ids of a full list would not fit into one request. */
+/** The number of items on one move page. The ids of a full list would not fit into one request. */
 const PAGE_SIZE = 1000
 
 interface Selection {
@@ -41,13 +41,13 @@ export function registerMoveItemsRoutes(
     const all = await listService.findAll(db, list.actorId)
     if (!view) throw notFoundError()
     const source = findListById(all, list.id)
-    const { pagina } = request.method === 'POST' ? getFormBody(request) : (request.query as RawForm)
+    const { pagina } = request.method === 'POST' ? getFormBody(request) : (request.query as RawFormValues)
     const pageCount = Math.ceil(view.items.length / PAGE_SIZE)
     const firstSelectedIndex = Math.max(
       view.items.findIndex(({ id }) => id === selection.ids[0]),
       0
     )
-    const pageNumber = Math.min(parseId(pagina) ?? Math.floor(firstSelectedIndex / PAGE_SIZE) + 1, pageCount)
+    const pageNumber = Math.min(parseNumericId(pagina) ?? Math.floor(firstSelectedIndex / PAGE_SIZE) + 1, pageCount)
     const pageItems = view.items.slice((pageNumber - 1) * PAGE_SIZE, pageNumber * PAGE_SIZE)
     return reply.page('lists/move', {
       pageNumber,
@@ -60,27 +60,27 @@ export function registerMoveItemsRoutes(
         name,
         shop,
         isDone: doneAt !== null,
-        amount: formatAmountLabel(thousandths, unit, getRequestLanguage(request)),
+        amount: formatItemQuantityLabel(thousandths, unit, getRequestLanguage(request)),
         isChosen: selection.isAll || selection.ids.includes(id)
       })),
       targets: all
         .filter(target => target !== source && hasRole(target.role, 'writer'))
-        .map(target => ({ ref: String(toListId(target)), name: listDisplayName(request, target) })),
+        .map(target => ({ ref: String(toListIdOrFirst(target)), name: listDisplayName(request, target) })),
       to: selection.to,
-      operation: generateUniqueKey(),
+      operation: generateRandomId(),
       ...formErrors
     })
   }
 
-  scope.get<{ Querystring: RawForm }>('/mover', { config: { requiredRole: 'writer' } }, (request, reply) => {
-    const ids = parseIds(request.query.artigo) ?? []
+  scope.get<{ Querystring: RawFormValues }>('/mover', { config: { requiredRole: 'writer' } }, (request, reply) => {
+    const ids = parseNumericIds(request.query.artigo) ?? []
     return renderPage(request, reply, { ids, to: '' }, NO_ERRORS)
   })
 
   scope.post('/mover', { config: { form: moveForm, page: `${scope.prefix}/` } }, async (request, reply) => {
     const { db, list } = request
     const fields = getFormBody(request)
-    const ids = parseIds(fields.id)
+    const ids = parseNumericIds(fields.id)
     const action = rawValue(fields, 'do')
     if (ids && (action === 'todos' || action === 'nenhum')) {
       const selection = { ids: [], to: rawValue(fields, 'to'), isAll: action === 'todos' }
@@ -92,7 +92,7 @@ export function registerMoveItemsRoutes(
     const t = getRequestTranslator(request)
     if (ids.length === 0 || to === undefined) {
       const message = t(ids.length === 0 ? 'move.none' : 'move.noTarget')
-      return respond(request, reply, { status: 400, error: 'invalid', message, page })
+      return sendRouteOutcome(request, reply, { status: 400, error: 'invalid', message, page })
     }
     const key = formIdempotencyKey(fields, action, ids.join(), to)
     const result =
@@ -100,7 +100,7 @@ export function registerMoveItemsRoutes(
         ? await itemService.move(db, list, ids, to, key)
         : await itemService.copy(db, list, ids, to, key, { merge: true })
     const respondNothing = (status: string) =>
-      respond(request, reply, {
+      sendRouteOutcome(request, reply, {
         redirectTo: `${list.base}/`,
         flash: { kind: 'info', key: 'move.gone' },
         json: { status, count: 0 }
@@ -112,7 +112,7 @@ export function registerMoveItemsRoutes(
     const all = await listService.findAll(db, list.actorId)
     const target = findListById(all, to)
     const name = target ? listDisplayName(request, target) : t('list.title')
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: `${list.base}/`,
       flash: {
         kind: 'success',

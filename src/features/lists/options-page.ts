@@ -2,15 +2,15 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import type { MessageKey } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
-import { findListById, toListId } from '../../lists/ids.ts'
-import { listActionForm, listForm } from '../../lists/schema.ts'
+import { findListById, toListIdOrFirst } from '../../lists/ids.ts'
+import { listActionForm, listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const LISTS_PATH = '/listas/'
 
@@ -37,8 +37,8 @@ async function respondChanged(
   // Reads the list in its state right after the change, so that a resubmitted form gets the same response.
   const list = await listService.findAtVersion(request.db, request.list, result)
   if (!list) throw notFoundError()
-  return respond(request, reply, {
-    redirectTo: page === undefined ? LISTS_PATH : listBasePath(toListId(list)) + page,
+  return sendRouteOutcome(request, reply, {
+    redirectTo: page === undefined ? LISTS_PATH : listBasePath(toListIdOrFirst(list)) + page,
     flash: { kind: 'success', key, params: { name: listDisplayName(request, list) } },
     json: { status: result.status, id: result.listId, version: result.version }
   })
@@ -51,7 +51,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
   const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    raw: RawForm | undefined,
+    raw: RawFormValues | undefined,
     formErrors: FormErrors
   ) => {
     const all = await listService.findAll(request.db, request.list.actorId)
@@ -59,28 +59,28 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     if (!info) throw notFoundError()
     const others = all.filter(list => list !== info)
     // The first list has a numeric id too, but its own pages are under /carrinho.
-    const ref = toListId(info)
-    const toOption = (list: ListSummary) => ({ ref: toListId(list), name: listDisplayName(request, list) })
+    const ref = toListIdOrFirst(info)
+    const toOption = (list: ListSummary) => ({ ref: toListIdOrFirst(list), name: listDisplayName(request, list) })
     return reply.page('lists/list-options', {
       list: { ...info, base: listBasePath(ref), ref, shownName: listDisplayName(request, info) },
       targets: others
         .filter(list => !list.isTemplate && list.putAwayAt === null && hasRole(list.role, 'writer'))
         .map(toOption),
       templates: hasRole(info.role, 'writer') ? others.filter(({ isTemplate }) => isTemplate).map(toOption) : [],
-      fields: listForm.fields,
-      form: raw ? listForm.rawValues(raw) : { name: info.name },
-      operation: generateUniqueKey(),
+      fields: listNameForm.fields,
+      form: raw ? listNameForm.rawValues(raw) : { name: info.name },
+      operation: generateRandomId(),
       ...formErrors
     })
   }
 
   scope.get('/opcoes', (request, reply) => renderPage(request, reply, undefined, NO_ERRORS))
 
-  scope.post('/nome', { compress: false, config: { ...config, form: listForm } }, async (request, reply) => {
+  scope.post('/nome', { compress: false, config: { ...config, form: listNameForm } }, async (request, reply) => {
     const fields = getFormBody(request)
-    const checked = listForm.check(fields)
+    const checked = listNameForm.check(fields)
     if (!checked.ok) {
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         status: 400,
         error: 'invalid',
         errors: checked.errors,

@@ -1,11 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
-import { respond } from '../../http/response/respond.ts'
-import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { formatListAsText } from '../../lists/quick-entry/format.ts'
-import { groupByShop } from '../../lists/shops/groups.ts'
+import { groupItemsByShop } from '../../lists/shops/groups.ts'
 import { notFoundError } from '../../shared/errors.ts'
 
 /** Registers the printable and plain-text versions of a list. Both leave out ticked items. */
@@ -14,7 +14,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const { db, list } = request
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
-    const groups = groupByShop(
+    const groups = groupItemsByShop(
       view.items.filter(({ doneAt }) => doneAt === null),
       view.ordering
     )
@@ -33,7 +33,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
         items: items.map(({ name, thousandths, unit, note }) => ({
           name,
           note,
-          amount: formatAmountLabel(thousandths, unit, lang)
+          amount: formatItemQuantityLabel(thousandths, unit, lang)
         }))
       }))
     })
@@ -57,7 +57,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     if (request.headers.accept?.startsWith('text/plain')) {
       return reply.header('cache-control', 'no-store').type('text/plain; charset=utf-8').send(`${text}\n`)
     }
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: () => ({ name, text }),
       page: () => reply.page('lists/text', { base, name, text })
     })

@@ -4,14 +4,14 @@ import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { ServerState } from '../../cluster/server-state.ts'
 import { authenticateBearer } from '../../http/api/bearer.ts'
 import { wantsJson } from '../../http/request/language.ts'
-import type { ListVersion, ListWatcher } from '../../lists/watcher.ts'
+import type { ListVersionWatcher, WatchedListVersion } from '../../lists/watcher.ts'
 
 /**
  * The interval of keep-alive events. A page drops a stream after 8 s of silence (web/shared/live-updates.ts), and load
  * balancers after 20 s.
  */
 const HEARTBEAT_INTERVAL_MS = 3000
-/** A stream ends after about this long. The browser reconnects, and its session is checked again. */
+/** The approximate time after which a stream ends. The browser reconnects, and its session is checked again. */
 const STREAM_LIFETIME_MS = 5 * 60_000
 /** The limit of event streams per account and server. Opening one more ends the oldest. */
 const MAX_STREAMS = 20
@@ -26,7 +26,7 @@ interface Stream {
 interface LiveUpdateDeps {
   serverState: ServerState
   tokenService: TokenService
-  watcher: ListWatcher
+  watcher: ListVersionWatcher
 }
 
 /**
@@ -102,4 +102,4 @@ export function registerLiveUpdateRoute(
 
 /** Formats an event without a payload. It needs dummy data, because browsers drop an event that has none. */
 const formatSignalEvent = (event: string): string => `event: ${event}\ndata: 1\n\n`
-const formatListEvent = (update: ListVersion): string => `event: list\ndata: ${JSON.stringify(update)}\n\n`
+const formatListEvent = (update: WatchedListVersion): string => `event: list\ndata: ${JSON.stringify(update)}\n\n`

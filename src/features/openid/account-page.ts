@@ -1,21 +1,26 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { checkNewPasswordForm, newPasswordForm, passwordConfirmationForm } from '../../accounts/schema.ts'
+import { currentPasswordForm, newPasswordForm, validateNewPasswordForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectPassword } from '../../http/auth/failed-attempts.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
-import { getCurrentSessionHash, signIn } from '../../http/auth/session.ts'
+import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { getCurrentSessionHash, startLoginSession } from '../../http/auth/session.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
-import { OPENID_ACCOUNT_PATH, type OpenIdDeps, redirectToProvider, UNCONFIRMED_LOGIN_PARAM } from './flow.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import {
+  OPENID_REAUTH_UNCONFIRMED_PARAM,
+  OPENID_SETTINGS_PAGE_PATH,
+  type OpenIdDeps,
+  redirectToOpenIdProvider
+} from './flow.ts'
 
 /**
  * Registers the account page that links or unlinks the OpenID provider, and sets the first password of an account
  * created through it.
  */
-export function registerOpenIdAccountRoutes(
+export function registerOpenIdSettingsRoutes(
   scope: FastifyInstance,
   { accountService, openId: deps }: { accountService: AccountService; openId: OpenIdDeps | undefined }
 ): void {
@@ -29,15 +34,15 @@ export function registerOpenIdAccountRoutes(
   }
 
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) => {
-    const { id } = getAccount(request)
+    const { id } = getSignedInAccount(request)
     return reply.page('account/openid', {
       isJoined: await accountService.isLinkedToOpenId(request.db, id),
       lacksPassword: !(await accountService.hasPassword(request.db, id)),
       canSetPassword: canSetPassword(request),
-      needsResetLink: rawValue(request.query as RawForm, UNCONFIRMED_LOGIN_PARAM) !== '',
+      needsResetLink: rawValue(request.query as RawFormValues, OPENID_REAUTH_UNCONFIRMED_PARAM) !== '',
       hasMail,
       choice: newPasswordForm.fields,
-      fields: passwordConfirmationForm.fields,
+      fields: currentPasswordForm.fields,
       ...formErrors
     })
   }
@@ -47,45 +52,45 @@ export function registerOpenIdAccountRoutes(
     page: (formErrors: FormErrors) => renderPage(request, reply, formErrors)
   })
 
-  scope.get(OPENID_ACCOUNT_PATH, (request, reply) =>
-    respond(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
+  scope.get(OPENID_SETTINGS_PAGE_PATH, (request, reply) =>
+    sendRouteOutcome(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
   )
 
-  scope.get(`${OPENID_ACCOUNT_PATH}/entrar`, (request, reply) =>
-    redirectToProvider(request, reply, deps, {
-      next: OPENID_ACCOUNT_PATH,
-      errorUrl: OPENID_ACCOUNT_PATH,
-      accountId: getAccount(request).id
+  scope.get(`${OPENID_SETTINGS_PAGE_PATH}/entrar`, (request, reply) =>
+    redirectToOpenIdProvider(request, reply, deps, {
+      next: OPENID_SETTINGS_PAGE_PATH,
+      errorUrl: OPENID_SETTINGS_PAGE_PATH,
+      accountId: getSignedInAccount(request).id
     })
   )
 
   scope.post(
-    OPENID_ACCOUNT_PATH,
-    { config: { form: passwordConfirmationForm, page: OPENID_ACCOUNT_PATH } },
+    OPENID_SETTINGS_PAGE_PATH,
+    { config: { form: currentPasswordForm, page: OPENID_SETTINGS_PAGE_PATH } },
     async (request, reply) => {
       const form = formContext(request, reply)
-      const checked = passwordConfirmationForm.check(getFormBody(request))
-      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
-      const { id } = getAccount(request)
+      const checked = currentPasswordForm.check(getFormBody(request))
+      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+      const { id } = getSignedInAccount(request)
       const confirmed = await accountService.confirmPassword(request.db, id, checked.value.current)
-      if (confirmed !== 'right') return rejectPassword(request, reply, confirmed, form)
+      if (confirmed !== 'right') return rejectFailedPasswordCheck(request, reply, confirmed, form)
       await accountService.unlinkOpenId(request.db, id)
       logSecurityEvent(request, 'openid.parted')
-      return respond(request, reply, {
-        redirectTo: OPENID_ACCOUNT_PATH,
+      return sendRouteOutcome(request, reply, {
+        redirectTo: OPENID_SETTINGS_PAGE_PATH,
         flash: { kind: 'success', key: 'flash.openidParted', params: { name } }
       })
     }
   )
 
-  const options = { config: { form: newPasswordForm, page: OPENID_ACCOUNT_PATH } }
-  scope.post(`${OPENID_ACCOUNT_PATH}/palavra-passe`, options, async (request, reply) => {
-    const account = getAccount(request)
+  const options = { config: { form: newPasswordForm, page: OPENID_SETTINGS_PAGE_PATH } }
+  scope.post(`${OPENID_SETTINGS_PAGE_PATH}/palavra-passe`, options, async (request, reply) => {
+    const account = getSignedInAccount(request)
     // The page explains what has to be done first.
-    if (!canSetPassword(request)) return reply.redirect(OPENID_ACCOUNT_PATH, 303)
+    if (!canSetPassword(request)) return reply.redirect(OPENID_SETTINGS_PAGE_PATH, 303)
     const form = formContext(request, reply)
-    const checked = checkNewPasswordForm(getFormBody(request), account)
-    if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+    const checked = validateNewPasswordForm(getFormBody(request), account)
+    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
     const result = await accountService.setFirstPassword(
       request.db,
       account.id,
@@ -93,13 +98,13 @@ export function registerOpenIdAccountRoutes(
       getCurrentSessionHash(request),
       getClientInfo(request)
     )
-    if (!result) return reply.redirect(OPENID_ACCOUNT_PATH, 303)
-    await signIn(request, account)
+    if (!result) return reply.redirect(OPENID_SETTINGS_PAGE_PATH, 303)
+    await startLoginSession(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
     cookie.clear(reply)
     logSecurityEvent(request, 'password.changed', { ended: result.ended })
-    return respond(request, reply, {
-      redirectTo: OPENID_ACCOUNT_PATH,
+    return sendRouteOutcome(request, reply, {
+      redirectTo: OPENID_SETTINGS_PAGE_PATH,
       flash: { kind: 'success', key: 'flash.passwordChosen' }
     })
   })

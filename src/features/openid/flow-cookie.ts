@@ -1,26 +1,26 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { AuthorizationChecks } from '../../accounts/openid/provider.ts'
-import type { OpenIdLogin } from '../../accounts/openid/service.ts'
+import type { OpenIdIdentity } from '../../accounts/openid/service.ts'
 import {
   clearCookie,
-  createSigner,
+  createHmacSigner,
   deriveSigningKeys,
-  findCookieNames,
+  findCookieNamesByPrefix,
   setCookie,
   trustedCookieValues
 } from '../../http/request/cookies.ts'
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 
 /** The options that a user brings from the login page: where to go afterwards, and whether the computer is shared. */
-export interface LoginOptions {
+export interface PostLoginOptions {
   next: string
   /** Whether this is a shared computer. Undefined keeps the choice of the current session. */
   isShared?: boolean | undefined
 }
 
 /** An authorization request that is in progress: the user has been redirected to the provider. */
-interface PendingRequest extends LoginOptions {
+interface PendingRequest extends PostLoginOptions {
   step: 'asked'
   question: AuthorizationChecks
   /** Set if the user is signed in here, and returns to the account page. */
@@ -34,17 +34,17 @@ interface PendingRequest extends LoginOptions {
 export type OidcFlowState =
   | PendingRequest
   /** The user must enter the password of the account with this e-mail address; this state alone signs no one in. */
-  | ({ step: 'joining'; login: OpenIdLogin; email: string } & LoginOptions)
+  | ({ step: 'joining'; login: OpenIdIdentity; email: string } & PostLoginOptions)
   /** The user is new, and has to type an e-mail address, as the provider sent none. */
-  | ({ step: 'email'; login: OpenIdLogin; name: string | undefined } & LoginOptions)
+  | ({ step: 'email'; login: OpenIdIdentity; name: string | undefined } & PostLoginOptions)
   /** The user has just re-authenticated at the provider, in this session. */
   | { step: 'shown'; session: string }
 
 const COOKIE_NAME = 'carrinho_openid'
 const PENDING_PREFIX = `${COOKIE_NAME}_`
-/** The cookies last long enough for the user to look up their password for the provider. */
+/** The lifetime of the sign-in cookies: long enough for the user to look up their password for the provider. */
 const COOKIE_MAX_AGE_SECONDS = 15 * 60
-/** Browsers drop a cookie of more than 4096 bytes, including its name. */
+/** The maximum length of one cookie. Browsers drop a cookie of more than 4096 bytes, including its name. */
 const MAX_COOKIE_LENGTH = 4000
 /** The limit for all these cookies together: nginx and Apache reject a `Cookie` header of more than 8 KB. */
 const MAX_TOTAL_LENGTH = 5000
@@ -61,9 +61,9 @@ interface ReceivedCookie extends CookiePayload {
   length: number
 }
 
-export type OpenIdFlowCookie = ReturnType<typeof createOpenIdFlowCookie>
+export type OpenIdFlowCookieStore = ReturnType<typeof createOpenIdFlowCookieStore>
 
-const getPendingName = (state: string): string => PENDING_PREFIX + computeDigest(state).slice(0, 12)
+const getPendingName = (state: string): string => PENDING_PREFIX + computeSha256Digest(state).slice(0, 12)
 
 const isLive = ({ since }: CookiePayload): boolean => Date.now() < since + COOKIE_MAX_AGE_SECONDS * 1000
 
@@ -71,8 +71,8 @@ const isLive = ({ since }: CookiePayload): boolean => Date.now() < since + COOKI
  * Creates the store for OpenID sign-in state in signed cookies. Each pending authorization request has its own cookie,
  * so that tabs do not overwrite each other's. The later steps share one.
  */
-export function createOpenIdFlowCookie(secrets: string[]) {
-  const { sign, findSigningKey } = createSigner(deriveSigningKeys('openid', secrets))
+export function createOpenIdFlowCookieStore(secrets: string[]) {
+  const { sign, findSigningKey } = createHmacSigner(deriveSigningKeys('openid', secrets))
 
   const encode = (flow: OidcFlowState, since: number): string => {
     const text = deflateRawSync(JSON.stringify({ kept: flow, since } satisfies CookiePayload)).toString('base64url')
@@ -94,7 +94,7 @@ export function createOpenIdFlowCookie(secrets: string[]) {
   /** Deletes the oldest pending requests that do not fit beside a new cookie of this length. */
   const evictPending = (reply: FastifyReply, newLength: number): void => {
     const { request } = reply
-    const pending = findCookieNames(request, PENDING_PREFIX).flatMap(name => readSigned(request, name))
+    const pending = findCookieNamesByPrefix(request, PENDING_PREFIX).flatMap(name => readSigned(request, name))
     let total = newLength + (readSigned(request, COOKIE_NAME)[0]?.length ?? 0)
     // Browsers send older cookies first, which decides between equal times.
     for (const { name, length } of pending.reverse().sort((a, b) => b.since - a.since)) {

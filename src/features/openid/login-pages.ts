@@ -1,38 +1,43 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
-import type { OpenIdUser } from '../../accounts/openid/provider.ts'
-import { buildIdentity, passwordConfirmationForm } from '../../accounts/schema.ts'
+import type { OpenIdUserClaims } from '../../accounts/openid/provider.ts'
+import { currentPasswordForm, toValidNameAndEmail } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
+import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
 import { getPostLoginPath } from '../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
-import { toSafeNextPath } from '../../http/auth/require-login.ts'
-import { signIn } from '../../http/auth/session.ts'
-import { isSharedComputerChecked } from '../../http/auth/shared-computer.ts'
+import { toSafeRedirectPath } from '../../http/auth/require-login.ts'
+import { startLoginSession } from '../../http/auth/session.ts'
+import { isSharedComputerBoxChecked } from '../../http/auth/shared-computer.ts'
 import { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { formatDuration } from '../../i18n/index.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
-import { isLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import type { OpenIdDeps } from './flow.ts'
 import {
-  buildLoginPath,
-  handleProviderError,
-  OPENID_ACCOUNT_PATH,
+  buildLoginPageUrl,
+  handleOpenIdProviderError,
   OPENID_CALLBACK_PATH,
-  redirectToProvider,
-  redirectWithError,
-  rejectStaleLoginStep,
-  UNCONFIRMED_LOGIN_PARAM
+  OPENID_REAUTH_UNCONFIRMED_PARAM,
+  OPENID_SETTINGS_PAGE_PATH,
+  redirectToOpenIdProvider,
+  redirectWithLoginError,
+  rejectStaleOpenIdStep
 } from './flow.ts'
-import type { LoginOptions } from './flow-cookie.ts'
-import { finishOpenIdSignup, OPENID_EMAIL_PATH, registerOpenIdEmailRoutes, rejectClosedOpenIdSignup } from './signup.ts'
+import type { PostLoginOptions } from './flow-cookie.ts'
+import {
+  finishOpenIdSignup,
+  OPENID_EMAIL_FORM_PATH,
+  registerOpenIdEmailFormRoutes,
+  rejectClosedOpenIdSignup
+} from './signup.ts'
 
 const LINK_ACCOUNT_PATH = '/login/openid/join'
 
@@ -60,12 +65,12 @@ export async function registerOpenIdLoginRoutes(
   const handleFirstLogin = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    providerUser: OpenIdUser,
-    options: LoginOptions
+    providerUser: OpenIdUserClaims,
+    options: PostLoginOptions
   ) => {
     const { db } = request
-    const loginUrl = buildLoginPath(options)
-    const identity = buildIdentity(providerUser.name, providerUser.email)
+    const loginUrl = buildLoginPageUrl(options)
+    const identity = toValidNameAndEmail(providerUser.name, providerUser.email)
     if (!identity) request.log.warn({ claim: 'email' }, 'OpenID provider sent no usable email claim')
     if (identity && providerUser.isEmailVerified && (await accountService.findByEmail(db, identity.email))) {
       cookie.set(reply, { step: 'joining', login: toOpenIdLogin(providerUser), email: identity.email, ...options })
@@ -75,9 +80,11 @@ export async function registerOpenIdLoginRoutes(
     if (!identity) {
       // A longer name would be rejected later, and might not fit into the cookie.
       const userName =
-        providerUser.name && !isLongerThan(providerUser.name, MAX_TEXT_LENGTH) ? providerUser.name : undefined
+        providerUser.name && !hasMoreCodePointsThan(providerUser.name, MAX_TEXT_FIELD_LENGTH)
+          ? providerUser.name
+          : undefined
       cookie.set(reply, { step: 'email', login: toOpenIdLogin(providerUser), name: userName, ...options })
-      return reply.redirect(OPENID_EMAIL_PATH, 303)
+      return reply.redirect(OPENID_EMAIL_FORM_PATH, 303)
     }
     const result = await accountService.signUpWithOpenId(
       db,
@@ -87,12 +94,12 @@ export async function registerOpenIdLoginRoutes(
     )
     if (result === 'taken') {
       logSecurityEvent(request, 'signup.taken')
-      return redirectWithError(request, reply, loginUrl, 'openid.unverified', { name })
+      return redirectWithLoginError(request, reply, loginUrl, 'openid.unverified', { name })
     }
     if ('waitSeconds' in result) {
       logSecurityEvent(request, 'signup.throttled', result)
       const wait = formatDuration(getRequestLanguage(request), result.waitSeconds)
-      return redirectWithError(request, reply, loginUrl, 'signup.throttled', { wait })
+      return redirectWithLoginError(request, reply, loginUrl, 'signup.throttled', { wait })
     }
     return finishOpenIdSignup(request, reply, result, options)
   }
@@ -101,22 +108,28 @@ export async function registerOpenIdLoginRoutes(
   const returnToAccount = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    providerUser: OpenIdUser,
+    providerUser: OpenIdUserClaims,
     linkedAccount: Account | undefined,
     pending: { accountId: number; since: number }
   ) => {
     const { account } = request
     if (account?.id !== pending.accountId)
-      return redirectWithError(request, reply, buildLoginPath({ next: OPENID_ACCOUNT_PATH }), 'openid.stale', { name })
+      return redirectWithLoginError(
+        request,
+        reply,
+        buildLoginPageUrl({ next: OPENID_SETTINGS_PAGE_PATH }),
+        'openid.stale',
+        { name }
+      )
     if (linkedAccount && linkedAccount.id !== account.id) {
-      return redirectWithError(request, reply, OPENID_ACCOUNT_PATH, 'openid.others', { name })
+      return redirectWithLoginError(request, reply, OPENID_SETTINGS_PAGE_PATH, 'openid.others', { name })
     }
     if (!linkedAccount) {
       cookie.set(reply, {
         step: 'joining',
         login: toOpenIdLogin(providerUser),
         email: account.email,
-        next: OPENID_ACCOUNT_PATH
+        next: OPENID_SETTINGS_PAGE_PATH
       })
       return reply.redirect(LINK_ACCOUNT_PATH, 303)
     }
@@ -124,38 +137,38 @@ export async function registerOpenIdLoginRoutes(
     // browser.
     if (providerUser.authenticatedAt === undefined || providerUser.authenticatedAt < pending.since - CLOCK_SKEW_MS) {
       request.log.warn({ claim: 'auth_time' }, 'OpenID provider did not confirm a new sign-in')
-      return reply.redirect(`${OPENID_ACCOUNT_PATH}?${UNCONFIRMED_LOGIN_PARAM}=1`, 303)
+      return reply.redirect(`${OPENID_SETTINGS_PAGE_PATH}?${OPENID_REAUTH_UNCONFIRMED_PARAM}=1`, 303)
     }
     cookie.set(reply, { step: 'shown', session: request.sessionBinding() })
-    return reply.redirect(OPENID_ACCOUNT_PATH, 303)
+    return reply.redirect(OPENID_SETTINGS_PAGE_PATH, 303)
   }
 
   await scope.register(async loginScope => {
     await registerPublicLinkGuards(loginScope)
-    registerOpenIdEmailRoutes(loginScope, deps)
+    registerOpenIdEmailFormRoutes(loginScope, deps)
 
-    loginScope.get<{ Querystring: RawForm }>('/login/openid', async (request, reply) => {
-      const next = toSafeNextPath(request.query.next)
+    loginScope.get<{ Querystring: RawFormValues }>('/login/openid', async (request, reply) => {
+      const next = toSafeRedirectPath(request.query.next)
       if (request.account) return reply.redirect(next, 302)
-      const options = { next, isShared: isSharedComputerChecked(request.query) }
-      return redirectToProvider(request, reply, deps, { ...options, errorUrl: buildLoginPath(options) })
+      const options = { next, isShared: isSharedComputerBoxChecked(request.query) }
+      return redirectToOpenIdProvider(request, reply, deps, { ...options, errorUrl: buildLoginPageUrl(options) })
     })
 
-    loginScope.get<{ Querystring: RawForm }>(OPENID_CALLBACK_PATH, async (request, reply) => {
+    loginScope.get<{ Querystring: RawFormValues }>(OPENID_CALLBACK_PATH, async (request, reply) => {
       // The provider's code works once, so it is not spent during an outage.
       if (request.outage) throw request.outage
       const pending = cookie.takePending(reply, rawValue(request.query, 'state'))
-      if (!pending) return rejectStaleLoginStep(request, reply, name)
+      if (!pending) return rejectStaleOpenIdStep(request, reply, name)
       const { question: checks, next, isShared, accountId } = pending
-      let providerUser: OpenIdUser
+      let providerUser: OpenIdUserClaims
       try {
         providerUser = await provider.completeAuthorization(request.url.split('?')[1] ?? '', checks)
       } catch (error) {
-        return handleProviderError(
+        return handleOpenIdProviderError(
           request,
           reply,
           name,
-          accountId === undefined ? buildLoginPath(pending) : OPENID_ACCOUNT_PATH,
+          accountId === undefined ? buildLoginPageUrl(pending) : OPENID_SETTINGS_PAGE_PATH,
           error
         )
       }
@@ -172,14 +185,14 @@ export async function registerOpenIdLoginRoutes(
       if (!linkedAccount) return handleFirstLogin(request, reply, providerUser, { next, isShared })
       // If another tab has signed in meanwhile, a new session would invalidate that tab's forms.
       if (request.account?.id !== linkedAccount.id || (isShared && !request.isSharedComputer)) {
-        await signIn(request, linkedAccount, isShared)
+        await startLoginSession(request, linkedAccount, isShared)
         logSecurityEvent(request, 'login', { by: 'openid' })
       }
-      return respond(request, reply, { redirectTo: getPostLoginPath(request, linkedAccount.id, next) })
+      return sendRouteOutcome(request, reply, { redirectTo: getPostLoginPath(request, linkedAccount.id, next) })
     })
 
     const renderLinkPage = (reply: FastifyReply, email: string, formErrors: FormErrors) =>
-      reply.page('auth/openid-join', { email, fields: passwordConfirmationForm.fields, ...formErrors })
+      reply.page('auth/openid-join', { email, fields: currentPasswordForm.fields, ...formErrors })
 
     const findLinkingState = (request: FastifyRequest) => {
       const flow = cookie.read(request)?.kept
@@ -188,39 +201,43 @@ export async function registerOpenIdLoginRoutes(
 
     loginScope.get(LINK_ACCOUNT_PATH, async (request, reply) => {
       const linking = findLinkingState(request)
-      if (!linking) return rejectStaleLoginStep(request, reply, name)
-      return respond(request, reply, { page: () => renderLinkPage(reply, linking.email, NO_ERRORS) })
+      if (!linking) return rejectStaleOpenIdStep(request, reply, name)
+      return sendRouteOutcome(request, reply, { page: () => renderLinkPage(reply, linking.email, NO_ERRORS) })
     })
 
-    loginScope.post(LINK_ACCOUNT_PATH, { config: { form: passwordConfirmationForm } }, async (request, reply) => {
+    loginScope.post(LINK_ACCOUNT_PATH, { config: { form: currentPasswordForm } }, async (request, reply) => {
       const linking = findLinkingState(request)
-      if (!linking) return rejectStaleLoginStep(request, reply, name)
+      if (!linking) return rejectStaleOpenIdStep(request, reply, name)
       const { login, email, next, isShared } = linking
       const form = { error: 'login', page: (formErrors: FormErrors) => renderLinkPage(reply, email, formErrors) }
-      const checked = passwordConfirmationForm.check(getFormBody(request))
-      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+      const checked = currentPasswordForm.check(getFormBody(request))
+      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
 
       const password = checked.value.current
       const result = await accountService.logIn(request.db, { email, password }, getClientInfo(request))
       if ('waitSeconds' in result) {
         const { waitSeconds, accountId = null } = result
         logSecurityEvent(request, 'login.throttled', { account: accountId, waitSeconds })
-        return rejectThrottled(request, reply, result, 'login.throttled', form)
+        return rejectThrottledForm(request, reply, result, 'login.throttled', form)
       }
       if ('failed' in result) {
         logSecurityEvent(request, 'login.failed', { account: result.accountId ?? null })
-        return respond(request, reply, { ...form, status: 401, errors: { password: { key: 'field.passwordWrong' } } })
+        return sendRouteOutcome(request, reply, {
+          ...form,
+          status: 401,
+          errors: { password: { key: 'field.passwordWrong' } }
+        })
       }
       const { account } = result
       cookie.clear(reply)
       if (!(await accountService.linkOpenId(request.db, account.id, login))) {
-        return redirectWithError(request, reply, buildLoginPath(linking), 'openid.others', { name })
+        return redirectWithLoginError(request, reply, buildLoginPageUrl(linking), 'openid.others', { name })
       }
-      await signIn(request, account, isShared)
+      await startLoginSession(request, account, isShared)
       addDeviceToken(request, reply, result)
       logSecurityEvent(request, 'login')
       logSecurityEvent(request, 'openid.joined')
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: getPostLoginPath(request, account.id, next),
         flash: { kind: 'success', key: 'flash.openidJoined', params: { name } }
       })
@@ -231,4 +248,4 @@ export async function registerOpenIdLoginRoutes(
 /** The allowed difference between the clocks of the provider and our servers. */
 const CLOCK_SKEW_MS = 60_000
 
-const toOpenIdLogin = ({ issuer, subject }: OpenIdUser) => ({ issuer, subject })
+const toOpenIdLogin = ({ issuer, subject }: OpenIdUserClaims) => ({ issuer, subject })

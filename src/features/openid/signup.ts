@@ -1,25 +1,25 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { EmailTypo } from '../../accounts/email-typos.ts'
 import type { Account } from '../../accounts/login/device-token.ts'
-import { buildIdentity, forgotPasswordForm } from '../../accounts/schema.ts'
+import { forgotPasswordForm, toValidNameAndEmail } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import { getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
-import { signIn } from '../../http/auth/session.ts'
+import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
+import { startLoginSession } from '../../http/auth/session.ts'
 import type { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import {
+  applyEmailTypoChoice,
   findEmailTypoToConfirm,
-  toEmailTypoErrors,
-  withConfirmedEmail
+  toEmailTypoErrors
 } from '../../http/response/email-confirmation.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import type { FieldErrors, RawForm } from '../../shared/form-schema.ts'
-import { buildLoginPath, type OpenIdDeps, redirectWithError, rejectStaleLoginStep } from './flow.ts'
-import type { LoginOptions } from './flow-cookie.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
+import { buildLoginPageUrl, type OpenIdDeps, redirectWithLoginError, rejectStaleOpenIdStep } from './flow.ts'
+import type { PostLoginOptions } from './flow-cookie.ts'
 
-export const OPENID_EMAIL_PATH = '/login/openid/email'
+export const OPENID_EMAIL_FORM_PATH = '/login/openid/email'
 
 const emailForm = { ...forgotPasswordForm, hidden: ['ask', 'sure'] }
 
@@ -28,20 +28,24 @@ export interface OpenIdSignupDeps extends OpenIdDeps {
   canSignUp: ReturnType<typeof createSignupPolicy>
 }
 
-export function rejectClosedOpenIdSignup(request: FastifyRequest, reply: FastifyReply, options: LoginOptions): unknown {
+export function rejectClosedOpenIdSignup(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  options: PostLoginOptions
+): unknown {
   logSecurityEvent(request, 'signup.closed')
-  return redirectWithError(request, reply, buildLoginPath(options), 'openid.closed', {})
+  return redirectWithLoginError(request, reply, buildLoginPageUrl(options), 'openid.closed', {})
 }
 
 export async function finishOpenIdSignup(
   request: FastifyRequest,
   reply: FastifyReply,
   account: Account,
-  { next, isShared }: LoginOptions
+  { next, isShared }: PostLoginOptions
 ): Promise<unknown> {
-  await signIn(request, account, isShared)
+  await startLoginSession(request, account, isShared)
   logSecurityEvent(request, 'signup', { by: 'openid' })
-  return respond(request, reply, {
+  return sendRouteOutcome(request, reply, {
     redirectTo: next,
     flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
   })
@@ -51,33 +55,38 @@ export async function finishOpenIdSignup(
  * Registers the form in which a new user enters the e-mail address that the provider did not send. That address is
  * unverified, so it can only create an account.
  */
-export function registerOpenIdEmailRoutes(
+export function registerOpenIdEmailFormRoutes(
   scope: FastifyInstance,
   { cookie, name, accountService, canSignUp }: OpenIdSignupDeps
 ): void {
-  const renderPage = (reply: FastifyReply, raw: RawForm, errors: FormErrors, emailTypo: EmailTypo | null = null) =>
+  const renderPage = (
+    reply: FastifyReply,
+    raw: RawFormValues,
+    errors: FormErrors,
+    emailTypo: EmailTypo | null = null
+  ) =>
     reply.page('auth/openid-email', { fields: emailForm.fields, form: emailForm.rawValues(raw), emailTypo, ...errors })
 
-  scope.get(OPENID_EMAIL_PATH, async (request, reply) => {
-    if (cookie.read(request)?.kept.step !== 'email') return rejectStaleLoginStep(request, reply, name)
-    return respond(request, reply, { page: () => renderPage(reply, {}, NO_ERRORS) })
+  scope.get(OPENID_EMAIL_FORM_PATH, async (request, reply) => {
+    if (cookie.read(request)?.kept.step !== 'email') return rejectStaleOpenIdStep(request, reply, name)
+    return sendRouteOutcome(request, reply, { page: () => renderPage(reply, {}, NO_ERRORS) })
   })
 
-  scope.post(OPENID_EMAIL_PATH, { config: { form: emailForm } }, async (request, reply) => {
+  scope.post(OPENID_EMAIL_FORM_PATH, { config: { form: emailForm } }, async (request, reply) => {
     const flow = cookie.read(request)?.kept
-    if (flow?.step !== 'email') return rejectStaleLoginStep(request, reply, name)
+    if (flow?.step !== 'email') return rejectStaleOpenIdStep(request, reply, name)
     if (!(await canSignUp(request, flow.next))) return rejectClosedOpenIdSignup(request, reply, flow)
 
-    const fields = withConfirmedEmail(getFormBody(request))
+    const fields = applyEmailTypoChoice(getFormBody(request))
     const formContext = (emailTypo?: EmailTypo) => ({
       error: 'signup',
       page: (errors: FormErrors) => renderPage(reply, fields, errors, emailTypo)
     })
     const reject = (errors: FieldErrors, emailTypo?: EmailTypo) =>
-      respond(request, reply, { ...formContext(emailTypo), status: 400, errors })
+      sendRouteOutcome(request, reply, { ...formContext(emailTypo), status: 400, errors })
     const checked = emailForm.check(fields)
     if (!checked.ok) return reject(checked.errors)
-    const identity = buildIdentity(flow.name, checked.value.email)
+    const identity = toValidNameAndEmail(flow.name, checked.value.email)
     if (!identity) return reject({ email: { key: 'field.email' } })
     const emailTypo = findEmailTypoToConfirm(fields, identity.email)
     if (emailTypo) return reject(toEmailTypoErrors(emailTypo), emailTypo)
@@ -85,7 +94,7 @@ export function registerOpenIdEmailRoutes(
     // Only the provider signs a user in to an existing account, or a copy of this cookie would outlast the logout.
     if (await accountService.findByOpenId(request.db, flow.login, identity.email)) {
       cookie.clear(reply)
-      return redirectWithError(request, reply, buildLoginPath(flow), 'openid.stale', { name })
+      return redirectWithLoginError(request, reply, buildLoginPageUrl(flow), 'openid.stale', { name })
     }
     const result = await accountService.signUpWithOpenId(request.db, flow.login, identity, getClientInfo(request))
     if (result === 'taken') {
@@ -94,7 +103,7 @@ export function registerOpenIdEmailRoutes(
     }
     if ('waitSeconds' in result) {
       logSecurityEvent(request, 'signup.throttled', result)
-      return rejectThrottled(request, reply, result, 'signup.throttled', formContext())
+      return rejectThrottledForm(request, reply, result, 'signup.throttled', formContext())
     }
     cookie.clear(reply)
     return finishOpenIdSignup(request, reply, result, flow)

@@ -1,16 +1,16 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { InvalidResetReason } from '../../accounts/passwords/reset-links.ts'
-import { checkNewPasswordForm, forgotPasswordForm, newPasswordForm } from '../../accounts/schema.ts'
+import type { InvalidResetLinkReason } from '../../accounts/passwords/reset-links.ts'
+import { forgotPasswordForm, newPasswordForm, validateNewPasswordForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
 import { getClientInfo } from '../../http/auth/device-cookie.ts'
-import { rejectThrottled } from '../../http/auth/failed-attempts.ts'
+import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
 import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { type AnyForm, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const RESET_PATH = '/recuperar'
 const LINK_SENT_URL = `${RESET_PATH}?enviada=1`
@@ -21,7 +21,7 @@ const LINK_SENT_URL = `${RESET_PATH}?enviada=1`
  */
 const REVOKE_TOKENS_FIELD = 'revoke_tokens'
 /** The checkbox is listed as hidden, so that the page for resending the form keeps it. */
-const resetForm: AnyForm = { ...newPasswordForm, hidden: [REVOKE_TOKENS_FIELD] }
+const resetForm: AnyFormDefinition = { ...newPasswordForm, hidden: [REVOKE_TOKENS_FIELD] }
 
 /** Registers the password reset: the page that sends a reset link, and the page that the link opens. */
 export async function registerPasswordResetRoutes(
@@ -30,7 +30,7 @@ export async function registerPasswordResetRoutes(
 ): Promise<void> {
   const hasMail = config.mail !== undefined
 
-  const renderRequestForm = (reply: FastifyReply, raw: RawForm, formErrors: FormErrors, isSent = false) =>
+  const renderRequestForm = (reply: FastifyReply, raw: RawFormValues, formErrors: FormErrors, isSent = false) =>
     reply.page('auth/forgot-password', {
       fields: forgotPasswordForm.fields,
       form: forgotPasswordForm.rawValues(raw),
@@ -40,8 +40,8 @@ export async function registerPasswordResetRoutes(
     })
 
   scope.get(RESET_PATH, (request, reply) =>
-    respond(request, reply, {
-      page: () => renderRequestForm(reply, {}, NO_ERRORS, rawValue(request.query as RawForm, 'enviada') !== '')
+    sendRouteOutcome(request, reply, {
+      page: () => renderRequestForm(reply, {}, NO_ERRORS, rawValue(request.query as RawFormValues, 'enviada') !== '')
     })
   )
 
@@ -50,14 +50,14 @@ export async function registerPasswordResetRoutes(
       const fields = getFormBody(request)
       const form = { error: 'reset', page: (formErrors: FormErrors) => renderRequestForm(reply, fields, formErrors) }
       const checked = forgotPasswordForm.check(fields)
-      if (!checked.ok) return respond(request, reply, { ...form, status: 400, errors: checked.errors })
+      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
       const result = await accountService.requestReset(request.db, checked.value.email, getClientInfo(request))
       if ('waitSeconds' in result) {
         logSecurityEvent(request, 'reset.throttled', result)
-        return rejectThrottled(request, reply, result, 'forgotten.throttled', form)
+        return rejectThrottledForm(request, reply, result, 'forgotten.throttled', form)
       }
       logSecurityEvent(request, 'reset.asked', { account: result.accountId ?? null })
-      return respond(request, reply, { redirectTo: LINK_SENT_URL })
+      return sendRouteOutcome(request, reply, { redirectTo: LINK_SENT_URL })
     })
   }
 
@@ -65,9 +65,9 @@ export async function registerPasswordResetRoutes(
     await registerPublicLinkGuards(resetLinkScope)
 
     /** Responds with the reason why a reset link is invalid, and what to do instead. */
-    const rejectLink = (request: FastifyRequest, reply: FastifyReply, reason: InvalidResetReason | 'unknown') => {
+    const rejectLink = (request: FastifyRequest, reply: FastifyReply, reason: InvalidResetLinkReason | 'unknown') => {
       logSecurityEvent(request, 'reset.refused', { why: reason })
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         status: reason === 'unknown' ? 404 : 410,
         error: `link_${reason}`,
         message: getRequestTranslator(request)(`reset.${reason}`),
@@ -80,7 +80,7 @@ export async function registerPasswordResetRoutes(
     resetLinkScope.get(`${RESET_PATH}/:token`, async (request, reply) => {
       const link = await accountService.findResetLink(request.db, getToken(request))
       if (!link || link.closed) return rejectLink(request, reply, link?.closed ?? 'unknown')
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         page: () => renderPasswordForm(request, reply, link.account.email, true, NO_ERRORS)
       })
     })
@@ -107,11 +107,11 @@ export async function registerPasswordResetRoutes(
       if (!link || link.closed) return rejectLink(request, reply, link?.closed ?? 'unknown')
       const fields = getFormBody(request)
       const revokeTokens = rawValue(fields, REVOKE_TOKENS_FIELD) === '1'
-      const checked = checkNewPasswordForm(fields, link.account)
+      const checked = validateNewPasswordForm(fields, link.account)
       if (!checked.ok) {
         const page = (formErrors: FormErrors) =>
           renderPasswordForm(request, reply, link.account.email, revokeTokens, formErrors)
-        return respond(request, reply, { status: 400, error: 'reset', errors: checked.errors, page })
+        return sendRouteOutcome(request, reply, { status: 400, error: 'reset', errors: checked.errors, page })
       }
       const result = await accountService.resetPassword(request.db, token, checked.value, getClientInfo(request), {
         revokeTokens
@@ -121,7 +121,7 @@ export async function registerPasswordResetRoutes(
       logSecurityEvent(request, 'password.reset', { account, ended })
       if (revoked > 0) logSecurityEvent(request, 'token.revoked', { account, ended: revoked })
       const key = revoked > 0 ? 'flash.passwordResetTokens' : 'flash.passwordReset'
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: '/login',
         flash: { kind: 'success', key, params: { count: revoked } }
       })

@@ -1,38 +1,38 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { FileStoreError } from '../../files/errors.ts'
-import type { PictureRejection } from '../../files/jobs.ts'
-import { Problem, type ProblemCode } from '../../http/api/problem.ts'
+import type { PictureRejectionReason } from '../../files/jobs.ts'
+import { ApiProblem, type ApiProblemCode } from '../../http/api/problem.ts'
 import {
-  emptyQuerySchema,
+  apiReadHeadersSchema,
+  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
-  markIfReplayed,
   optionalIfMatchHeadersSchema,
   parseIfMatch,
-  readHeadersSchema,
-  sendWithEtag
+  sendWithEtag,
+  setHeaderIfReplayed
 } from '../../http/api/request.ts'
 import {
-  getItemRef,
+  API_SINGLE_ITEM_ROUTE,
+  createItemNotFoundProblem,
   getPublicItemId,
-  ITEM_ROUTE,
-  itemNotFoundProblem,
-  itemParamsSchema,
-  LOCATION_HEADER,
-  toChangeJson,
-  toItemJson
+  itemPathParamsSchema,
+  LOCATION_HEADER_SCHEMA,
+  parseItemPathParam,
+  toItemJson,
+  toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
-import { pictureSchemas, toPictureJson, toPicturesJson } from '../../http/api/resources/picture.ts'
+import { openApiPictureSchemas, toPictureJson, toPictureJsonArray } from '../../http/api/resources/picture.ts'
 import {
-  CONTENT_RANGE_HEADER,
-  conditionalResponseSchemas,
+  buildEtagResponseSchemas,
+  CONTENT_RANGE_HEADER_SCHEMA,
+  createSchemaRef,
   responseSchemas,
-  schemaRef,
   WRITE_ERROR_STATUSES
 } from '../../http/api/response-schemas.ts'
-import { registerRawUploads, type Upload, type UploadLimiter } from '../../http/request/uploads.ts'
-import { ERROR_MAP, getProblemParams, problemForReason } from '../../http/response/error-map.ts'
+import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
+import { ERROR_MAP, getProblemMessageParams, problemForReason } from '../../http/response/error-map.ts'
 import { matchesIfNoneMatch } from '../../http/response/etags.ts'
 import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/response/send-picture.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
@@ -42,7 +42,7 @@ import { toPictureStorageError } from '../../lists/pictures/problems.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 
-const PICTURES_PATH = `${ITEM_ROUTE}/pictures`
+const PICTURES_PATH = `${API_SINGLE_ITEM_ROUTE}/pictures`
 const PICTURE_PATH = `${PICTURES_PATH}/:picture`
 
 /** The accepted Content-Types. The picture's format is detected from its bytes. */
@@ -54,7 +54,7 @@ const binarySchema = (description: string) => Type.Unsafe<unknown>({ type: 'stri
 
 const ACCEPT_RANGES = { 'Accept-Ranges': { type: 'string', const: 'bytes' } }
 const fileHeaders = Type.Object({
-  ...readHeadersSchema.properties,
+  ...apiReadHeadersSchema.properties,
   Range: Type.Optional(
     Type.String({
       description: 'A single byte range. With several ranges or an invalid one, the whole file is sent.',
@@ -70,7 +70,7 @@ const fileHeaders = Type.Object({
 })
 
 const pictureParams = Type.Object({
-  ...itemParamsSchema.properties,
+  ...itemPathParamsSchema.properties,
   picture: Type.String({ description: 'The id of a picture of the item.' })
 })
 
@@ -82,11 +82,14 @@ interface PictureApiDeps {
 }
 
 /** Builds a problem that names the whole body as the invalid field. */
-const bodyProblem = (code: ProblemCode, error: FieldError): Problem =>
-  new Problem(code, { fields: [{ field: 'body', in: 'body', pointer: '', error }], params: getProblemParams(code) })
+const bodyProblem = (code: ApiProblemCode, error: FieldError): ApiProblem =>
+  new ApiProblem(code, {
+    fields: [{ field: 'body', in: 'body', pointer: '', error }],
+    params: getProblemMessageParams(code)
+  })
 
 /** Builds the problem that explains why an uploaded picture was rejected. */
-function rejectedPictureProblem(reason: PictureRejection): Problem {
+function rejectedPictureProblem(reason: PictureRejectionReason): ApiProblem {
   switch (reason) {
     case 'empty':
       return bodyProblem('invalid', { key: 'field.required' })
@@ -104,16 +107,16 @@ export function registerPictureApiRoutes(
   api: FastifyInstance,
   { itemService, pictureService, historyService, pictureUploadLimiter }: PictureApiDeps
 ): void {
-  for (const schema of pictureSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['pictures'], querystring: emptyQuerySchema }
+  for (const schema of openApiPictureSchemas) api.addSchema(schema)
+  const baseSchema = { tags: ['pictures'], querystring: emptyQueryStringSchema }
 
   const getItem = async (request: FastifyRequest): Promise<Item> => {
-    const item = await itemService.find(request.db, request.list, getItemRef(request))
-    if (!item) throw await itemNotFoundProblem(request, itemService, [getItemRef(request)])
+    const item = await itemService.find(request.db, request.list, parseItemPathParam(request))
+    if (!item) throw await createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
     return item
   }
 
-  const staleProblem = (reply: FastifyReply, { id: list }: FastifyRequest['list'], item: Item): Problem => {
+  const staleProblem = (reply: FastifyReply, { id: list }: FastifyRequest['list'], item: Item): ApiProblem => {
     reply.header('etag', formatVersionEtag(item.version))
     return problemForReason('stale', toItemJson(item, list))
   }
@@ -125,10 +128,10 @@ export function registerPictureApiRoutes(
         ...baseSchema,
         operationId: 'listPictures',
         summary: 'The pictures of an item',
-        params: itemParamsSchema,
-        headers: readHeadersSchema,
-        response: conditionalResponseSchemas(
-          { description: 'The pictures; the ETag is the item’s.', body: schemaRef('Pictures') },
+        params: itemPathParamsSchema,
+        headers: apiReadHeadersSchema,
+        response: buildEtagResponseSchemas(
+          { description: 'The pictures; the ETag is the item’s.', body: createSchemaRef('Pictures') },
           404
         )
       }
@@ -136,7 +139,7 @@ export function registerPictureApiRoutes(
     async (request, reply) => {
       const item = await getItem(request)
       const { id: list } = request.list
-      const picturesJson = toPicturesJson(item.pictures, list, getPublicItemId(item))
+      const picturesJson = toPictureJsonArray(item.pictures, list, getPublicItemId(item))
       return sendWithEtag(request, reply, item.version, { version: item.version, pictures: picturesJson })
     }
   )
@@ -154,7 +157,7 @@ export function registerPictureApiRoutes(
           summary,
           params: pictureParams,
           headers: fileHeaders,
-          response: conditionalResponseSchemas(
+          response: buildEtagResponseSchemas(
             [
               { description: 'The file.', body: binarySchema('A JPEG.'), type: JPEG, headers: ACCEPT_RANGES },
               {
@@ -162,7 +165,7 @@ export function registerPictureApiRoutes(
                 description: 'The part of it that was asked for.',
                 body: binarySchema('A part of a JPEG.'),
                 type: JPEG,
-                headers: { ...ACCEPT_RANGES, ...CONTENT_RANGE_HEADER }
+                headers: { ...ACCEPT_RANGES, ...CONTENT_RANGE_HEADER_SCHEMA }
               }
             ],
             404,
@@ -173,16 +176,16 @@ export function registerPictureApiRoutes(
       async (request, reply) => {
         const { picture } = request.params as Static<typeof pictureParams>
         const item = await getItem(request)
-        if (!pictureService.getHashes(item).includes(picture)) throw new Problem('not_found')
+        if (!pictureService.getHashes(item).includes(picture)) throw new ApiProblem('not_found')
         const file = await pictureService.findFileName(request.db, request.list, picture, isThumbnail)
-        if (file === undefined) throw new Problem('not_found')
+        if (file === undefined) throw new ApiProblem('not_found')
         if (matchesIfNoneMatch(request, formatPictureEtag(file))) return sendPictureNotModified(reply, file)
         const content = await pictureService.files.read(file).catch(error => {
           throw error instanceof FileStoreError ? toPictureStorageError(error) : error
         })
-        if (!content) throw new Problem('not_found')
+        if (!content) throw new ApiProblem('not_found')
         return sendJpeg(request, reply, file, content, contentRange => {
-          throw new Problem('range_not_satisfiable', { headers: { 'content-range': contentRange } })
+          throw new ApiProblem('range_not_satisfiable', { headers: { 'content-range': contentRange } })
         })
       }
     )
@@ -198,7 +201,7 @@ export function registerPictureApiRoutes(
         params: pictureParams,
         headers: optionalIfMatchHeadersSchema,
         response: responseSchemas(
-          { description: 'It is off the item, whose ETag this is.', body: schemaRef('Change'), hasEtag: true },
+          { description: 'It is off the item, whose ETag this is.', body: createSchemaRef('Change'), hasEtag: true },
           ...WRITE_ERROR_STATUSES,
           404,
           412
@@ -211,25 +214,25 @@ export function registerPictureApiRoutes(
       const outcome = await pictureService.remove(
         request.db,
         request.list,
-        getItemRef(request),
+        parseItemPathParam(request),
         picture,
         getIdempotencyKey(request),
         removeOptions
       )
       if (outcome.status === 'stale') throw staleProblem(reply, request.list, outcome.item)
       if (outcome.status === 'notThere' || outcome.status === 'noList') {
-        throw await itemNotFoundProblem(request, itemService, [getItemRef(request)])
+        throw await createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
       }
       if (!('listId' in outcome)) throw problemForReason(outcome.status)
       reply.header('etag', formatVersionEtag(outcome.version))
-      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
+      return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
 
   api.register(async uploadScope => {
     registerRawUploads(uploadScope, pictureUploadLimiter, ACCEPTED_TYPE)
 
-    uploadScope.post<{ Body: Upload | undefined }>(
+    uploadScope.post<{ Body: ReceivedUpload | undefined }>(
       PICTURES_PATH,
       {
         schema: {
@@ -237,7 +240,7 @@ export function registerPictureApiRoutes(
           operationId: 'addPicture',
           summary: 'Add a picture to an item',
           description: `The body is the picture itself: JPEG, PNG or WebP of up to ${MAX_UPLOAD_MB} MB and 50 million pixels. The format is detected from the content. It is stored as a JPEG: upright, at most 1,600 pixels on each side, without location and time. A repeated picture is stored once. An item has up to ${MAX_PICTURES_PER_ITEM}, an account up to ${MAX_PICTURES_PER_ACCOUNT}.`,
-          params: itemParamsSchema,
+          params: itemPathParamsSchema,
           headers: optionalIfMatchHeadersSchema,
           body: {
             content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: binarySchema('The picture.') }]))
@@ -247,16 +250,16 @@ export function registerPictureApiRoutes(
               {
                 status: 200,
                 description: 'The item had this very picture; the ETag is the item’s.',
-                body: schemaRef('AddedPicture'),
+                body: createSchemaRef('AddedPicture'),
                 hasEtag: true,
-                headers: LOCATION_HEADER
+                headers: LOCATION_HEADER_SCHEMA
               },
               {
                 status: 201,
                 description: 'The picture, as it was added; the ETag is the item’s.',
-                body: schemaRef('AddedPicture'),
+                body: createSchemaRef('AddedPicture'),
                 hasEtag: true,
-                headers: LOCATION_HEADER
+                headers: LOCATION_HEADER_SCHEMA
               }
             ],
             ...WRITE_ERROR_STATUSES,
@@ -274,14 +277,14 @@ export function registerPictureApiRoutes(
         if (!content || content.length === 0) throw bodyProblem('invalid', { key: 'field.required' })
         const precondition = parseIfMatch(request)
         const outcome = await pictureService
-          .add(request.db, request.list, getItemRef(request), content, getIdempotencyKey(request), precondition)
+          .add(request.db, request.list, parseItemPathParam(request), content, getIdempotencyKey(request), precondition)
           .catch(error => {
             throw error instanceof FileStoreError ? toPictureStorageError(error) : error
           })
         switch (outcome.status) {
           case 'notThere':
           case 'noList':
-            throw await itemNotFoundProblem(request, itemService, [getItemRef(request)])
+            throw await createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
           case 'stale':
             throw staleProblem(reply, request.list, outcome.item)
           case 'reused':
@@ -298,10 +301,13 @@ export function registerPictureApiRoutes(
         const { id, hash, isNew } = outcome
         const change = { ...outcome, accountId: request.list.ownerId }
         const item = (await historyService.getItemsAtVersion(request.db, change, [id])).get(id)
-        if (!item) throw new Problem('not_found')
-        const added = { ...toPictureJson(hash, request.list.id, getPublicItemId(item)), ...toChangeJson(outcome) }
+        if (!item) throw new ApiProblem('not_found')
+        const added = {
+          ...toPictureJson(hash, request.list.id, getPublicItemId(item)),
+          ...toListIdAndVersionJson(outcome)
+        }
         reply.header('etag', formatVersionEtag(item.version)).header('location', added.url)
-        return markIfReplayed(reply, outcome.status)
+        return setHeaderIfReplayed(reply, outcome.status)
           .status(isNew ? 201 : 200)
           .send(added)
       }

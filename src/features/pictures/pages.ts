@@ -1,32 +1,32 @@
 import { Readable } from 'node:stream'
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { FileStoreError } from '../../files/errors.ts'
-import { getRequestList } from '../../http/auth/list-access.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { loadAuthorizedList } from '../../http/auth/list-access.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import {
-  isUpload,
+  isReceivedUpload,
+  type ReceivedUpload,
   registerMultipartUploads,
-  UPLOAD_LOST_PARAM,
-  type Upload,
+  UPLOAD_LOST_QUERY_PARAM,
   type UploadLimiter
 } from '../../http/request/uploads.ts'
 import { matchesIfNoneMatch } from '../../http/response/etags.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/response/send-picture.ts'
 import { hasRole } from '../../lists/access.ts'
-import { parseId } from '../../lists/ids.ts'
+import { parseNumericId } from '../../lists/ids.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
 import { MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/pictures/hashes.ts'
-import { getStorageProblemKey } from '../../lists/pictures/problems.ts'
+import { getPictureStorageMessageKey } from '../../lists/pictures/problems.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
-import { itemNotFoundError, notFoundError, picturesUnavailableError } from '../../shared/errors.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
+import { itemNotFoundError, notFoundError, pictureStorageUnavailableError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { streamZip, type ZipEntry } from './zip.ts'
 
 const FILE_FIELD = 'fotografia'
@@ -43,7 +43,7 @@ export async function registerPictureRoutes(
   { itemService, pictureService, pictureUploadLimiter }: PictureRoutesDeps
 ): Promise<void> {
   const { files } = pictureService
-  const parseItemIdParam = ({ params }: FastifyRequest) => parseId((params as { item: string }).item)
+  const parseItemIdParam = ({ params }: FastifyRequest) => parseNumericId((params as { item: string }).item)
   /**
    * Loads the item named in the URL.
    * @throws AppError not_found
@@ -66,8 +66,8 @@ export async function registerPictureRoutes(
       canAddMore: hashes.length < MAX_PICTURES_PER_ITEM,
       maxPictures: MAX_PICTURES_PER_ITEM,
       maxMegabytes: MAX_UPLOAD_MB,
-      problem: problem === undefined ? null : getStorageProblemKey(problem),
-      operation: generateUniqueKey(),
+      problem: problem === undefined ? null : getPictureStorageMessageKey(problem),
+      operation: generateRandomId(),
       field: FILE_FIELD,
       mustChoose,
       ...formErrors
@@ -80,15 +80,15 @@ export async function registerPictureRoutes(
    */
   const readFile = async (file: string) => {
     const content = await files.read(file).catch(error => {
-      throw error instanceof FileStoreError ? picturesUnavailableError(error) : error
+      throw error instanceof FileStoreError ? pictureStorageUnavailableError(error) : error
     })
     if (!content) throw notFoundError()
     return content
   }
 
-  scope.get<{ Querystring: RawForm }>('/artigo/:item/fotografias', async (request, reply) => {
+  scope.get<{ Querystring: RawFormValues }>('/artigo/:item/fotografias', async (request, reply) => {
     const item = await getItem(request)
-    return renderPage(reply, item, NO_ERRORS, request.query[UPLOAD_LOST_PARAM] !== undefined)
+    return renderPage(reply, item, NO_ERRORS, request.query[UPLOAD_LOST_QUERY_PARAM] !== undefined)
   })
 
   scope.post(
@@ -104,7 +104,7 @@ export async function registerPictureRoutes(
       const redirectTo = `${list.base}/artigo/${id}/fotografias`
       if (!('listId' in result)) return rejectAction(request, reply, result.status, { redirectTo })
       const { status, version, found } = result
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: found
           ? { kind: 'success', key: 'flash.pictureRemoved', undo: { path: `${list.base}/anular`, version } }
@@ -129,7 +129,7 @@ export async function registerPictureRoutes(
   /** Renders the page again, with the reason why the file was rejected. */
   const rejectFile = async (reply: FastifyReply, status: number, error: string, fieldError: FieldError) => {
     const item = await getItem(reply.request)
-    return respond(reply.request, reply, {
+    return sendRouteOutcome(reply.request, reply, {
       status,
       error,
       errors: { [FILE_FIELD]: fieldError },
@@ -143,7 +143,7 @@ export async function registerPictureRoutes(
     registerMultipartUploads(uploadScope, pictureUploadLimiter)
     const options = {
       config: {
-        page: `${scope.prefix}/artigo/:item/fotografias?${UPLOAD_LOST_PARAM}=1`,
+        page: `${scope.prefix}/artigo/:item/fotografias?${UPLOAD_LOST_QUERY_PARAM}=1`,
         hasFileUpload: true,
         idempotencyKey
       }
@@ -158,7 +158,7 @@ export async function registerPictureRoutes(
         const id = parseItemIdParam(request)
         if (id === undefined) throw notFoundError()
         const value = getFormBody(request)[FILE_FIELD]
-        const upload: Upload = isUpload(value) ? value : {}
+        const upload: ReceivedUpload = isReceivedUpload(value) ? value : {}
         if (upload.refused === 'busy') return rejectFile(reply, 503, 'pictures_busy', { key: 'picture.busy' })
         if (!upload.bytes || upload.bytes.length === 0)
           return rejectFile(reply, 400, 'invalid', { key: 'picture.none' })
@@ -168,7 +168,9 @@ export async function registerPictureRoutes(
         } catch (error) {
           if (!(error instanceof FileStoreError)) throw error
           reply.header('retry-after', 5)
-          return rejectFile(reply, 503, `pictures_${error.problem}`, { key: getStorageProblemKey(error.problem) })
+          return rejectFile(reply, 503, `pictures_${error.problem}`, {
+            key: getPictureStorageMessageKey(error.problem)
+          })
         }
         if (result.status === 'notTaken') {
           return rejectFile(reply, 400, 'invalid', {
@@ -185,7 +187,7 @@ export async function registerPictureRoutes(
         }
         const { status, version, isNew } = result
         const key = isNew ? 'flash.pictureAdded' : 'flash.pictureThere'
-        return respond(request, reply, {
+        return sendRouteOutcome(request, reply, {
           redirectTo: `${list.base}/artigo/${id}/fotografias`,
           flash: isNew
             ? { kind: 'success', key, undo: { path: `${list.base}/anular`, version } }
@@ -204,7 +206,7 @@ export async function registerPictureRoutes(
     if (error.code !== 'too_large') throw error
     if (request.outage) throw request.outage
     // The hook that sets `request.list` has not run, because reading the body failed.
-    request.list = await getRequestList(request)
+    request.list = await loadAuthorizedList(request)
     return rejectFile(reply, 413, error.code, { key: 'picture.tooLarge', params: { max: MAX_UPLOAD_MB } })
   }
 }
@@ -215,10 +217,10 @@ export function registerPictureExportRoute(
   { pictureService }: { pictureService: PictureService }
 ): void {
   scope.get('/conta/fotografias.zip', { compress: false }, async (request, reply) => {
-    const exported = pictureService.iterateByAccount(request.db, getAccount(request).id)
+    const exported = pictureService.iterateByAccount(request.db, getSignedInAccount(request).id)
     // The first picture is read before the headers are sent, so that an unavailable folder still gives a 503.
     const first = await exported.next().catch(error => {
-      throw error instanceof FileStoreError ? picturesUnavailableError(error) : error
+      throw error instanceof FileStoreError ? pictureStorageUnavailableError(error) : error
     })
     logSecurityEvent(request, 'data.copied')
     const name = `carrinho-fotografias-${new Date().toISOString().slice(0, 10)}.zip`

@@ -1,26 +1,26 @@
 import type { FastifyInstance } from 'fastify'
 import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
-import { respond } from '../../http/response/respond.ts'
-import { formatAmountLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
 import type { SearchService } from '../../lists/search/service.ts'
-import type { RawForm } from '../../shared/form-schema.ts'
+import type { RawFormValues } from '../../shared/form-schema.ts'
 
 /** Registers the search for items across all of an account's lists. */
 export function registerSearchRoute(app: FastifyInstance, { searchService }: { searchService: SearchService }): void {
-  app.get<{ Querystring: RawForm }>('/procurar', async (request, reply) => {
+  app.get<{ Querystring: RawFormValues }>('/procurar', async (request, reply) => {
     const query = getSearchText(request.query)
-    const { found, more } = await searchService.find(request.db, getAccount(request).id, query)
+    const { found, more } = await searchService.find(request.db, getSignedInAccount(request).id, query)
     const results = found.map(item => ({
       ...item,
-      amount: formatAmountLabel(item.thousandths, item.unit, getRequestLanguage(request)),
+      amount: formatItemQuantityLabel(item.thousandths, item.unit, getRequestLanguage(request)),
       isDone: item.doneAt !== null,
       base: listBasePath(item.list.id),
       listName: listDisplayName(request, { ...item.list, isFirst: item.list.id === 'first' })
     }))
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: () => ({
         more,
         items: results.map(({ id, name, thousandths, unit, shop, note, isDone, list }) => ({

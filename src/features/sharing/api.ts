@@ -1,18 +1,27 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import type { Config } from '../../config/config.ts'
-import { getCaller } from '../../http/api/bearer.ts'
-import { Problem } from '../../http/api/problem.ts'
-import { emptyQuerySchema, getIdempotencyKey, markIfReplayed, writeHeadersSchema } from '../../http/api/request.ts'
-import { listParamsSchema, toChangeJson } from '../../http/api/resources/item.ts'
+import { getApiCaller } from '../../http/api/bearer.ts'
+import { ApiProblem } from '../../http/api/problem.ts'
+import {
+  apiWriteHeadersSchema,
+  emptyQueryStringSchema,
+  getIdempotencyKey,
+  setHeaderIfReplayed
+} from '../../http/api/request.ts'
+import { listPathParamsSchema, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
-import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
-import { getPublicUrl } from '../../http/request/public-url.ts'
+import { getPublicBaseUrl } from '../../http/request/public-url.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
-import { parseId } from '../../lists/ids.ts'
+import { parseNumericId } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
-import { DEFAULT_INVITATION_DAYS, GUEST_LINK_DAYS, type NewInvitation } from '../../lists/sharing/invitations.ts'
+import {
+  DEFAULT_INVITATION_DAYS,
+  GUEST_LINK_VALID_DAYS,
+  type NewInvitationOptions
+} from '../../lists/sharing/invitations.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 
 const roleSchema = (description: string) => Type.String({ enum: ['writer', 'reader'], description })
@@ -26,7 +35,7 @@ const memberSchema = Type.Object(
   { $id: 'Member', description: 'Somebody who uses a list.', examples: [{ id: '3', name: 'Rui', role: 'writer' }] }
 )
 const membersSchema = Type.Object(
-  { members: Type.Array(schemaRef('Member'), { description: 'The owner first, the others as they came.' }) },
+  { members: Type.Array(createSchemaRef('Member'), { description: 'The owner first, the others as they came.' }) },
   { $id: 'Members', description: 'Who uses a list.' }
 )
 const newInvitationSchema = Type.Object(
@@ -100,7 +109,7 @@ const guestLinkSchema = Type.Object(
 
 const tokenParams = Type.Object({ token: Type.String({ description: 'The end of an invitation’s link.' }) })
 const memberParams = Type.Object({
-  ...listParamsSchema.properties,
+  ...listPathParamsSchema.properties,
   member: Type.String({ description: 'The id of a member.', examples: ['3'] })
 })
 
@@ -119,14 +128,14 @@ export function registerSharingApiRoutes(
   ]) {
     api.addSchema(schema)
   }
-  const baseSchema = { tags: ['members'], querystring: emptyQuerySchema }
+  const baseSchema = { tags: ['members'], querystring: emptyQueryStringSchema }
 
-  const createLink = async (request: FastifyRequest, invitation: NewInvitation) => {
+  const createLink = async (request: FastifyRequest, invitation: NewInvitationOptions) => {
     const created = await sharingService.invite(request.db, request.list, invitation, getIdempotencyKey(request))
     if (!('token' in created)) throw problemForReason(created.status)
     logSecurityEvent(request, invitation.isGuest ? 'guest.linked' : 'invitation.made', { role: invitation.role })
     const { id, token, expiresAt } = created
-    const url = `${getPublicUrl(config, request)}/${invitation.isGuest ? 'p' : 'convite'}/${token}`
+    const url = `${getPublicBaseUrl(config, request)}/${invitation.isGuest ? 'p' : 'convite'}/${token}`
     return { id, url, expiresAt: new Date(expiresAt).toISOString() }
   }
 
@@ -137,13 +146,13 @@ export function registerSharingApiRoutes(
         ...baseSchema,
         operationId: 'listMembers',
         summary: 'Who uses a list',
-        params: listParamsSchema,
-        response: responseSchemas({ description: 'The members.', body: schemaRef('Members') }, 404)
+        params: listPathParamsSchema,
+        response: responseSchemas({ description: 'The members.', body: createSchemaRef('Members') }, 404)
       }
     },
     async ({ db, list }) => {
       const members = await sharingService.findMembers(db, list)
-      if (!members) throw new Problem('not_found')
+      if (!members) throw new ApiProblem('not_found')
       return { members: members.map(member => ({ ...member, id: String(member.id) })) }
     }
   )
@@ -157,9 +166,9 @@ export function registerSharingApiRoutes(
         operationId: 'removeMember',
         summary: 'Take somebody off a list, or leave it',
         params: memberParams,
-        headers: writeHeadersSchema,
+        headers: apiWriteHeadersSchema,
         response: responseSchemas(
-          { description: 'They no longer see the list.', body: schemaRef('Change') },
+          { description: 'They no longer see the list.', body: createSchemaRef('Change') },
           ...WRITE_ERROR_STATUSES,
           404
         )
@@ -167,13 +176,13 @@ export function registerSharingApiRoutes(
     },
     async (request, reply) => {
       const { db, list } = request
-      const member = parseId((request.params as Static<typeof memberParams>).member)
-      if (member === undefined) throw new Problem('not_found')
-      if (list.role !== 'owner' && member !== list.actorId) throw new Problem('not_allowed')
+      const member = parseNumericId((request.params as Static<typeof memberParams>).member)
+      if (member === undefined) throw new ApiProblem('not_found')
+      if (list.role !== 'owner' && member !== list.actorId) throw new ApiProblem('not_allowed')
       const outcome = await sharingService.setRole(db, list, member, null, getIdempotencyKey(request))
       if (!('listId' in outcome)) throw problemForReason(outcome.status)
       logSecurityEvent(request, 'member.changed', { list: outcome.listId, member, role: 'none' })
-      return markIfReplayed(reply, outcome.status).send(toChangeJson(outcome))
+      return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
 
@@ -185,11 +194,11 @@ export function registerSharingApiRoutes(
         ...baseSchema,
         operationId: 'inviteMember',
         summary: 'Make a link that invites to a list',
-        params: listParamsSchema,
-        headers: writeHeadersSchema,
-        body: schemaRef('NewInvitation'),
+        params: listPathParamsSchema,
+        headers: apiWriteHeadersSchema,
+        body: createSchemaRef('NewInvitation'),
         response: responseSchemas(
-          { status: 201, description: 'The link.', body: schemaRef('Invitation') },
+          { status: 201, description: 'The link.', body: createSchemaRef('Invitation') },
           ...WRITE_ERROR_STATUSES,
           404
         )
@@ -211,18 +220,18 @@ export function registerSharingApiRoutes(
         ...baseSchema,
         operationId: 'makeGuestLink',
         summary: 'Make a link that shows a list without an account',
-        params: listParamsSchema,
-        headers: writeHeadersSchema,
-        body: schemaRef('NewGuestLink'),
+        params: listPathParamsSchema,
+        headers: apiWriteHeadersSchema,
+        body: createSchemaRef('NewGuestLink'),
         response: responseSchemas(
-          { status: 201, description: 'The link.', body: schemaRef('GuestLink') },
+          { status: 201, description: 'The link.', body: createSchemaRef('GuestLink') },
           ...WRITE_ERROR_STATUSES,
           404
         )
       }
     },
     async (request, reply) => {
-      const { may = 'read', days = GUEST_LINK_DAYS } = request.body
+      const { may = 'read', days = GUEST_LINK_VALID_DAYS } = request.body
       const role = may === 'write' ? 'writer' : 'reader'
       return reply.status(201).send(await createLink(request, { role, days, isReusable: true, isGuest: true }))
     }
@@ -236,13 +245,17 @@ export function registerSharingApiRoutes(
         operationId: 'acceptInvitation',
         summary: 'Join the list of an invitation',
         params: tokenParams,
-        headers: writeHeadersSchema,
-        response: responseSchemas({ description: 'The list.', body: schemaRef('List') }, ...WRITE_ERROR_STATUSES, 404)
+        headers: apiWriteHeadersSchema,
+        response: responseSchemas(
+          { description: 'The list.', body: createSchemaRef('List') },
+          ...WRITE_ERROR_STATUSES,
+          404
+        )
       }
     },
     async (request, reply) => {
       const { token } = request.params as Static<typeof tokenParams>
-      const { id: accountId } = getCaller(request).account
+      const { id: accountId } = getApiCaller(request).account
       const outcome = await sharingService.accept(request.db, accountId, token, getIdempotencyKey(request))
       if (!('listId' in outcome)) throw problemForReason(outcome.status)
       if (outcome.status === 'done') logSecurityEvent(request, 'invitation.accepted', { list: outcome.listId })
@@ -250,7 +263,7 @@ export function registerSharingApiRoutes(
         request.db,
         await sharingService.resolveAccess(request.db, accountId, outcome.listId)
       )
-      if (!joined) throw new Problem('not_found')
+      if (!joined) throw new ApiProblem('not_found')
       return reply.send(toListJson(joined))
     }
   )

@@ -1,20 +1,22 @@
 import Type from 'typebox'
 import type { MemberRole } from '../../lists/access.ts'
-import { GUEST_LINK_DAYS } from '../../lists/sharing/invitations.ts'
+import { GUEST_LINK_VALID_DAYS } from '../../lists/sharing/invitations.ts'
 import { defineForm } from '../../shared/form-schema.ts'
 
 /** The lifetimes offered for an invitation, in days. The first is the default. */
-export const INVITATION_EXPIRY_DAYS = [7, 1, 30] as const
+export const INVITATION_EXPIRY_DAY_CHOICES = [7, 1, 30] as const
 
 /**
  * The lifetimes offered for a guest link, in days. Every link expires, because a printed one can be lost and forgotten.
  */
-export const GUEST_LINK_EXPIRY_DAYS = [GUEST_LINK_DAYS, 30, 7] as const
+export const GUEST_LINK_EXPIRY_DAY_CHOICES = [GUEST_LINK_VALID_DAYS, 30, 7] as const
 
 /** The form that creates an invitation link, or a guest link if `guest` is set. */
-export const inviteForm = defineForm(Type.Object({}), { hidden: ['operation', 'role', 'days', 'many', 'guest'] })
+export const invitationOrGuestLinkForm = defineForm(Type.Object({}), {
+  hidden: ['operation', 'role', 'days', 'many', 'guest']
+})
 
 /** The form of the buttons that act on a member or a link. */
 export const sharingActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'id', 'role'] })
 
-export const isMemberRole = (raw: unknown): raw is MemberRole => raw === 'writer' || raw === 'reader'
+export const isWriterOrReaderRole = (raw: unknown): raw is MemberRole => raw === 'writer' || raw === 'reader'

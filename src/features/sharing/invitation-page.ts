@@ -5,10 +5,10 @@ import { sendLoginRequired } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import type { Invitation } from '../../lists/sharing/invitations.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import type { InvitationWithStatus } from '../../lists/sharing/invitations.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { sharingActionForm } from './forms.ts'
 
@@ -20,7 +20,9 @@ export async function registerInvitationRoutes(
   await scope.register(async invitationScope => {
     await registerPublicLinkGuards(invitationScope)
 
-    const getInvitation = async (request: FastifyRequest): Promise<{ token: string; invitation: Invitation }> => {
+    const getInvitation = async (
+      request: FastifyRequest
+    ): Promise<{ token: string; invitation: InvitationWithStatus }> => {
       const { token } = request.params as { token: string }
       const invitation = await sharingService.findInvitation(request.db, token)
       if (!invitation) throw notFoundError()
@@ -41,13 +43,13 @@ export async function registerInvitationRoutes(
         isMember,
         name: listDisplayName(request, { name: list, isFirst: false, owner }),
         base: `/listas/${invitation.listId}`,
-        operation: generateUniqueKey(),
+        operation: generateRandomId(),
         ...formErrors
       })
     }
 
     invitationScope.get('/convite/:token', (request, reply) =>
-      respond(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
+      sendRouteOutcome(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
     )
 
     const options = { compress: false, config: { form: sharingActionForm } } as const
@@ -66,7 +68,7 @@ export async function registerInvitationRoutes(
       }
       if (result.status === 'done') logSecurityEvent(request, 'invitation.accepted', { list: result.listId })
       const { listId } = result
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: `/listas/${listId}/`,
         flash: { kind: 'success', key: 'flash.joined', params: { owner: invitation.owner } },
         json: { status: result.status, id: listId }

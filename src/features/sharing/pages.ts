@@ -2,20 +2,26 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { renderSVG } from 'uqr'
 import type { Config } from '../../config/config.ts'
 import { listDisplayName } from '../../http/auth/list-access.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getPublicUrl } from '../../http/request/public-url.ts'
+import { getPublicBaseUrl } from '../../http/request/public-url.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { parseId } from '../../lists/ids.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { parseNumericId } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { rawValue } from '../../shared/form-schema.ts'
 import { hasControlCharacters } from '../../shared/text.ts'
-import { GUEST_LINK_EXPIRY_DAYS, INVITATION_EXPIRY_DAYS, inviteForm, isMemberRole, sharingActionForm } from './forms.ts'
+import {
+  GUEST_LINK_EXPIRY_DAY_CHOICES,
+  INVITATION_EXPIRY_DAY_CHOICES,
+  invitationOrGuestLinkForm,
+  isWriterOrReaderRole,
+  sharingActionForm
+} from './forms.ts'
 
 interface SharingRoutesDeps {
   config: Config
@@ -50,29 +56,32 @@ export function registerSharingRoutes(
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) =>
     reply.page('sharing/sharing', {
       ...(await loadSharing(request)),
-      me: getAccount(request).id,
-      terms: INVITATION_EXPIRY_DAYS,
-      guestTerms: GUEST_LINK_EXPIRY_DAYS,
-      operation: generateUniqueKey(),
+      me: getSignedInAccount(request).id,
+      terms: INVITATION_EXPIRY_DAY_CHOICES,
+      guestTerms: GUEST_LINK_EXPIRY_DAY_CHOICES,
+      operation: generateRandomId(),
       ...formErrors
     })
 
   scope.get('/partilhar', (request, reply) =>
-    respond(request, reply, { json: () => loadSharing(request), page: () => renderPage(request, reply, NO_ERRORS) })
+    sendRouteOutcome(request, reply, {
+      json: () => loadSharing(request),
+      page: () => renderPage(request, reply, NO_ERRORS)
+    })
   )
 
   const ownerOptions = { compress: false, config: { form: sharingActionForm, page, requiredRole: 'owner' } } as const
 
   scope.post(
     '/partilhar',
-    { ...ownerOptions, config: { form: inviteForm, page, requiredRole: 'owner' } },
+    { ...ownerOptions, config: { form: invitationOrGuestLinkForm, page, requiredRole: 'owner' } },
     async (request, reply) => {
       const fields = getFormBody(request)
       const role = rawValue(fields, 'role') || 'writer'
       const isGuest = rawValue(fields, 'guest') === '1'
-      const allowedDays: readonly number[] = isGuest ? GUEST_LINK_EXPIRY_DAYS : INVITATION_EXPIRY_DAYS
+      const allowedDays: readonly number[] = isGuest ? GUEST_LINK_EXPIRY_DAY_CHOICES : INVITATION_EXPIRY_DAY_CHOICES
       const days = Number(rawValue(fields, 'days') || allowedDays[0])
-      if (!isMemberRole(role) || !allowedDays.includes(days)) throw badRequestError()
+      if (!isWriterOrReaderRole(role) || !allowedDays.includes(days)) throw badRequestError()
       const invitation = { role, days, isReusable: rawValue(fields, 'many') === '1', isGuest }
       const { db, list } = request
       const created = await sharingService.invite(db, list, invitation, rawValue(fields, 'operation') || undefined)
@@ -84,10 +93,10 @@ export function registerSharingRoutes(
         })
       }
       logSecurityEvent(request, isGuest ? 'guest.linked' : 'invitation.made', { role })
-      const url = `${getPublicUrl(config, request)}/${isGuest ? 'p' : 'convite'}/${created.token}`
+      const url = `${getPublicBaseUrl(config, request)}/${isGuest ? 'p' : 'convite'}/${created.token}`
       const { name, base } = await loadSharing(request)
       // Only this response shows the link. A redirect would have to carry it along.
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         json: () => ({ id: created.id, url }),
         page: () => reply.page('sharing/invitation', { name, base, url, code: renderQrCode(url), ...invitation })
       })
@@ -99,7 +108,7 @@ export function registerSharingRoutes(
     const id = rawValue(getFormBody(request), 'id')
     // PostgreSQL rejects a query with a NUL.
     const revoked = !hasControlCharacters(id) && (await sharingService.revoke(db, list, id))
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: `${list.base}/partilhar`,
       flash: revoked
         ? { kind: 'success', key: 'flash.invitationRevoked' }
@@ -111,9 +120,10 @@ export function registerSharingRoutes(
   scope.post('/partilhar/papel', ownerOptions, async (request, reply) => {
     const { db, list } = request
     const fields = getFormBody(request)
-    const id = parseId(fields.id)
+    const id = parseNumericId(fields.id)
     const role = rawValue(fields, 'role')
-    if (id === undefined || !(isMemberRole(role) || role === 'owner' || role === 'none')) throw badRequestError()
+    if (id === undefined || !(isWriterOrReaderRole(role) || role === 'owner' || role === 'none'))
+      throw badRequestError()
     const name = (await sharingService.findMembers(db, list))?.find(member => member.id === id)?.name ?? ''
     const key = formIdempotencyKey(fields, 'role', id, role)
     const countLinks = async () => (await sharingService.listValidLinks(db, list)).length
@@ -126,7 +136,7 @@ export function registerSharingRoutes(
       return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
     logSecurityEvent(request, 'member.changed', { list: result.listId, member: id, role })
     const cancelled = linksBefore > 0 ? linksBefore - (await countLinks()) : 0
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       // After a transfer, the former owner's first list has the URL of an ordinary list.
       redirectTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
       flash: {
@@ -144,7 +154,7 @@ export function registerSharingRoutes(
     { ...ownerOptions, config: { form: sharingActionForm, page, requiredRole: 'reader' } },
     async (request, reply) => {
       const { db, list } = request
-      const accountId = getAccount(request).id
+      const accountId = getSignedInAccount(request).id
       const { name } = await loadSharing(request)
       const result = await sharingService.setRole(
         db,
@@ -157,7 +167,7 @@ export function registerSharingRoutes(
         return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
       }
       logSecurityEvent(request, 'member.changed', { list: result.listId, member: accountId, role: 'none' })
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.leftList', params: { name } },
         json: { status: result.status }

@@ -1,7 +1,7 @@
 import Type from 'typebox'
-import { schemaRef } from '../../http/api/response-schemas.ts'
-import { MAX_ORDERED_NAMES } from '../../lists/shops/shop-order.ts'
-import { MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../lists/shops/shop-order.ts'
+import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 const itemIds = (description: string) => Type.Array(Type.String(), { description })
 
@@ -19,7 +19,7 @@ const shopSchema = Type.Object(
 const listByShopSchema = Type.Object(
   {
     version: Type.Integer({ description: 'The version of the list that this is of.' }),
-    shops: Type.Array(schemaRef('Shop'), {
+    shops: Type.Array(createSchemaRef('Shop'), {
       description: 'In the order in which the account goes to them. What may be bought in several shops is in each.'
     }),
     done: itemIds('The ids of what is ticked off, the latest first.')
@@ -29,25 +29,25 @@ const listByShopSchema = Type.Object(
 
 const version = Type.Integer({ description: 'The version of the order, as in its ETag. 0 until it is first set.' })
 const shopNames = (description: string) =>
-  Type.Array(Type.String({ maxLength: MAX_TEXT_LENGTH }), {
-    maxItems: MAX_ORDERED_NAMES,
+  Type.Array(Type.String({ maxLength: MAX_TEXT_FIELD_LENGTH }), {
+    maxItems: MAX_ITEM_NAMES_PER_SHOP_ORDER,
     uniqueItems: true,
     description
   })
 const itemNames = (description: string) =>
-  Type.Array(Type.String({ minLength: 1, maxLength: MAX_TEXT_LENGTH }), {
-    maxItems: MAX_ORDERED_NAMES,
+  Type.Array(Type.String({ minLength: 1, maxLength: MAX_TEXT_FIELD_LENGTH }), {
+    maxItems: MAX_ITEM_NAMES_PER_SHOP_ORDER,
     uniqueItems: true,
     description
   })
 
-const TRUNCATION_NOTE = `As many as can be set: ${MAX_ORDERED_NAMES}, if one request has room for them. Those that are left out come after these.`
+const TRUNCATION_NOTE = `As many as can be set: ${MAX_ITEM_NAMES_PER_SHOP_ORDER}, if one request has room for them. Those that are left out come after these.`
 
 const shopOrderSchema = Type.Object(
   {
     version,
     shops: Type.Array(Type.String(), {
-      maxItems: MAX_ORDERED_NAMES,
+      maxItems: MAX_ITEM_NAMES_PER_SHOP_ORDER,
       description: `Their names: those that the order has, then the others by name. Empty: what may be bought anywhere. ${TRUNCATION_NOTE}`
     }),
     learns: Type.Boolean({
@@ -78,7 +78,7 @@ const itemOrderSchema = Type.Object(
     version,
     shop: Type.String({ description: 'The shop, as its name was first written.' }),
     items: Type.Array(Type.String(), {
-      maxItems: MAX_ORDERED_NAMES,
+      maxItems: MAX_ITEM_NAMES_PER_SHOP_ORDER,
       description: `Names of items: those that the order has, whether or not they are on a list, then what is to buy there by name. ${TRUNCATION_NOTE}`
     })
   },
@@ -105,11 +105,11 @@ const orderSetSchema = Type.Object(
     examples: [{ version: 5, order: ['Padaria', 'Lidl', ''] }]
   }
 )
-export const shopQuerySchema = Type.Object(
+export const shopNameQuerySchema = Type.Object(
   {
     shop: Type.String({
       minLength: 1,
-      maxLength: MAX_TEXT_LENGTH,
+      maxLength: MAX_TEXT_FIELD_LENGTH,
       description: 'The name of the shop, capitals and accents aside.'
     })
   },
@@ -117,7 +117,7 @@ export const shopQuerySchema = Type.Object(
 )
 
 /** The shop schemas that the OpenAPI document lists as named components. */
-export const shopSchemas = [
+export const shopOpenApiSchemas = [
   shopSchema,
   listByShopSchema,
   shopOrderSchema,

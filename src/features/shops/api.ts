@@ -1,27 +1,32 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
-import { getCaller } from '../../http/api/bearer.ts'
-import { invalidFieldsProblem, Problem } from '../../http/api/problem.ts'
+import { getApiCaller } from '../../http/api/bearer.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
-  emptyQuerySchema,
+  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
-  markIfReplayed,
   parseIfMatch,
-  requiredIfMatchHeadersSchema
+  requiredIfMatchHeadersSchema,
+  setHeaderIfReplayed
 } from '../../http/api/request.ts'
-import { getPublicItemId, listParamsSchema } from '../../http/api/resources/item.ts'
-import { responseSchemas, schemaRef, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { getPublicItemId, listPathParamsSchema } from '../../http/api/resources/item.ts'
+import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { groupByShop } from '../../lists/shops/groups.ts'
+import { groupItemsByShop } from '../../lists/shops/groups.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
-import { filterSettableNames, validateOrderName, validateOrderNames } from './api-names.ts'
-import { type setItemOrderBodySchema, type setShopOrderBodySchema, shopQuerySchema, shopSchemas } from './api-schema.ts'
+import { filterValidSortOrderNames, validateSortOrderName, validateSortOrderNames } from './api-names.ts'
+import {
+  type setItemOrderBodySchema,
+  type setShopOrderBodySchema,
+  shopNameQuerySchema,
+  shopOpenApiSchemas
+} from './api-schema.ts'
 
 function parseShopParam(request: FastifyRequest): string {
-  const { value, error } = validateOrderName((request.query as Static<typeof shopQuerySchema>).shop, true)
-  if (error) throw invalidFieldsProblem({ field: 'shop', in: 'query', error })
+  const { value, error } = validateSortOrderName((request.query as Static<typeof shopNameQuerySchema>).shop, true)
+  if (error) throw createInvalidFieldsProblem({ field: 'shop', in: 'query', error })
   return value
 }
 
@@ -37,21 +42,21 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
       'This is not a change to a list and cannot be undone. The idempotency keys of the latest five requests are stored; the retry of an older one fails its If-Match.',
     headers: requiredIfMatchHeadersSchema,
     response: responseSchemas(
-      { description: 'The order, as it was set.', body: schemaRef('OrderSet'), hasEtag: true },
+      { description: 'The order, as it was set.', body: createSchemaRef('OrderSet'), hasEtag: true },
       ...WRITE_ERROR_STATUSES,
       412,
       428
     )
   }
-  const getAccountId = (request: FastifyRequest) => getCaller(request).account.id
+  const getAccountId = (request: FastifyRequest) => getApiCaller(request).account.id
 
   const loadShopOrder = async (request: FastifyRequest) => {
     const { version, shops: names, learns } = await shopService.getOverview(request.db, getAccountId(request))
-    return { version, shops: filterSettableNames(names, true), learns }
+    return { version, shops: filterValidSortOrderNames(names, true), learns }
   }
   const loadItemOrder = async (request: FastifyRequest, shop: string) => {
     const found = await shopService.findShop(request.db, getAccountId(request), shop)
-    return found && { version: found.version, shop: found.shop, items: filterSettableNames(found.names, false) }
+    return found && { version: found.version, shop: found.shop, items: filterValidSortOrderNames(found.names, false) }
   }
 
   /** Saves an order and sends it back. `loadCurrent` reads the current order, for the response to a stale If-Match. */
@@ -76,7 +81,7 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
     }
     if (!('version' in outcome)) throw problemForReason(outcome.status)
     const { status, version } = outcome
-    return markIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send({ version, order: names })
+    return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send({ version, order: names })
   }
 
   api.get(
@@ -86,8 +91,8 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
         ...baseSchema,
         operationId: 'getShopOrder',
         summary: 'Shops, in the order in which one goes to them',
-        querystring: emptyQuerySchema,
-        response: responseSchemas({ description: 'The order.', body: schemaRef('ShopOrder'), hasEtag: true })
+        querystring: emptyQueryStringSchema,
+        response: responseSchemas({ description: 'The order.', body: createSchemaRef('ShopOrder'), hasEtag: true })
       }
     },
     async (request, reply) => {
@@ -103,14 +108,14 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
         ...putSchema,
         operationId: 'setShopOrder',
         summary: 'Set the order of shops',
-        querystring: emptyQuerySchema,
-        body: schemaRef('ShopsInOrder')
+        querystring: emptyQueryStringSchema,
+        body: createSchemaRef('ShopsInOrder')
       }
     },
     (request, reply) =>
       setOrder(request, reply, {
         shop: '',
-        names: validateOrderNames('shops', request.body.shops),
+        names: validateSortOrderNames('shops', request.body.shops),
         loadCurrent: () => loadShopOrder(request)
       })
   )
@@ -122,13 +127,13 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
         ...baseSchema,
         operationId: 'getItemOrder',
         summary: 'What is bought in a shop, in the order in which one goes through it',
-        querystring: shopQuerySchema,
-        response: responseSchemas({ description: 'The order.', body: schemaRef('ItemOrder'), hasEtag: true }, 404)
+        querystring: shopNameQuerySchema,
+        response: responseSchemas({ description: 'The order.', body: createSchemaRef('ItemOrder'), hasEtag: true }, 404)
       }
     },
     async (request, reply) => {
       const order = await loadItemOrder(request, parseShopParam(request))
-      if (!order) throw new Problem('not_found')
+      if (!order) throw new ApiProblem('not_found')
       return reply.header('etag', formatVersionEtag(order.version)).send(order)
     }
   )
@@ -140,15 +145,15 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
         ...putSchema,
         operationId: 'setItemOrder',
         summary: 'Set the order of what is bought in a shop',
-        querystring: shopQuerySchema,
-        body: schemaRef('ItemsInOrder')
+        querystring: shopNameQuerySchema,
+        body: createSchemaRef('ItemsInOrder')
       }
     },
     (request, reply) => {
       const shop = parseShopParam(request)
       return setOrder(request, reply, {
         shop,
-        names: validateOrderNames('items', request.body.items),
+        names: validateSortOrderNames('items', request.body.items),
         loadCurrent: async () => (await loadItemOrder(request, shop)) ?? { version: 0, shop, items: [] }
       })
     }
@@ -159,7 +164,7 @@ export function registerShopApiRoutes(
   api: FastifyInstance,
   { itemService, shopService }: { itemService: ItemService; shopService: ShopService }
 ): void {
-  for (const schema of shopSchemas) api.addSchema(schema)
+  for (const schema of shopOpenApiSchemas) api.addSchema(schema)
   registerOrderRoutes(api, shopService)
   api.get(
     '/lists/:list/shops',
@@ -168,16 +173,16 @@ export function registerShopApiRoutes(
         operationId: 'listShops',
         tags: ['lists'],
         summary: 'A list by shop, in the order in which one walks',
-        params: listParamsSchema,
-        querystring: emptyQuerySchema,
-        response: responseSchemas({ description: 'The shops.', body: schemaRef('Walk') }, 404)
+        params: listPathParamsSchema,
+        querystring: emptyQueryStringSchema,
+        response: responseSchemas({ description: 'The shops.', body: createSchemaRef('Walk') }, 404)
       }
     },
     async request => {
       const view = await itemService.findListView(request.db, request.list)
-      if (!view) throw new Problem('not_found')
+      if (!view) throw new ApiProblem('not_found')
       const open = view.items.filter(({ doneAt }) => doneAt === null)
-      const groups = groupByShop(open, view.ordering)
+      const groups = groupItemsByShop(open, view.ordering)
       return {
         version: view.list.version,
         shops: groups.map(({ shop, items }) => ({ name: shop, items: items.map(getPublicItemId) })),

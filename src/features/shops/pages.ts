@@ -1,20 +1,20 @@
 import type { FastifyInstance } from 'fastify'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
-import { respond } from '../../http/response/respond.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
 import {
-  parseReorderForm,
   parseShopName,
-  removeFromOrderForm,
-  reorderForm,
-  shopLearningForm
+  parseShopReorderForm,
+  removeFromShopOrderForm,
+  shopOrderLearningToggleForm,
+  shopReorderForm
 } from '../../lists/shops/schema.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
-import type { RawForm } from '../../shared/form-schema.ts'
-import { foldText } from '../../shared/text.ts'
+import type { RawFormValues } from '../../shared/form-schema.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 
 const SHOPS_PATH = '/lojas'
 const buildShopUrl = (shop: string) => (shop === '' ? SHOPS_PATH : `${SHOPS_PATH}?loja=${encodeURIComponent(shop)}`)
@@ -33,12 +33,12 @@ const toRows = (names: readonly string[]) =>
   }))
 
 /** Registers the pages on which an account orders its shops, and the items within each shop. */
-export function registerShopRoutes(app: FastifyInstance, { shopService }: { shopService: ShopService }): void {
-  app.get<{ Querystring: RawForm }>(SHOPS_PATH, async (request, reply) => {
-    const { id } = getAccount(request)
+export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService }: { shopService: ShopService }): void {
+  app.get<{ Querystring: RawFormValues }>(SHOPS_PATH, async (request, reply) => {
+    const { id } = getSignedInAccount(request)
     if (request.query.loja === undefined) {
       const { shops: names, learns } = await shopService.getOverview(request.db, id)
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         json: () => ({ shops: names, learns }),
         page: () => reply.page('items/shops', { shop: '', rows: toRows(names), learns })
       })
@@ -47,7 +47,7 @@ export function registerShopRoutes(app: FastifyInstance, { shopService }: { shop
     const found = requestedShop === undefined ? undefined : await shopService.findShop(request.db, id, requestedShop)
     if (!found) throw notFoundError()
     const { shop, names } = found
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: () => ({ shop, names }),
       page: () => reply.page('items/shops', { shop, rows: toRows(names) })
     })
@@ -55,20 +55,20 @@ export function registerShopRoutes(app: FastifyInstance, { shopService }: { shop
 
   app.post(
     `${SHOPS_PATH}/mover`,
-    { ...UNCOMPRESSED, config: { form: reorderForm, page: SHOPS_PATH } },
+    { ...UNCOMPRESSED, config: { form: shopReorderForm, page: SHOPS_PATH } },
     async (request, reply) => {
-      const move = parseReorderForm(getFormBody(request))
+      const move = parseShopReorderForm(getFormBody(request))
       if (!move) throw badRequestError('bad_field')
       const { shop, name, target } = move
-      const { id } = getAccount(request)
+      const { id } = getSignedInAccount(request)
       const order =
         shop === ''
           ? await shopService.moveShop(request.db, id, name, target)
           : await shopService.moveName(request.db, id, shop, name, target)
       if (order === 'notThere') throw notFoundError()
       if (order === 'tooManyShops') return rejectAction(request, reply, order, { redirectTo: buildShopUrl(shop) })
-      const index = order.findIndex(other => foldText(other) === foldText(name))
-      return respond(request, reply, {
+      const index = order.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(name))
+      return sendRouteOutcome(request, reply, {
         // The fragment scrolls to the name's new position.
         redirectTo: `${buildShopUrl(shop)}#p-${index}`,
         flash: {
@@ -83,13 +83,13 @@ export function registerShopRoutes(app: FastifyInstance, { shopService }: { shop
 
   app.post(
     `${SHOPS_PATH}/aprender`,
-    { ...UNCOMPRESSED, config: { form: shopLearningForm, page: SHOPS_PATH } },
+    { ...UNCOMPRESSED, config: { form: shopOrderLearningToggleForm, page: SHOPS_PATH } },
     async (request, reply) => {
       const { learns: value } = getFormBody(request)
       if (value !== '1' && value !== '0') throw badRequestError('bad_field')
       const learns = value === '1'
-      await shopService.setLearning(request.db, getAccount(request).id, learns)
-      return respond(request, reply, {
+      await shopService.setLearning(request.db, getSignedInAccount(request).id, learns)
+      return sendRouteOutcome(request, reply, {
         redirectTo: SHOPS_PATH,
         flash: { kind: 'success', key: learns ? 'flash.learns' : 'flash.learnsNot' },
         json: { learns }
@@ -99,15 +99,15 @@ export function registerShopRoutes(app: FastifyInstance, { shopService }: { shop
 
   app.post(
     `${SHOPS_PATH}/esquecer`,
-    { ...UNCOMPRESSED, config: { form: removeFromOrderForm, page: SHOPS_PATH } },
+    { ...UNCOMPRESSED, config: { form: removeFromShopOrderForm, page: SHOPS_PATH } },
     async (request, reply) => {
       const fields = getFormBody(request)
       const shop = parseShopName(fields.shop)
       const name = fields.name === undefined ? undefined : parseShopName(fields.name)
       if (shop === undefined || (fields.name !== undefined && name === undefined)) throw badRequestError('bad_field')
-      const forgotten = await shopService.removeOrder(request.db, getAccount(request).id, shop, name)
+      const forgotten = await shopService.removeOrder(request.db, getSignedInAccount(request).id, shop, name)
       const label = name ?? shop
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: name === undefined ? SHOPS_PATH : buildShopUrl(shop),
         flash: forgotten
           ? { kind: 'success', key: 'flash.placeForgotten', params: { name: label } }

@@ -1,10 +1,10 @@
 import type { FastifyInstance } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { getCaller } from '../../http/api/bearer.ts'
-import { responseSchemas, schemaRef } from '../../http/api/response-schemas.ts'
+import { getApiCaller } from '../../http/api/bearer.ts'
+import { createSchemaRef, responseSchemas } from '../../http/api/response-schemas.ts'
 import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
 import type { SuggestionService } from '../../lists/suggestions/service.ts'
-import { MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 const MAX_SUGGESTIONS = 50
 
@@ -23,14 +23,14 @@ const suggestionSchema = Type.Object(
   }
 )
 const suggestionsSchema = Type.Object(
-  { suggestions: Type.Array(schemaRef('Suggestion'), { description: 'The likeliest first.' }) },
+  { suggestions: Type.Array(createSchemaRef('Suggestion'), { description: 'The likeliest first.' }) },
   { $id: 'Suggestions', description: 'Completions for a name.' }
 )
 const querySchema = Type.Object(
   {
     q: Type.Optional(
       Type.String({
-        maxLength: MAX_TEXT_LENGTH,
+        maxLength: MAX_TEXT_FIELD_LENGTH,
         default: '',
         description:
           'The beginning of a name, or of a word in it; accents and case do not matter. If empty, the most bought items are returned.'
@@ -57,12 +57,12 @@ export function registerSuggestionApiRoute(
         tags: ['suggestions'],
         summary: 'Complete a name',
         querystring: querySchema,
-        response: responseSchemas({ description: 'Suggestions.', body: schemaRef('Suggestions') })
+        response: responseSchemas({ description: 'Suggestions.', body: createSchemaRef('Suggestions') })
       }
     },
     async request => {
       const { q = '', limit } = request.query
-      const found = await suggestionService.suggest(request.db, getCaller(request).account.id, q, limit)
+      const found = await suggestionService.suggest(request.db, getApiCaller(request).account.id, q, limit)
       return {
         suggestions: found.map(({ name, thousandths, unit, shop, boughtAt }) => ({
           name,

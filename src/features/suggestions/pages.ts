@@ -1,35 +1,35 @@
 import type { FastifyInstance } from 'fastify'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText } from '../../http/request/search-form.ts'
-import { respond } from '../../http/response/respond.ts'
-import { formatAmount, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
-import { parseTimestamp, removeSuggestionForm } from '../../lists/suggestions/schema.ts'
-import type { Suggestion } from '../../lists/suggestions/service.ts'
+import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { parseEpochMs, removeSuggestionForm } from '../../lists/suggestions/schema.ts'
+import type { ItemSuggestion } from '../../lists/suggestions/service.ts'
 import { badRequestError } from '../../shared/errors.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
-import { isFarLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
-import { type NameRemovalDeps, removeSuggestedNames } from './remove-names.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
 
 const SUGGESTIONS_PATH = '/sugestoes'
-/** Browsers are redirected to the usual-items page of their first list. */
+/** The path of the first list's usual-items page, to which browsers are redirected. */
 const USUAL_ITEMS_PATH = '/carrinho/habituais'
 
 /**
  * Registers the JSON autocomplete route for the list's script, and the route by which a client removes one suggested
  * name.
  */
-export function registerSuggestionRoutes(app: FastifyInstance, deps: NameRemovalDeps): void {
-  app.get<{ Querystring: RawForm }>(SUGGESTIONS_PATH, (request, reply) => {
+export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionRemovalDeps): void {
+  app.get<{ Querystring: RawFormValues }>(SUGGESTIONS_PATH, (request, reply) => {
     const query = getSearchText(request.query)
     const lang = getRequestLanguage(request)
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: async () => {
-        const found = await deps.suggestionService.suggest(request.db, getAccount(request).id, query)
+        const found = await deps.suggestionService.suggest(request.db, getSignedInAccount(request).id, query)
         return {
           suggestions: found.map(suggestion =>
-            toSuggestionJson(suggestion, formatAmount(suggestion.thousandths, suggestion.unit, lang))
+            toSuggestionJson(suggestion, formatQuantityWithUnit(suggestion.thousandths, suggestion.unit, lang))
           )
         }
       },
@@ -44,12 +44,12 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: NameRemoval
     async (request, reply) => {
       const fields = getFormBody(request)
       const name = rawValue(fields, 'name')
-      if (isFarLongerThan(name, MAX_TEXT_LENGTH)) throw badRequestError('bad_field')
-      const seenAt = parseTimestamp(fields.seen)
+      if (isTextTooLongToClean(name, MAX_TEXT_FIELD_LENGTH)) throw badRequestError('bad_field')
+      const seenAt = parseEpochMs(fields.seen)
       const forgotten =
         seenAt !== undefined &&
-        (await removeSuggestedNames(deps, request.db, getAccount(request).id, [name], seenAt)) > 0
-      return respond(request, reply, {
+        (await removeSuggestedNames(deps, request.db, getSignedInAccount(request).id, [name], seenAt)) > 0
+      return sendRouteOutcome(request, reply, {
         redirectTo: USUAL_ITEMS_PATH,
         flash: forgotten
           ? { kind: 'success', key: 'flash.forgotten', params: { name } }
@@ -60,7 +60,7 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: NameRemoval
   )
 }
 
-const toSuggestionJson = ({ name, shop, unit, thousandths, boughtAt }: Suggestion, amount: string) => ({
+const toSuggestionJson = ({ name, shop, unit, thousandths, boughtAt }: ItemSuggestion, amount: string) => ({
   name,
   quantity: thousandths / QUANTITY_SCALE,
   unit,

@@ -1,8 +1,8 @@
 import type { ShopService } from '../../lists/shops/service.ts'
-import { isSameFoldedName, type SuggestionService } from '../../lists/suggestions/service.ts'
+import { isSameFoldedItemName, type SuggestionService } from '../../lists/suggestions/service.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
-export interface NameRemovalDeps {
+export interface SuggestionRemovalDeps {
   suggestionService: SuggestionService
   shopService: Pick<ShopService, 'removeNameFromAllOrders'>
 }
@@ -12,7 +12,7 @@ export interface NameRemovalDeps {
  * Returns how many were removed.
  */
 export async function removeSuggestedNames(
-  { suggestionService, shopService }: NameRemovalDeps,
+  { suggestionService, shopService }: SuggestionRemovalDeps,
   db: DbSession,
   accountId: number,
   names: readonly string[],
@@ -29,7 +29,7 @@ export async function removeSuggestedNames(
   }
   if (removedNames.length > 0)
     await shopService.removeNameFromAllOrders(db, accountId, other =>
-      removedNames.some(name => isSameFoldedName(other, name))
+      removedNames.some(name => isSameFoldedItemName(other, name))
     )
   return count
 }

@@ -4,27 +4,27 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { foldItemName } from '../../lists/items/known-names.ts'
-import { formatAmountLabel } from '../../lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import { type ItemService, toNewItem } from '../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
-import { formatQuickEntry } from '../../lists/quick-entry/format.ts'
+import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
-import { parseTimestamp } from '../../lists/suggestions/schema.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { parseEpochMs } from '../../lists/suggestions/schema.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
-import type { AnyForm, RawForm } from '../../shared/form-schema.ts'
-import { type NameRemovalDeps, removeSuggestedNames } from './remove-names.ts'
+import type { AnyFormDefinition, RawFormValues } from '../../shared/form-schema.ts'
+import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
 
 const USUAL_ITEMS_PATH = '/habituais'
 /** The number of usual purchases shown. Further ones are found by searching. */
 const PAGE_SIZE = 60
 
 /** Each `entry` is a checkbox with an item as a line of text. `seen` is when the latest of them was bought. */
-const usualForm: AnyForm = { fields: {}, hidden: ['operation', 'seen'], repeated: ['entry'] }
+const usualForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'seen'], repeated: ['entry'] }
 
-interface UsualItemsDeps extends NameRemovalDeps {
+interface UsualItemsDeps extends SuggestionRemovalDeps {
   itemService: ItemService
 }
 
@@ -45,8 +45,8 @@ export function registerUsualItemsRoutes(
     const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => foldItemName(name)))
     const rows = names.map(suggestion => ({
       ...suggestion,
-      amount: formatAmountLabel(suggestion.thousandths, suggestion.unit, lang),
-      entry: formatQuickEntry({ ...suggestion, note: '', done: false }, lang),
+      amount: formatItemQuantityLabel(suggestion.thousandths, suggestion.unit, lang),
+      entry: formatItemAsQuickEntry({ ...suggestion, note: '', done: false }, lang),
       isOnList: toBuy.has(foldItemName(suggestion.name))
     }))
     return reply.page('items/suggestions', {
@@ -58,7 +58,7 @@ export function registerUsualItemsRoutes(
       onList: rows.filter(({ isOnList }) => isOnList),
       hasMore: names.length === PAGE_SIZE,
       seen: Math.max(0, ...names.map(({ boughtAt }) => boughtAt)),
-      operation: generateUniqueKey(),
+      operation: generateRandomId(),
       ...formErrors
     })
   }
@@ -67,15 +67,17 @@ export function registerUsualItemsRoutes(
 
   /** Renders the page with an error, because nothing was selected. */
   const rejectEmptySelection = (request: FastifyRequest, reply: FastifyReply) =>
-    respond(request, reply, {
+    sendRouteOutcome(request, reply, {
       status: 400,
       error: 'invalid',
       message: getRequestTranslator(request)('move.none'),
       page: formErrors => renderPage(request, reply, '', formErrors)
     })
 
-  scope.get<{ Querystring: RawForm }>(USUAL_ITEMS_PATH, { config: { requiredRole: 'writer' } }, (request, reply) =>
-    renderPage(request, reply, getSearchText(request.query), NO_ERRORS)
+  scope.get<{ Querystring: RawFormValues }>(
+    USUAL_ITEMS_PATH,
+    { config: { requiredRole: 'writer' } },
+    (request, reply) => renderPage(request, reply, getSearchText(request.query), NO_ERRORS)
   )
 
   scope.post(USUAL_ITEMS_PATH, options, async (request, reply) => {
@@ -92,7 +94,7 @@ export function registerUsualItemsRoutes(
     })
     if (result.status === 'again') {
       // Another user added them first, or the page was out of date.
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: `${list.base}/`,
         flash: { kind: 'info', key: 'flash.usualThere' },
         json: { status: result.status }
@@ -104,7 +106,7 @@ export function registerUsualItemsRoutes(
       })
     }
     const { status, version } = result
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: `${list.base}/`,
       flash: {
         kind: 'success',
@@ -121,9 +123,9 @@ export function registerUsualItemsRoutes(
     const names = parseSelectedEntries(fields).map(({ name }) => name)
     if (names.length === 0) return rejectEmptySelection(request, reply)
     const { db, list } = request
-    const seenAt = parseTimestamp(fields.seen) ?? 0
+    const seenAt = parseEpochMs(fields.seen) ?? 0
     const forgotten = await removeSuggestedNames({ suggestionService, shopService }, db, list.actorId, names, seenAt)
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: list.base + USUAL_ITEMS_PATH,
       flash:
         forgotten > 0
@@ -134,13 +136,13 @@ export function registerUsualItemsRoutes(
   })
 }
 
-const getEntryValues = ({ entry = [] }: RawForm): unknown[] => [entry].flat()
+const getEntryValues = ({ entry = [] }: RawFormValues): unknown[] => [entry].flat()
 
 /**
  * Parses the selected checkboxes as items.
  * @throws AppError bad_field for values that the page never sends
  */
-function parseSelectedEntries(fields: RawForm): ParsedLine[] {
+function parseSelectedEntries(fields: RawFormValues): ParsedLine[] {
   const texts = getEntryValues(fields)
   if (texts.length > PAGE_SIZE) throw badRequestError('bad_field')
   return texts.flatMap(text => {

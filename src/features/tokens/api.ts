@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify'
 import Type from 'typebox'
 import { TOKEN_SCOPES } from '../../accounts/tokens/schema.ts'
-import { getCaller } from '../../http/api/bearer.ts'
-import { responseSchemas, schemaRef } from '../../http/api/response-schemas.ts'
+import { getApiCaller } from '../../http/api/bearer.ts'
+import { createSchemaRef, responseSchemas } from '../../http/api/response-schemas.ts'
 
 const accountSchema = Type.Object(
   {
@@ -17,7 +17,7 @@ const accountSchema = Type.Object(
   }
 )
 
-export function registerAccountApiRoute(api: FastifyInstance): void {
+export function registerCurrentAccountApiRoute(api: FastifyInstance): void {
   api.addSchema(accountSchema)
   api.get(
     '/account',
@@ -27,11 +27,11 @@ export function registerAccountApiRoute(api: FastifyInstance): void {
         tags: ['account'],
         summary: 'The account and scope of the token',
         querystring: Type.Object({}, { additionalProperties: false }),
-        response: responseSchemas({ description: 'The account.', body: schemaRef('Account') })
+        response: responseSchemas({ description: 'The account.', body: createSchemaRef('Account') })
       }
     },
     async request => {
-      const { account, scope } = getCaller(request)
+      const { account, scope } = getApiCaller(request)
       return { name: account.name, email: account.email, scope }
     }
   )

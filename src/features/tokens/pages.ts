@@ -2,20 +2,20 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { AccountService } from '../../accounts/service.ts'
 import {
   isTokenScope,
-  newTokenForm,
+  newApiTokenForm,
   revokeTokenForm,
   TOKEN_LIFETIME_OPTIONS_DAYS,
   TOKEN_SCOPES
 } from '../../accounts/tokens/schema.ts'
 import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { Config } from '../../config/config.ts'
-import { rejectPassword } from '../../http/auth/failed-attempts.ts'
-import { getAccount } from '../../http/auth/require-login.ts'
+import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../http/response/respond.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import { rawValue } from '../../shared/form-schema.ts'
 
 const TOKENS_PATH = '/conta/tokens'
@@ -26,7 +26,7 @@ interface TokenRoutesDeps {
   accountService: AccountService
 }
 
-export function registerTokenRoutes(
+export function registerApiTokenPages(
   app: FastifyInstance,
   { config, tokenService, accountService }: TokenRoutesDeps
 ): void {
@@ -37,43 +37,44 @@ export function registerTokenRoutes(
     formErrors: FormErrors = NO_ERRORS
   ) =>
     reply.page('account/tokens', {
-      rows: await tokenService.list(request.db, getAccount(request).id),
-      lacksPassword: !(await accountService.hasPassword(request.db, getAccount(request).id)),
-      fields: newTokenForm.fields,
+      rows: await tokenService.list(request.db, getSignedInAccount(request).id),
+      lacksPassword: !(await accountService.hasPassword(request.db, getSignedInAccount(request).id)),
+      fields: newApiTokenForm.fields,
       scopes: TOKEN_SCOPES,
       terms: TOKEN_LIFETIME_OPTIONS_DAYS,
-      form: { name: '', scope: 'read', days: '365', ...form, operation: form.operation || generateUniqueKey() },
+      form: { name: '', scope: 'read', days: '365', ...form, operation: form.operation || generateRandomId() },
       ...formErrors
     })
 
   const listTokens = async (request: FastifyRequest) => {
-    const rows = await tokenService.list(request.db, getAccount(request).id)
+    const rows = await tokenService.list(request.db, getSignedInAccount(request).id)
     return { tokens: rows.map(({ accountId: _, ...token }) => token) }
   }
 
   app.get(TOKENS_PATH, (request, reply) =>
-    respond(request, reply, { json: () => listTokens(request), page: () => renderPage(request, reply) })
+    sendRouteOutcome(request, reply, { json: () => listTokens(request), page: () => renderPage(request, reply) })
   )
 
-  app.post(TOKENS_PATH, { config: { form: newTokenForm, page: TOKENS_PATH } }, async (request, reply) => {
+  app.post(TOKENS_PATH, { config: { form: newApiTokenForm, page: TOKENS_PATH } }, async (request, reply) => {
     const fields = getFormBody(request)
     const { db } = request
-    const account = getAccount(request)
-    const form = { ...newTokenForm.rawValues(fields), operation: rawValue(fields, 'operation') }
+    const account = getSignedInAccount(request)
+    const form = { ...newApiTokenForm.rawValues(fields), operation: rawValue(fields, 'operation') }
     const page = (formErrors: FormErrors) => renderPage(request, reply, form, formErrors)
 
-    const checked = newTokenForm.check(fields)
-    if (!checked.ok) return respond(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
+    const checked = newApiTokenForm.check(fields)
+    if (!checked.ok)
+      return sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { current, name, scope, days } = checked.value
     if (!isTokenScope(scope)) throw new Error('token scope was not validated')
     const confirmed = await accountService.confirmPassword(db, account.id, current)
-    if (confirmed !== 'right') return rejectPassword(request, reply, confirmed, { error: 'account', page })
+    if (confirmed !== 'right') return rejectFailedPasswordCheck(request, reply, confirmed, { error: 'account', page })
 
     const created = await tokenService.create(
       db,
       account.id,
       { name, scope, days },
-      { operation: form.operation || generateUniqueKey(), secrets: config.sessionSecrets }
+      { operation: form.operation || generateRandomId(), secrets: config.sessionSecrets }
     )
     if (created === 'full') return rejectForm(request, reply, 'tooManyTokens', { page })
     if (created === 'used') {
@@ -86,11 +87,11 @@ export function registerTokenRoutes(
     if (reconfirmed !== 'right') {
       await tokenService.revoke(db, account.id, created.id)
       form.operation = ''
-      return rejectPassword(request, reply, reconfirmed, { error: 'account', page })
+      return rejectFailedPasswordCheck(request, reply, reconfirmed, { error: 'account', page })
     }
     logSecurityEvent(request, 'token.made', { token: created.id, scope })
     // Only this response shows the token. A redirect would have to carry it along.
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       json: () => created,
       page: () => reply.page('account/token', { name, token: created.token })
     })
@@ -102,9 +103,9 @@ export function registerTokenRoutes(
     async (request, reply) => {
       const id = rawValue(getFormBody(request), 'id')
       // Another account's token and a missing one get the same response.
-      const revoked = await tokenService.revoke(request.db, getAccount(request).id, id)
+      const revoked = await tokenService.revoke(request.db, getSignedInAccount(request).id, id)
       if (revoked) logSecurityEvent(request, 'token.revoked', { token: id })
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: TOKENS_PATH,
         flash: revoked ? { kind: 'success', key: 'flash.tokenRevoked' } : { kind: 'info', key: 'flash.tokenGone' },
         json: { revoked }

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ApiCaller, TokenService } from '../../accounts/tokens/service.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
-import { Problem, type ProblemCode } from './problem.ts'
+import { ApiProblem, type ApiProblemCode } from './problem.ts'
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -60,11 +60,11 @@ export function requireBearerToken(app: FastifyInstance, { tokenService }: { tok
   })
 }
 
-const createAuthProblem = (code: ProblemCode, challenge: string) =>
-  new Problem(code, { headers: { 'www-authenticate': challenge } })
+const createAuthProblem = (code: ApiProblemCode, challenge: string) =>
+  new ApiProblem(code, { headers: { 'www-authenticate': challenge } })
 
 /** Returns the authenticated API client. Only for routes behind `requireBearerToken`. */
-export function getCaller({ caller }: FastifyRequest): ApiCaller {
+export function getApiCaller({ caller }: FastifyRequest): ApiCaller {
   if (!caller) throw new Error('an API route ran without a token')
   return caller
 }

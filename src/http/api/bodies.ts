@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
-import { assertUtf8Charset, decodeUtf8, parseQuery, registerBodyHeaderChecks } from '../request/body-parser.ts'
-import { invalidFieldsProblem, Problem } from './problem.ts'
+import { assertUtf8Charset, decodeUtf8, parseQueryString, registerBodyHeaderChecks } from '../request/body-parser.ts'
+import { ApiProblem, createInvalidFieldsProblem } from './problem.ts'
 
 /**
  * Rejects any body but `{}`, for a route without a body schema.
@@ -9,11 +9,11 @@ import { invalidFieldsProblem, Problem } from './problem.ts'
 function assertEmptyBody(body: unknown): void {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     const error = { key: 'problem.field.type', params: { type: 'object' } } as const
-    throw invalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
+    throw createInvalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
   }
   const names = Object.keys(body)
   if (names.length === 0) return
-  throw invalidFieldsProblem(
+  throw createInvalidFieldsProblem(
     ...names.map(field => ({ field, in: 'body', error: { key: 'problem.field.unknown' } }) as const)
   )
 }
@@ -33,11 +33,11 @@ export function registerJsonBodyParser(scope: FastifyInstance): void {
         // Some clients send a Content-Type without a body.
         if (text === '') return done(null, undefined)
         parseJson(request, text, (error, value) => {
-          if (error) return done(new Problem('bad_json'), undefined)
+          if (error) return done(new ApiProblem('bad_json'), undefined)
           const duplicate = findDuplicateMember(text)
           if (duplicate)
             done(
-              invalidFieldsProblem({ ...duplicate, in: 'body', error: { key: 'problem.field.duplicate' } }),
+              createInvalidFieldsProblem({ ...duplicate, in: 'body', error: { key: 'problem.field.duplicate' } }),
               undefined
             )
           else done(null, value)
@@ -48,7 +48,7 @@ export function registerJsonBodyParser(scope: FastifyInstance): void {
     }
   )
   scope.addHook('preValidation', async request => {
-    request.query = parseQuery(request)
+    request.query = parseQueryString(request)
     if (request.body !== undefined && request.routeOptions.schema?.body === undefined) assertEmptyBody(request.body)
   })
 }

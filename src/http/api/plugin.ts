@@ -6,13 +6,13 @@ import type { Config } from '../../config/config.ts'
 import { databaseUnavailableError } from '../../shared/errors.ts'
 import { parseListId, requireListAccess } from '../auth/list-access.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
-import type { WriteCounter } from '../request/write-limit.ts'
-import { createFailureLogger } from '../response/error-handler.ts'
-import { getCaller, requireBearerToken } from './bearer.ts'
+import type { WriteRateLimiter } from '../request/write-limit.ts'
+import { createRequestErrorLogger } from '../response/error-handler.ts'
+import { getApiCaller, requireBearerToken } from './bearer.ts'
 import { registerJsonBodyParser } from './bodies.ts'
 import { registerOpenApi } from './openapi.ts'
-import { buildProblemResponse, Problem, problemSchema, toProblem } from './problem.ts'
-import { registerInProgressGuard } from './request.ts'
+import { ApiProblem, buildProblemResponse, problemSchema, toApiProblem } from './problem.ts'
+import { registerIdempotencyKeyLock } from './request.ts'
 import { registerSchemaValidation } from './validation.ts'
 
 export const API_PREFIX = '/api/v1'
@@ -24,7 +24,7 @@ interface ApiDeps {
   serverState: ServerState
   tokenService: TokenService
   logThrottled: LogThrottle
-  countWrite: WriteCounter
+  countWrite: WriteRateLimiter
   /** Registers the routes, relative to `API_PREFIX`. */
   registerRoutes: (api: FastifyInstance) => void
 }
@@ -64,21 +64,21 @@ export async function registerApi(
           max: config.apiLimit,
           timeWindow: 60_000,
           enableDraftSpec: true,
-          keyGenerator: request => getCaller(request).tokenId,
+          keyGenerator: request => getApiCaller(request).tokenId,
           errorResponseBuilder: (_request, { ttl, max }) =>
-            new Problem('rate_limited', { params: { max, wait: Math.ceil(ttl / 1000) } })
+            new ApiProblem('rate_limited', { params: { max, wait: Math.ceil(ttl / 1000) } })
         })
         // After the token's own limit, so that one runaway client does not use up the account's.
         authenticated.addHook('preParsing', async request => {
           const waitSeconds = await countWrite(request)
           if (waitSeconds === undefined) return
-          throw new Problem('rate_limited', {
+          throw new ApiProblem('rate_limited', {
             text: 'tooManyWrites.api',
             params: { max: config.writeLimit, wait: waitSeconds },
             headers: { 'retry-after': String(waitSeconds) }
           })
         })
-        registerInProgressGuard(authenticated)
+        registerIdempotencyKeyLock(authenticated)
         requireListAccess(authenticated, { parseId: parseListId, getBasePath: id => `${API_PREFIX}/lists/${id}` })
         registerRoutes(authenticated)
       })
@@ -90,15 +90,15 @@ export async function registerApi(
 
 /** Sends any error as an RFC 9457 problem response. */
 export function sendProblem(raw: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
-  const { body, headers } = buildProblemResponse(toProblem(raw), request)
+  const { body, headers } = buildProblemResponse(toApiProblem(raw), request)
   return reply.status(body.status).headers(headers).type('application/problem+json').send(body)
 }
 
 function registerProblemHandlers(scope: FastifyInstance, logThrottled: LogThrottle): void {
-  const logFailure = createFailureLogger(logThrottled)
+  const logFailure = createRequestErrorLogger(logThrottled)
   scope.setErrorHandler((raw, request, reply) => {
     logFailure(raw, request)
-    const problem = toProblem(raw)
+    const problem = toApiProblem(raw)
     request.errorCode = problem.code
     return sendProblem(problem, request, reply)
   })
@@ -117,8 +117,8 @@ function registerProblemHandlers(scope: FastifyInstance, logThrottled: LogThrott
       .flatMap(route => [...route.methods])
     const problem =
       methods.length === 0
-        ? new Problem('not_found')
-        : new Problem('method_not_allowed', { headers: { allow: [...new Set(methods)].sort().join(', ') } })
+        ? new ApiProblem('not_found')
+        : new ApiProblem('method_not_allowed', { headers: { allow: [...new Set(methods)].sort().join(', ') } })
     request.errorCode = problem.code
     return sendProblem(problem, request, reply)
   })

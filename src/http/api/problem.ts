@@ -2,9 +2,9 @@ import type { FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import {
   getTranslatorForLanguage,
+  type I18nMessageParams,
   type Language,
   type MessageKey,
-  type MessageParams,
   negotiateLanguage
 } from '../../i18n/index.ts'
 import { AppError } from '../../shared/errors.ts'
@@ -12,7 +12,7 @@ import type { FieldError } from '../../shared/field-error.ts'
 import { toAppError } from '../response/error-handler.ts'
 
 /** The HTTP status of each API error code. The message keys are `problem.<code>` and `problem.<code>.text`. */
-export const PROBLEM_STATUSES = {
+export const HTTP_STATUS_BY_PROBLEM_CODE = {
   bad_request: 400,
   bad_json: 400,
   not_utf8: 400,
@@ -68,7 +68,7 @@ export const PROBLEM_STATUSES = {
   database_elsewhere: 504
 } as const
 
-export type ProblemCode = keyof typeof PROBLEM_STATUSES
+export type ApiProblemCode = keyof typeof HTTP_STATUS_BY_PROBLEM_CODE
 
 const fieldProblemSchema = Type.Object({
   field: Type.String({ description: 'The name of the field, parameter or header.' }),
@@ -92,7 +92,7 @@ export const problemSchema = Type.Object(
     status: Type.Integer({ description: 'The HTTP status of the response.' }),
     detail: Type.String({ description: 'Human-readable advice on resolving the problem.' }),
     code: Type.String({
-      enum: Object.keys(PROBLEM_STATUSES),
+      enum: Object.keys(HTTP_STATUS_BY_PROBLEM_CODE),
       description: 'The machine-readable problem type. More codes may be added.'
     }),
     requestId: Type.String({ description: 'The id of the request in the server log.' }),
@@ -127,7 +127,7 @@ export const problemSchema = Type.Object(
 )
 type ProblemBody = Static<typeof problemSchema>
 
-export interface InvalidField {
+export interface InvalidApiField {
   field: string
   in: 'body' | 'query' | 'path' | 'header'
   /** The JSON pointer of a body field. Defaults to a top-level member named `field`. */
@@ -136,44 +136,44 @@ export interface InvalidField {
 }
 
 interface ProblemOptions {
-  params?: MessageParams
+  params?: I18nMessageParams
   /** The message key for `detail`, replacing the default for this problem code. */
   text?: MessageKey
-  fields?: readonly InvalidField[]
+  fields?: readonly InvalidApiField[]
   current?: object
   headers?: Record<string, string>
   cause?: unknown
 }
 
 /** An API error, which is sent to the client as an RFC 9457 problem response. */
-export class Problem extends Error {
-  readonly code: ProblemCode
+export class ApiProblem extends Error {
+  readonly code: ApiProblemCode
   readonly statusCode: number
   readonly options: ProblemOptions
 
-  constructor(code: ProblemCode, options: ProblemOptions = {}) {
+  constructor(code: ApiProblemCode, options: ProblemOptions = {}) {
     super(code, { cause: options.cause })
     this.name = 'Problem'
     this.code = code
-    this.statusCode = PROBLEM_STATUSES[code]
+    this.statusCode = HTTP_STATUS_BY_PROBLEM_CODE[code]
     this.options = options
   }
 }
 
-export const invalidFieldsProblem = (...fields: InvalidField[]) => new Problem('invalid', { fields })
+export const createInvalidFieldsProblem = (...fields: InvalidApiField[]) => new ApiProblem('invalid', { fields })
 
-const isProblemCode = (code: string): code is ProblemCode => Object.hasOwn(PROBLEM_STATUSES, code)
+const isProblemCode = (code: string): code is ApiProblemCode => Object.hasOwn(HTTP_STATUS_BY_PROBLEM_CODE, code)
 
-/** Converts any thrown error to a `Problem`. */
-export function toProblem(raw: unknown): Problem {
-  if (raw instanceof Problem) return raw
+/** Converts any thrown error to an `ApiProblem`. */
+export function toApiProblem(raw: unknown): ApiProblem {
+  if (raw instanceof ApiProblem) return raw
   const { code: fastifyCode } = raw as { code?: unknown }
-  if (fastifyCode === 'FST_ERR_CTP_INVALID_JSON_BODY') return new Problem('bad_json')
+  if (fastifyCode === 'FST_ERR_CTP_INVALID_JSON_BODY') return new ApiProblem('bad_json')
   const error = toAppError(raw)
   const code = isProblemCode(error.code) ? error.code : 'bad_request'
   const { retryAfterSeconds } = error
   const isClientError = error.statusCode < 500
-  return new Problem(isClientError || isProblemCode(error.code) ? code : 'internal', {
+  return new ApiProblem(isClientError || isProblemCode(error.code) ? code : 'internal', {
     params: error.params,
     cause: error.cause ?? (isClientError || raw instanceof AppError ? undefined : raw),
     headers: { ...error.headers, ...(retryAfterSeconds !== undefined && { 'retry-after': String(retryAfterSeconds) }) }
@@ -193,7 +193,7 @@ export const getApiLanguage = (request: FastifyRequest): Language => {
 
 /** Builds the translated body and the headers of a problem response. */
 export function buildProblemResponse(
-  { code, statusCode, options }: Problem,
+  { code, statusCode, options }: ApiProblem,
   request: FastifyRequest
 ): { body: ProblemBody; headers: Record<string, string> } {
   const language = getApiLanguage(request)

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
 import { matchesIfNoneMatch, parseEtags } from '../response/etags.ts'
-import { getCaller } from './bearer.ts'
-import { Problem } from './problem.ts'
+import { getApiCaller } from './bearer.ts'
+import { ApiProblem } from './problem.ts'
 
 const idempotencyKeySchema = Type.String({
   pattern: '^("[!#-~]{1,200}"|[!#-~]{1,200})$',
@@ -14,7 +14,7 @@ const idempotencyKeySchema = Type.String({
 const etagHeaderSchema = (description: string) => Type.String({ description, examples: ['"12"'] })
 
 /** The header schema of an API write, which requires an `Idempotency-Key`. */
-export const writeHeadersSchema = Type.Object({ 'Idempotency-Key': idempotencyKeySchema })
+export const apiWriteHeadersSchema = Type.Object({ 'Idempotency-Key': idempotencyKeySchema })
 
 export const optionalIfMatchHeadersSchema = Type.Object({
   'Idempotency-Key': idempotencyKeySchema,
@@ -30,11 +30,11 @@ export const requiredIfMatchHeadersSchema = Type.Object({
   'If-Match': etagHeaderSchema('The ETag that the client last read, or `*` to apply the request unconditionally.')
 })
 
-export const readHeadersSchema = Type.Object({
+export const apiReadHeadersSchema = Type.Object({
   'If-None-Match': Type.Optional(etagHeaderSchema('An ETag. If it still matches, the response is 304.'))
 })
 
-export const emptyQuerySchema = Type.Object({}, { additionalProperties: false })
+export const emptyQueryStringSchema = Type.Object({}, { additionalProperties: false })
 
 /** Returns the `Idempotency-Key` header without its optional quotes. */
 export function getIdempotencyKey({ headers }: FastifyRequest): string {
@@ -68,7 +68,7 @@ export function sendWithEtag(
 }
 
 /** Sets the `Idempotency-Replayed` header if the request had already been applied. */
-export function markIfReplayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
+export function setHeaderIfReplayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
   return status === 'already' ? reply.header('idempotency-replayed', 'true') : reply
 }
 
@@ -81,18 +81,18 @@ const RETRY_AFTER_SECONDS = 1
  * then replays the first one's response, so the client does not notice a load balancer's retry. If the first one takes
  * too long, the second gets `in_progress`. Across web servers, the database blocks the second request instead.
  */
-export function registerInProgressGuard(api: FastifyInstance): void {
+export function registerIdempotencyKeyLock(api: FastifyInstance): void {
   const inProgress = new Map<string, Promise<void>>()
   const releases = new WeakMap<FastifyRequest, () => void>()
 
   api.addHook('preHandler', async request => {
     if (request.method === 'GET' || request.method === 'HEAD') return
-    const accountKey = `${getCaller(request).account.id} ${getIdempotencyKey(request)}`
+    const accountKey = `${getApiCaller(request).account.id} ${getIdempotencyKey(request)}`
     let timeout: Promise<string> | undefined
     for (let earlier = inProgress.get(accountKey); earlier !== undefined; earlier = inProgress.get(accountKey)) {
       timeout ??= sleep(IN_PROGRESS_WAIT_MS, 'timeout', { ref: false })
       if ((await Promise.race([earlier, timeout])) === 'timeout') {
-        throw new Problem('in_progress', { headers: { 'retry-after': String(RETRY_AFTER_SECONDS) } })
+        throw new ApiProblem('in_progress', { headers: { 'retry-after': String(RETRY_AFTER_SECONDS) } })
       }
     }
     const finished = new Promise<void>(resolve => {

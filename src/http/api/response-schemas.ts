@@ -1,7 +1,7 @@
 import Type, { type TSchema } from 'typebox'
 
 /** Refers to a shared OpenAPI schema that was registered with `addSchema` under this `$id`. */
-export const schemaRef = (id: string) => Type.Unsafe<unknown>({ $ref: `${id}#` })
+export const createSchemaRef = (id: string) => Type.Unsafe<unknown>({ $ref: `${id}#` })
 
 const stringHeader = (description: string) => ({ type: 'string', description })
 const integerHeader = (description: string) => ({ type: 'integer', description })
@@ -20,7 +20,7 @@ const REPLAYED_HEADER = {
 }
 const ETAG_HEADER = { ETag: stringHeader('The current version of the resource, for If-Match and If-None-Match.') }
 
-export const CONTENT_RANGE_HEADER = {
+export const CONTENT_RANGE_HEADER_SCHEMA = {
   'Content-Range': stringHeader('The byte range that was sent, and the total size (RFC 9110).')
 }
 
@@ -48,7 +48,7 @@ const ERROR_RESPONSES: Record<number, { description: string; headers?: Record<st
   415: {
     description: 'The Content-Type is not supported, or the upload is not a supported picture (`not_a_picture`).'
   },
-  416: { description: 'The requested range is not satisfiable.', headers: CONTENT_RANGE_HEADER },
+  416: { description: 'The requested range is not satisfiable.', headers: CONTENT_RANGE_HEADER_SCHEMA },
   422: { description: 'The idempotency key was used for a different request. Nothing was changed.' },
   428: { description: 'If-Match is missing.' },
   429: {
@@ -85,7 +85,7 @@ interface SuccessResponse {
 }
 
 /** Like `responseSchemas`, for a route that sends an ETag and may return 304. */
-export const conditionalResponseSchemas = (
+export const buildEtagResponseSchemas = (
   successes: SuccessResponse | readonly SuccessResponse[],
   ...errorStatuses: readonly number[]
 ): Record<number, object> =>

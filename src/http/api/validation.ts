@@ -7,7 +7,7 @@ import type {
   FastifyServerOptions
 } from 'fastify'
 import type { FieldError } from '../../shared/field-error.ts'
-import { type InvalidField, Problem } from './problem.ts'
+import { ApiProblem, type InvalidApiField } from './problem.ts'
 
 // No coercion and no stripping: a wrong type is an error, and an unknown member is probably misspelt.
 const ajv = new Ajv({ allErrors: true, strict: false, coerceTypes: false, removeAdditional: false, useDefaults: true })
@@ -70,33 +70,33 @@ function lowerCaseHeaderNames(schema: RequestSchema): RequestSchema {
 
 const LOCATIONS = { body: 'body', querystring: 'query', params: 'path', headers: 'header' } as const
 
-function toValidationProblem(errors: FastifySchemaValidationError[], part: string): Problem {
+function toValidationProblem(errors: FastifySchemaValidationError[], part: string): ApiProblem {
   // A malformed id identifies no resource.
-  if (part === 'params') return new Problem('not_found')
+  if (part === 'params') return new ApiProblem('not_found')
   if (part === 'headers') return toHeaderProblem(errors)
   const location = LOCATIONS[part as keyof typeof LOCATIONS] ?? 'body'
-  const fields = new Map<string, InvalidField>()
+  const fields = new Map<string, InvalidApiField>()
   for (const error of errors) {
     const invalidField = toInvalidField(error, location)
     // Report only the first error of each field.
     if (invalidField && !fields.has(invalidField.pointer ?? invalidField.field))
       fields.set(invalidField.pointer ?? invalidField.field, invalidField)
   }
-  return new Problem('invalid', { fields: [...fields.values()] })
+  return new ApiProblem('invalid', { fields: [...fields.values()] })
 }
 
-function toHeaderProblem(errors: FastifySchemaValidationError[]): Problem {
+function toHeaderProblem(errors: FastifySchemaValidationError[]): ApiProblem {
   const findError = (name: string) =>
     errors.find(({ instancePath, params }) => params.missingProperty === name || instancePath === `/${name}`)
   const keyError = findError('idempotency-key')
-  if (keyError) return new Problem(keyError.keyword === 'required' ? 'key_missing' : 'key_malformed')
-  return new Problem(findError('if-match')?.keyword === 'required' ? 'precondition_required' : 'bad_request')
+  if (keyError) return new ApiProblem(keyError.keyword === 'required' ? 'key_missing' : 'key_malformed')
+  return new ApiProblem(findError('if-match')?.keyword === 'required' ? 'precondition_required' : 'bad_request')
 }
 
 function toInvalidField(
   { keyword, instancePath, params }: FastifySchemaValidationError,
-  location: InvalidField['in']
-): InvalidField | undefined {
+  location: InvalidApiField['in']
+): InvalidApiField | undefined {
   const property = params.missingProperty ?? params.additionalProperty
   const pointer = property === undefined ? instancePath : `${instancePath}/${property}`
   const field = pointer.split('/').findLast(part => !/^\d*$/.test(part)) ?? 'body'

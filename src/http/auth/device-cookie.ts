@@ -1,26 +1,29 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Authenticated, ClientInfo, DeviceToken } from '../../accounts/login/device-token.ts'
 import type { Config } from '../../config/config.ts'
-import { generateSecret } from '../../shared/crypto.ts'
+import { generateSecretToken } from '../../shared/crypto.ts'
 import { getClientNetwork } from '../request/client-network.ts'
 import {
   clearCookie,
-  createSigner,
+  createHmacSigner,
   deriveSigningKeys,
-  type Signer,
+  type HmacSigner,
   setCookie,
   trustedCookieValues
 } from '../request/cookies.ts'
 import { getRequestLanguage } from '../request/language.ts'
 
 const DEVICE_COOKIE = 'carrinho_known'
-/** Enough for one household. The account with the oldest login is dropped. */
+/**
+ * The maximum number of accounts in the device cookie: enough for one household. The account with the oldest login is
+ * dropped.
+ */
 const MAX_ACCOUNTS = 5
 const MAX_AGE_SECONDS = 400 * 86_400
 
 declare module 'fastify' {
   interface FastifyInstance {
-    deviceCookieSigner: Signer
+    deviceCookieSigner: HmacSigner
   }
 }
 
@@ -29,7 +32,7 @@ declare module 'fastify' {
  * that browser its own counter of failed logins.
  */
 export function registerDeviceCookie(app: FastifyInstance, { config }: { config: Config }): void {
-  app.decorate('deviceCookieSigner', createSigner(deriveSigningKeys('known', config.sessionSecrets)))
+  app.decorate('deviceCookieSigner', createHmacSigner(deriveSigningKeys('known', config.sessionSecrets)))
 }
 
 export function addDeviceToken(
@@ -42,7 +45,7 @@ export function addDeviceToken(
   writeDeviceCookie(
     request,
     reply,
-    [{ accountId: account.id, passwordFingerprint, nonce: generateSecret() }, ...others].slice(0, MAX_ACCOUNTS)
+    [{ accountId: account.id, passwordFingerprint, nonce: generateSecretToken() }, ...others].slice(0, MAX_ACCOUNTS)
   )
 }
 

@@ -3,7 +3,7 @@ import type { ThrottledResult } from '../../accounts/login/throttle.ts'
 import { formatDuration, type MessageKey } from '../../i18n/index.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
 import { getRequestLanguage, getRequestTranslator } from '../request/language.ts'
-import { type FormErrors, respond } from '../response/respond.ts'
+import { type FormErrors, sendRouteOutcome } from '../response/respond.ts'
 
 /** A form to render again after a failed attempt. */
 interface RejectedForm {
@@ -16,7 +16,7 @@ interface RejectedForm {
  * Rejects a form with 429 after too many attempts. `key` is the message to show, with a `{wait}` placeholder for the
  * duration.
  */
-export function rejectThrottled(
+export function rejectThrottledForm(
   request: FastifyRequest,
   reply: FastifyReply,
   { waitSeconds }: ThrottledResult,
@@ -24,11 +24,11 @@ export function rejectThrottled(
   form: RejectedForm
 ): unknown {
   const message = getRequestTranslator(request)(key, { wait: formatDuration(getRequestLanguage(request), waitSeconds) })
-  return respond(request, reply, { ...form, status: 429, retryAfterSeconds: waitSeconds, message })
+  return sendRouteOutcome(request, reply, { ...form, status: 429, retryAfterSeconds: waitSeconds, message })
 }
 
 /** Rejects a form whose password confirmation was wrong (400) or throttled (429), and logs the attempt. */
-export function rejectPassword(
+export function rejectFailedPasswordCheck(
   request: FastifyRequest,
   reply: FastifyReply,
   result: 'wrong' | ThrottledResult,
@@ -36,8 +36,12 @@ export function rejectPassword(
 ): unknown {
   if (result === 'wrong') {
     logSecurityEvent(request, 'password.wrong')
-    return respond(request, reply, { ...form, status: 400, errors: { password: { key: 'field.passwordWrong' } } })
+    return sendRouteOutcome(request, reply, {
+      ...form,
+      status: 400,
+      errors: { password: { key: 'field.passwordWrong' } }
+    })
   }
   logSecurityEvent(request, 'password.throttled', result)
-  return rejectThrottled(request, reply, result, 'login.throttled', form)
+  return rejectThrottledForm(request, reply, result, 'login.throttled', form)
 }

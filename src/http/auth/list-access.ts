@@ -1,12 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { hasRole, isFirstList, type ListAccess, type ListId, type ListRole } from '../../lists/access.ts'
 import { isIdempotencyKeyUsed } from '../../lists/changes/change-log.ts'
-import { parseId } from '../../lists/ids.ts'
+import { parseNumericId } from '../../lists/ids.ts'
 import type { ListInfo } from '../../lists/items/service.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import {
-  guestLinkExpiredError,
+  guestLinkExpiredOrRevokedError,
   guestLinkReadOnlyError,
   insufficientRoleError,
   notFoundError
@@ -49,17 +49,17 @@ interface ListUrlScheme {
 /** Returns the base path of a list's pages. An account's first list keeps its original path, /carrinho. */
 export const listBasePath = (id: ListId): string => (id === 'first' ? '/carrinho' : `/listas/${id}`)
 
-const PAGE_URL_SCHEME: ListUrlScheme = { parseId, getBasePath: listBasePath }
+const PAGE_URL_SCHEME: ListUrlScheme = { parseId: parseNumericId, getBasePath: listBasePath }
 
 /** Parses a list id from an API request: a number or `first`. Returns undefined if it is invalid. */
 export const parseListId = (text: string): ListId | undefined =>
-  text === 'first' ? 'first' : text === '0' ? 0 : parseId(text)
+  text === 'first' ? 'first' : text === '0' ? 0 : parseNumericId(text)
 
 /**
  * Loads the list in the route's `:list` parameter, or the first list if there is none, and checks access.
  * @throws AppError not_found, not_allowed
  */
-export async function getRequestList(
+export async function loadAuthorizedList(
   request: FastifyRequest,
   { parseId, getBasePath }: ListUrlScheme = PAGE_URL_SCHEME
 ): Promise<RequestList> {
@@ -86,14 +86,14 @@ export async function checkListAccess(request: FastifyRequest, id: ListId): Prom
 }
 
 /** Returns false if the request's list has been deleted. */
-export const listExists = async ({ db, list }: FastifyRequest): Promise<boolean> =>
+export const requestListStillExists = async ({ db, list }: FastifyRequest): Promise<boolean> =>
   isFirstList(list.id) || (await memberQueries.findListId(db, list)) !== undefined
 
 /** Checks the caller's access to the list and sets `request.list` before each handler of this scope. */
 export function requireListAccess(scope: FastifyInstance, urlScheme?: ListUrlScheme): void {
   scope.decorateRequest('list')
   scope.addHook('preHandler', async request => {
-    request.list = await getRequestList(request, urlScheme)
+    request.list = await loadAuthorizedList(request, urlScheme)
   })
 }
 
@@ -107,7 +107,7 @@ export function requireGuestAccess(
     const { token } = request.params as { token: string }
     const access = await findGuestAccess(request.db, token)
     if (!access) throw notFoundError()
-    if ('closed' in access) throw guestLinkExpiredError()
+    if ('closed' in access) throw guestLinkExpiredOrRevokedError()
     if (request.method === 'POST' && access.role === 'reader') throw guestLinkReadOnlyError()
     request.list = { ...access, base: `/p/${token}` }
   })
@@ -150,7 +150,7 @@ const LIST_PAGE_ROUTES = new Set(['/carrinho/', '/listas/:list/'])
  * Records in a cookie which list the account last viewed in this browser, so that it opens after the next login. The
  * cookie grants no access.
  */
-export function registerLastListCookie(authenticatedScope: FastifyInstance): void {
+export function registerLastViewedListCookie(authenticatedScope: FastifyInstance): void {
   authenticatedScope.addHook('onSend', (request, reply, _payload, done) => {
     const { account, method, routeOptions, params } = request
     const isListPage =
@@ -171,7 +171,7 @@ export function registerLastListCookie(authenticatedScope: FastifyInstance): voi
 }
 
 /** Returns the id of the list that the account last viewed in this browser, or undefined for its first list. */
-export function findLastListId(request: FastifyRequest, accountId: number): number | undefined {
+export function findLastViewedListId(request: FastifyRequest, accountId: number): number | undefined {
   const [, owner, list] =
     /^(\d{1,10})\.([1-9]\d{0,9})$/.exec(trustedCookieValues(request, LAST_LIST_COOKIE)[0] ?? '') ?? []
   return Number(owner) === accountId ? Number(list) : undefined
@@ -179,4 +179,6 @@ export function findLastListId(request: FastifyRequest, accountId: number): numb
 
 /** Returns the path to redirect to after login: the last viewed list, unless another page was requested. */
 export const getPostLoginPath = (request: FastifyRequest, accountId: number, requestedPath: string): string =>
-  requestedPath === '/carrinho/' && findLastListId(request, accountId) !== undefined ? '/listas/ultima' : requestedPath
+  requestedPath === '/carrinho/' && findLastViewedListId(request, accountId) !== undefined
+    ? '/listas/ultima'
+    : requestedPath

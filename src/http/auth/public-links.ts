@@ -3,11 +3,20 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { AppError } from '../../shared/errors.ts'
 import { getClientNetwork } from '../request/client-network.ts'
 
-/** Requests per minute and network, except those for verified links. This limits the guessing of tokens. */
+/**
+ * The maximum number of requests per minute from one network, not counting those for verified links. This limits the
+ * guessing of tokens.
+ */
 const MAX_UNVERIFIED_REQUESTS = 300
-/** Requests per minute, network and verified link. An open guest page polls twelve times a minute. */
+/**
+ * The maximum number of requests per minute from one network for one verified link. An open guest page polls twelve
+ * times a minute.
+ */
 const MAX_LINK_REQUESTS = 3000
-/** Beyond this many links, the least recently used one is evicted and must be verified again. */
+/**
+ * The maximum number of verified links held in memory. Beyond it, the least recently used one is evicted and must be
+ * verified again.
+ */
 const MAX_VERIFIED_LINKS = 5000
 
 /** Returns undefined on routes without a token. */

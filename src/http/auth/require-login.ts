@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 
@@ -29,7 +29,7 @@ export function sendLoginRequired(request: FastifyRequest, reply: FastifyReply):
 }
 
 /** Returns the signed-in account. Only for routes behind `requireLogin`. */
-export function getAccount(request: FastifyRequest): Account {
+export function getSignedInAccount(request: FastifyRequest): Account {
   const account = request.account
   if (!account) throw new Error('a route that requires login ran without an account')
   return account
@@ -50,10 +50,10 @@ type PendingTicksState = 'boxes' | 'none'
  * user's input, or the page that saves pending ticks.
  */
 function getReturnTarget(request: FastifyRequest): { page: string; pendingTicks?: PendingTicksState } {
-  if (request.method === 'GET' || request.method === 'HEAD') return { page: toSafeNextPath(request.url) }
+  if (request.method === 'GET' || request.method === 'HEAD') return { page: toSafeRedirectPath(request.url) }
   const { form } = request.routeOptions.config
   const page = findFormPagePath(request) ?? FIRST_LIST_PATH
-  const body = (request.body ?? {}) as RawForm
+  const body = (request.body ?? {}) as RawFormValues
   const names = Object.values(form?.fields ?? {})
     .filter(({ isSecret }) => !isSecret)
     .map(({ name }) => name)
@@ -87,4 +87,4 @@ function buildBoundedQuery(pairs: readonly { name: string; value: string }[], pa
 }
 
 /** Returns `next` if it is a path on this site, and the first list's path otherwise. */
-export const toSafeNextPath = (next: unknown): string => toSafeLocalPath(next) ?? FIRST_LIST_PATH
+export const toSafeRedirectPath = (next: unknown): string => toSafeLocalPath(next) ?? FIRST_LIST_PATH

@@ -4,16 +4,16 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
 import type { AccountStore } from '../../accounts/store.ts'
 import type { Config } from '../../config/config.ts'
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import { createBackgroundFailureLogger } from '../logging/background-log.ts'
 import {
   clearCookie,
-  clearUnprefixedCookie,
+  clearCookieWithoutHostPrefix,
   cookieValues,
   createSessionCookieCodec,
   isHttps,
   removeSetCookieHeader,
-  SESSION_COOKIE,
+  SESSION_COOKIE_NAME,
   setCookie,
   type VerifiedSessionId
 } from '../request/cookies.ts'
@@ -46,11 +46,14 @@ declare module 'fastify' {
   }
 }
 
-/** Marks the id of a session on a shared computer. The id is signed and hashed, so the mark cannot be removed. */
+/**
+ * The prefix that marks the id of a session on a shared computer. The id is signed and hashed, so the mark cannot be
+ * removed.
+ */
 const SHARED_PREFIX = 'shared--'
 /**
- * A browser that restores its tabs also restores session cookies, so the server limits the lifetime of a session on a
- * shared computer.
+ * The maximum lifetime of a session on a shared computer. The server enforces it, because a browser that restores its
+ * tabs also restores session cookies.
  */
 const SHARED_MAX_AGE_MS = 12 * 60 * 60_000
 
@@ -89,13 +92,13 @@ export async function registerSessions(
     request.isSharedComputer = request.verifiedSessionIds.some(({ id }) => isSharedId(id))
     const [first] = request.verifiedSessionIds
     const shouldLoad = first !== undefined && !request.outage
-    request.cookies = shouldLoad ? { [SESSION_COOKIE]: first.id } : {}
+    request.cookies = shouldLoad ? { [SESSION_COOKIE_NAME]: first.id } : {}
     withCurrentRequest(shouldLoad ? request : undefined, done)
   })
   await app.register(fastifySession, {
     // No signing here: the library only receives verified ids, and the cookie that it sets is replaced below.
     secret: { sign: id => id, unsign: id => ({ valid: true, renew: false, value: id }) },
-    cookieName: SESSION_COOKIE,
+    cookieName: SESSION_COOKIE_NAME,
     cookie: { secure: 'auto' },
     // Append the server's route, so that a load balancer with sticky sessions can read it from the cookie.
     idGenerator: request =>
@@ -154,8 +157,13 @@ export async function registerSessions(
   app.addHook('onSend', ({ session, verifiedSessionIds }, reply, _payload, done) => {
     if (session?.signedIn && (verifiedSessionIds[0]?.needsReissue || session.isSaved())) {
       const remainingMs = session.signedIn.createdAt + config.sessionMaxAgeMs - Date.now()
-      removeSetCookieHeader(reply, SESSION_COOKIE)
-      setCookie(reply, SESSION_COOKIE, cookies.encode(session.sessionId), Math.max(1, Math.floor(remainingMs / 1000)))
+      removeSetCookieHeader(reply, SESSION_COOKIE_NAME)
+      setCookie(
+        reply,
+        SESSION_COOKIE_NAME,
+        cookies.encode(session.sessionId),
+        Math.max(1, Math.floor(remainingMs / 1000))
+      )
     }
     done()
   })
@@ -187,7 +195,11 @@ async function changeSession(request: FastifyRequest, action: () => Promise<void
  * @param isShared whether this is a shared computer; defaults to the setting of the session being replaced
  * @throws AppError if the session could not be stored
  */
-export const signIn = (request: FastifyRequest, account: Account, isShared = request.isSharedComputer): Promise<void> =>
+export const startLoginSession = (
+  request: FastifyRequest,
+  account: Account,
+  isShared = request.isSharedComputer
+): Promise<void> =>
   changeSession(request, async () => {
     request.isSharedComputer = isShared
     await request.session.regenerate()
@@ -200,15 +212,16 @@ export const signIn = (request: FastifyRequest, account: Account, isShared = req
     await withCurrentRequest(request, () => session.save())
   })
 
-export async function signOut(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+export async function endLoginSession(request: FastifyRequest, reply: FastifyReply): Promise<void> {
   await changeSession(request, () => request.session.destroy())
-  clearCookie(reply, SESSION_COOKIE)
+  clearCookie(reply, SESSION_COOKIE_NAME)
   // Also clear the legacy cookie without the prefix, which is accepted over TLS too.
-  if (isHttps(request) && cookieValues(request, SESSION_COOKIE).length > 0) clearUnprefixedCookie(reply, SESSION_COOKIE)
+  if (isHttps(request) && cookieValues(request, SESSION_COOKIE_NAME).length > 0)
+    clearCookieWithoutHostPrefix(reply, SESSION_COOKIE_NAME)
 }
 
 /** Session ids are stored hashed, so a database leak exposes no usable session. */
-const hashSessionId = (id: string): string => computeDigest(id)
+const hashSessionId = (id: string): string => computeSha256Digest(id)
 
 /** An id that no session has. */
 const NO_SESSION_ID = ''

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
-import { toSafeNextPath } from './require-login.ts'
+import { toSafeRedirectPath } from './require-login.ts'
 
 /**
  * Creates the check for whether a visitor may sign up. With `SIGNUP=closed`, only a visitor whose `next` URL is a valid
@@ -11,7 +11,7 @@ export const createSignupPolicy =
   ({ signup }: Pick<Config, 'signup'>, { findInvitation }: Pick<SharingService, 'findInvitation'>) =>
   async ({ db }: FastifyRequest, next: unknown): Promise<boolean> => {
     if (signup === 'open') return true
-    const [, token] = /^\/convite\/([\w-]{1,100})$/.exec(toSafeNextPath(next)) ?? []
+    const [, token] = /^\/convite\/([\w-]{1,100})$/.exec(toSafeRedirectPath(next)) ?? []
     const invitation = token === undefined ? undefined : await findInvitation(db, token)
     return invitation !== undefined && invitation.closed === undefined
   }

@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify'
-import type { EventOrigin, StoreEvents } from '../../store/events.ts'
+import type { DbEventOrigin, StoreEventListener } from '../../store/events.ts'
 
 /**
  * Discard reasons that indicate no problem: the connection reached its maximum age, or opened after it was no longer
@@ -11,7 +11,10 @@ const ROUTINE_DISCARD_REASONS = new Set(['age', 'surplus'])
  * Wraps the store's event counters so that events are also logged, with the request id or job that caused them.
  * @param getLogger returns undefined until the logger exists
  */
-export function withStoreLogging(counters: StoreEvents, getLogger: () => FastifyBaseLogger | undefined): StoreEvents {
+export function withStoreLogging(
+  counters: StoreEventListener,
+  getLogger: () => FastifyBaseLogger | undefined
+): StoreEventListener {
   return {
     ...counters,
     retried(cause, origin) {
@@ -49,6 +52,6 @@ export function withStoreLogging(counters: StoreEvents, getLogger: () => Fastify
 }
 
 /** Uses the same field name as the request log. Undefined fields are omitted from the log line. */
-function toOriginFields(origin: EventOrigin | undefined): { reqId?: string | undefined; job?: string | undefined } {
+function toOriginFields(origin: DbEventOrigin | undefined): { reqId?: string | undefined; job?: string | undefined } {
   return { reqId: origin?.requestId, job: origin?.job }
 }

@@ -4,12 +4,12 @@ import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import type { Database } from '../../store/database.ts'
-import type { StoreEvents } from '../../store/events.ts'
+import type { StoreEventListener } from '../../store/events.ts'
 
-export type Metrics = ReturnType<typeof createMetrics>
+export type PrometheusMetrics = ReturnType<typeof createPrometheusMetrics>
 
 /** Creates this process's Prometheus metrics, and the store event handlers that update them. */
-export function createMetrics(serverName: string) {
+export function createPrometheusMetrics(serverName: string) {
   const registry = new Registry()
   registry.setDefaultLabels({ server: serverName })
   collectDefaultMetrics({ register: registry })
@@ -40,7 +40,7 @@ export function createMetrics(serverName: string) {
     registers
   })
 
-  const events: StoreEvents = {
+  const events: StoreEventListener = {
     retried: createLabelledCounter(
       'cause',
       'carrinho_database_retries_total',
@@ -94,7 +94,7 @@ export function registerMetrics(
     metrics,
     serverState,
     store: { dialect }
-  }: { config: Config; metrics: Metrics; serverState: ServerState; store: Database }
+  }: { config: Config; metrics: PrometheusMetrics; serverState: ServerState; store: Database }
 ): void {
   const registers = [metrics.registry]
   new Gauge({

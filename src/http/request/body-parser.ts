@@ -1,12 +1,12 @@
 import { isAscii } from 'node:buffer'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { badRequestError, invalidUtf8Error, unsupportedMediaTypeError } from '../../shared/errors.ts'
-import type { AnyForm, RawForm } from '../../shared/form-schema.ts'
+import type { AnyFormDefinition, RawFormValues } from '../../shared/form-schema.ts'
 
 declare module 'fastify' {
   interface FastifyContextConfig {
     /** The definition of the form that is submitted to this route. */
-    form?: AnyForm
+    form?: AnyFormDefinition
     /** The form includes a file, which the resend page cannot preserve. */
     hasFileUpload?: boolean
     /** The path of the page that shows the form. Parameters such as `:list` are filled in from the request. */
@@ -19,7 +19,7 @@ const FORBIDDEN_FIELD_NAMES = new Set(['__proto__', 'constructor', 'prototype'])
 const MAX_FIELDS = 50
 
 /** The size limit for every request body except uploads. */
-export const MAX_BODY_BYTES = 64 * 1024
+export const MAX_REQUEST_BODY_BYTES = 64 * 1024
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
@@ -55,8 +55,8 @@ function decodeEscapes(text: string): string {
  * U+FFFD.
  * @throws AppError not_utf8
  */
-function parseFields(text: string): RawForm {
-  const fields: RawForm = Object.create(null)
+function parseFields(text: string): RawFormValues {
+  const fields: RawFormValues = Object.create(null)
   for (const pair of text.split('&')) {
     if (pair === '') continue
     const separator = pair.indexOf('=')
@@ -71,7 +71,7 @@ function parseFields(text: string): RawForm {
 }
 
 /** @throws AppError bad_request, not_utf8 */
-function parseForm(body: Uint8Array): RawForm {
+function parseForm(body: Uint8Array): RawFormValues {
   const form = parseFields(decodeUtf8(body))
   let count = 0
   for (const name in form) if (FORBIDDEN_FIELD_NAMES.has(name) || ++count > MAX_FIELDS) throw badRequestError()
@@ -110,7 +110,7 @@ export function registerBodyParsers(app: FastifyInstance): void {
   // Parse the query in a hook: an error in Fastify's own query parser would not reach the error pages.
   app.addHook('preValidation', (request, _reply, done) => {
     try {
-      request.query = parseQuery(request)
+      request.query = parseQueryString(request)
       done()
     } catch (error) {
       done(error as Error)
@@ -122,7 +122,7 @@ export function registerBodyParsers(app: FastifyInstance): void {
  * Parses the request's query string.
  * @throws AppError not_utf8
  */
-export function parseQuery({ url }: FastifyRequest): RawForm {
+export function parseQueryString({ url }: FastifyRequest): RawFormValues {
   const separator = url.indexOf('?')
   const query = separator < 0 ? '' : url.slice(separator + 1)
   // Unescaped non-ASCII bytes arrive as one character each, in an unknown encoding.
@@ -176,10 +176,10 @@ export function assertUtf8Charset(request: FastifyRequest, body: Buffer): void {
  * Returns the fields of a form or JSON body.
  * @throws AppError bad_request if the body is not an object or a hidden field is not a string or number
  */
-export function getFormBody(request: FastifyRequest): RawForm {
+export function getFormBody(request: FastifyRequest): RawFormValues {
   const body = request.body ?? {}
   if (typeof body !== 'object' || Array.isArray(body)) throw badRequestError()
-  const form = body as RawForm
+  const form = body as RawFormValues
   for (const value of Object.values(form)) if (!isWellFormedText(value)) throw invalidUtf8Error()
   // Users cannot correct a hidden field, so return 400 instead of a field error.
   for (const name of request.routeOptions.config.form?.hidden ?? []) {

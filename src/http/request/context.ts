@@ -4,7 +4,7 @@ import { Socket } from 'node:net'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
-import { clientDisconnectedError, retryOnPeerError } from '../../shared/errors.ts'
+import { clientDisconnectedError, retryOnOtherServerError } from '../../shared/errors.ts'
 import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
@@ -71,7 +71,7 @@ export function registerRequestContext(
   const inFlight = new Map<DbSession, ServerResponse>()
   serverState.onPeerOnly((server, wasLost) => {
     for (const [db, response] of inFlight) {
-      if (!wasLost || !hasSentInterim(response)) db.abort(retryOnPeerError(server))
+      if (!wasLost || !hasSentInterim(response)) db.abort(retryOnOtherServerError(server))
     }
   })
   const staticHeaders = { ...SECURITY_HEADERS, 'x-served-by': serverState.serverName }
@@ -94,7 +94,7 @@ export function registerRequestContext(
       // half done, so it continues.
       if (!reply.raw.writableFinished && isRead(request)) db.abort(clientDisconnectedError())
     })
-    if (serverState.peerWithDatabase !== undefined) db.abort(retryOnPeerError(serverState.peerWithDatabase))
+    if (serverState.peerWithDatabase !== undefined) db.abort(retryOnOtherServerError(serverState.peerWithDatabase))
     done()
   })
 

@@ -12,8 +12,8 @@ declare module 'fastify' {
 }
 
 /**
- * Browsers accept a cookie with this prefix only from this exact host, over TLS and with path `/`, so no other host can
- * set it.
+ * The cookie name prefix used over TLS. Browsers accept a cookie with it only from this exact host, over TLS and with
+ * path `/`, so no other host can set it.
  */
 const HOST_PREFIX = '__Host-'
 
@@ -50,14 +50,14 @@ export const trustedCookieValues = (request: FastifyRequest, name: string): stri
     : [...hostCookieValues(request, name), ...cookieValues(request, name)]
 
 /** Returns the names of the request's cookies that start with `prefix`, without `__Host-`. */
-export function findCookieNames(request: FastifyRequest, prefix: string): string[] {
+export function findCookieNamesByPrefix(request: FastifyRequest, prefix: string): string[] {
   const names = (request.headers.cookie ?? '')
     .split(';')
     .map(pair => (pair.split('=', 1)[0] ?? '').trim().replace(HOST_PREFIX, ''))
   return [...new Set(names.filter(name => name.startsWith(prefix)))]
 }
 
-/** Each cookie covers the whole site, so that any page can replace or clear it. */
+/** The default attributes of a cookie. Each cookie covers the whole site, so that any page can replace or clear it. */
 const COOKIE_OPTIONS = { path: '/', httpOnly: true, sameSite: 'lax' } as const
 
 /**
@@ -78,7 +78,7 @@ export function setCookie(reply: FastifyReply, name: string, value: string, maxA
 export const clearCookie = (reply: FastifyReply, name: string): void => setCookie(reply, name, '', 0)
 
 /** Clears the cookie without the `__Host-` prefix, which older releases also set over TLS. */
-export function clearUnprefixedCookie(reply: FastifyReply, name: string): void {
+export function clearCookieWithoutHostPrefix(reply: FastifyReply, name: string): void {
   reply.setCookie(name, '', { ...COOKIE_OPTIONS, maxAge: 0 })
 }
 
@@ -101,7 +101,7 @@ type SigningPurpose = 'session' | 'form' | 'flash' | 'known' | 'openid'
 export const deriveSigningKeys = (purpose: SigningPurpose, secrets: string[]): Buffer[] =>
   secrets.map(secret => Buffer.from(hkdfSync('sha256', secret, '', `carrinho ${purpose}`, 32)))
 
-export interface Signer {
+export interface HmacSigner {
   /** Returns a 43-character signature that is safe in cookies and URLs. */
   sign(text: string): string
   /**
@@ -111,7 +111,7 @@ export interface Signer {
   findSigningKey(text: string, signature: string): number | undefined
 }
 
-export function createSigner(keys: (string | Buffer)[]): Signer {
+export function createHmacSigner(keys: (string | Buffer)[]): HmacSigner {
   const [currentKey] = keys
   if (currentKey === undefined) throw new Error('no signing key')
   const computeSignature = (text: string, key: string | Buffer) =>
@@ -129,7 +129,7 @@ export function createSigner(keys: (string | Buffer)[]): Signer {
   }
 }
 
-export const SESSION_COOKIE = 'carrinho_session'
+export const SESSION_COOKIE_NAME = 'carrinho_session'
 
 /** A session id from a cookie with a valid signature. The session itself may have ended: only the database knows. */
 export interface VerifiedSessionId {
@@ -141,8 +141,8 @@ export interface VerifiedSessionId {
 }
 
 /**
- * Apache's `stickysession` reads the route from after the first dot, so the id `abc.web1` is sent as
- * `abc~signature.web1`.
+ * Matches a session cookie's value: the id, its signature and an optional route. Apache's `stickysession` reads the
+ * route from after the first dot, so the id `abc.web1` is sent as `abc~signature.web1`.
  */
 const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
 /** The maximum number of session cookies looked up per request. Each costs a query. */
@@ -152,7 +152,7 @@ const MAX_SESSION_COOKIES = 4
 export function createSessionCookieCodec(secrets: string[]) {
   const keys = deriveSigningKeys('session', secrets)
   // Legacy releases signed with the secrets directly. Accepting those keeps users signed in who have not visited since.
-  const { sign, findSigningKey } = createSigner([...keys, ...secrets])
+  const { sign, findSigningKey } = createHmacSigner([...keys, ...secrets])
 
   return {
     encode: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
@@ -174,8 +174,8 @@ export function createSessionCookieCodec(secrets: string[]) {
         if (isUnprefixedOverTls && keyIndex < keys.length) return
         verifiedIds.set(id, { id, hasHostPrefix, needsReissue: isUnprefixedOverTls || keyIndex % keys.length > 0 })
       }
-      for (const cookie of hostCookieValues(request, SESSION_COOKIE)) verifyCookie(cookie, true)
-      for (const cookie of cookieValues(request, SESSION_COOKIE)) verifyCookie(cookie, false)
+      for (const cookie of hostCookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, true)
+      for (const cookie of cookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, false)
       return [...verifiedIds.values()].slice(0, MAX_SESSION_COOKIES)
     }
   }

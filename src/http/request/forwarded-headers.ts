@@ -67,8 +67,8 @@ function readForwardedFor(headers: IncomingHttpHeaders): Hops | undefined {
 }
 
 /**
- * Only the end of the header, where proxies append, is parsed. A client can prepend any amount, and parsing takes
- * quadratic time.
+ * The maximum number of characters parsed from the end of the `Forwarded` header, where proxies append. A client can
+ * prepend any amount, and parsing takes quadratic time.
  */
 const MAX_FORWARDED_LENGTH = 2000
 

@@ -1,11 +1,11 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import Type from 'typebox'
-import { isLanguage } from '../../i18n/index.ts'
+import { isSupportedLanguage } from '../../i18n/index.ts'
 import { defineForm } from '../../shared/form-schema.ts'
-import { toSafeNextPath } from '../auth/require-login.ts'
+import { toSafeRedirectPath } from '../auth/require-login.ts'
 import { getFormBody } from './body-parser.ts'
 import { setCookie } from './cookies.ts'
-import { LANGUAGE_COOKIE } from './language.ts'
+import { LANGUAGE_COOKIE_NAME } from './language.ts'
 
 const YEAR_SECONDS = 365 * 24 * 60 * 60
 
@@ -13,13 +13,13 @@ const languageForm = defineForm(Type.Object({}), { hidden: ['lang', 'next'] })
 
 /** Stores the user's language in a cookie. Ignores a value that is not a supported language. */
 export function setLanguageCookie(reply: FastifyReply, lang: unknown): void {
-  if (isLanguage(lang)) setCookie(reply, LANGUAGE_COOKIE, lang, YEAR_SECONDS)
+  if (isSupportedLanguage(lang)) setCookie(reply, LANGUAGE_COOKIE_NAME, lang, YEAR_SECONDS)
 }
 
-export function registerLanguageRoute(app: FastifyInstance): void {
+export function registerSetLanguageRoute(app: FastifyInstance): void {
   app.post('/idioma', { config: { form: languageForm } }, async (request, reply) => {
     const { lang, next } = getFormBody(request)
     setLanguageCookie(reply, lang)
-    return reply.redirect(toSafeNextPath(next), 303)
+    return reply.redirect(toSafeRedirectPath(next), 303)
   })
 }

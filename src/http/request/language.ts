@@ -1,14 +1,14 @@
 import type { FastifyRequest } from 'fastify'
 import {
   getTranslatorForLanguage,
-  isLanguage,
+  isSupportedLanguage,
   type Language,
   negotiateLanguage,
-  type Translate
+  type TranslateFunction
 } from '../../i18n/index.ts'
 import { cookieValues, trustedCookieValues } from './cookies.ts'
 
-export const LANGUAGE_COOKIE = 'carrinho_lang'
+export const LANGUAGE_COOKIE_NAME = 'carrinho_lang'
 
 /** Cached, because rendering a page needs the language about five times. */
 const languageCache = new WeakMap<FastifyRequest, Language>()
@@ -22,13 +22,14 @@ export function getRequestLanguage(request: FastifyRequest): Language {
 
 function detectLanguage(request: FastifyRequest): Language {
   // Accept the unprefixed cookie over TLS too: a legacy or planted one can change only the language.
-  const chosen = [...trustedCookieValues(request, LANGUAGE_COOKIE), ...cookieValues(request, LANGUAGE_COOKIE)].find(
-    isLanguage
-  )
+  const chosen = [
+    ...trustedCookieValues(request, LANGUAGE_COOKIE_NAME),
+    ...cookieValues(request, LANGUAGE_COOKIE_NAME)
+  ].find(isSupportedLanguage)
   return chosen ?? negotiateLanguage(request.headers['accept-language'])
 }
 
-export const getRequestTranslator = (request: FastifyRequest): Translate =>
+export const getRequestTranslator = (request: FastifyRequest): TranslateFunction =>
   getTranslatorForLanguage(getRequestLanguage(request))
 
 /** Checks whether the request body is JSON. Pages submit user input as forms, even from their scripts. */

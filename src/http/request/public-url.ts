@@ -6,7 +6,7 @@ import type { Config } from '../../config/config.ts'
  * `Host` is never used, because any client can forge it. Returns an empty string if neither is known, which makes the
  * link a path.
  */
-export function getPublicUrl({ publicUrl }: Pick<Config, 'publicUrl'>, { headers }: FastifyRequest): string {
+export function getPublicBaseUrl({ publicUrl }: Pick<Config, 'publicUrl'>, { headers }: FastifyRequest): string {
   if (publicUrl !== undefined) return publicUrl
   const { origin } = headers
   return origin !== undefined && /^https?:\/\/[^/]+$/.test(origin) ? origin : ''

@@ -2,16 +2,16 @@ import type { ServerResponse } from 'node:http'
 import { Busboy } from '@fastify/busboy'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { AppError, badRequestError, crossSiteRequestError, serverBusyError } from '../../shared/errors.ts'
-import type { RawForm } from '../../shared/form-schema.ts'
+import type { RawFormValues } from '../../shared/form-schema.ts'
 import { isCrossSite } from '../auth/csrf.ts'
 import { sendLoginRequired } from '../auth/require-login.ts'
-import { MAX_BODY_BYTES } from './body-parser.ts'
+import { MAX_REQUEST_BODY_BYTES } from './body-parser.ts'
 
 /**
  * An uploaded file: its bytes, or the reason why they were discarded. `name` comes from the client. Never use it as a
  * path.
  */
-export interface Upload {
+export interface ReceivedUpload {
   bytes?: Buffer
   name?: string
   refused?: 'tooLarge' | 'busy'
@@ -55,14 +55,18 @@ export function createUploadLimiter({ maxFileBytes, maxTotalBytes, maxPerAccount
   }
 }
 
-/** Enough for the hidden fields, such as idempotency keys and tokens. */
+/**
+ * The maximum number of text fields in a multipart form: enough for the hidden fields, such as idempotency keys and
+ * tokens.
+ */
 const MAX_FIELDS = 10
 const MAX_FIELD_BYTES = 500
 /** The size allowed for a multipart form, apart from its file. */
 const MAX_FORM_BYTES = 32 * 1024
 
 /**
- * Each chunk has a memory overhead, so a file sent byte by byte would take gigabytes. 32 MB is about 25,000 packets.
+ * The maximum number of chunks in which an upload may arrive. Each chunk has a memory overhead, so a file sent byte by
+ * byte would take gigabytes. 32 MB is about 25,000 packets.
  */
 const MAX_CHUNKS = 200_000
 
@@ -76,15 +80,15 @@ function createSizeCheck(maxBytes: number): (chunk: Buffer) => boolean {
   }
 }
 
-export const isUpload = (value: unknown): value is Upload =>
+export const isReceivedUpload = (value: unknown): value is ReceivedUpload =>
   typeof value === 'object' && value !== null && ('bytes' in value || 'refused' in value)
 
 /** Checks whether the user chose a file. Browsers send an empty one if none was chosen. */
-export const isNonEmptyUpload = (value: unknown): value is Upload & { bytes: Buffer } =>
-  isUpload(value) && value.bytes !== undefined && value.bytes.length > 0
+export const isNonEmptyUpload = (value: unknown): value is ReceivedUpload & { bytes: Buffer } =>
+  isReceivedUpload(value) && value.bytes !== undefined && value.bytes.length > 0
 
 /** The query parameter that signals to an upload page that the submitted file was lost and must be chosen again. */
-export const UPLOAD_LOST_PARAM = 'escolher'
+export const UPLOAD_LOST_QUERY_PARAM = 'escolher'
 
 /**
  * Accepts multipart forms with one file on this scope's routes. Anonymous and cross-site requests are rejected before
@@ -102,7 +106,7 @@ export function registerMultipartUploads(
     if (isCrossSite(request)) throw crossSiteRequestError()
     // A body within the ordinary form limit is read, so that its text is carried through the login like any other
     // form's.
-    if (maxTextBytes > 0 && getContentLength(request) <= MAX_BODY_BYTES) return
+    if (maxTextBytes > 0 && getContentLength(request) <= MAX_REQUEST_BODY_BYTES) return
     // During an outage the session is unknown. The error page follows once the form is read.
     if (!request.account && !request.outage) return sendLoginRequired(request, reply)
   })
@@ -110,7 +114,7 @@ export function registerMultipartUploads(
   const tryReserve = createReserver(app, uploadLimiter)
   app.addContentTypeParser(
     'multipart/form-data',
-    (request, payload, done: (error: Error | null, body?: RawForm) => void) => {
+    (request, payload, done: (error: Error | null, body?: RawFormValues) => void) => {
       const maxBytes = Math.max(uploadLimiter.maxFileBytes, maxTextBytes) + MAX_FORM_BYTES
       if (getContentLength(request) > maxBytes) return done(tooLarge())
       const reservesEarly = maxTextBytes > 0
@@ -132,7 +136,7 @@ export function registerMultipartUploads(
       } catch {
         return done(badRequestError())
       }
-      const form: RawForm = Object.create(null)
+      const form: RawFormValues = Object.create(null)
       const chunks: Buffer[] = []
       let isFinished = false
       const exceedsLimit = createSizeCheck(maxBytes)
@@ -165,7 +169,7 @@ export function registerMultipartUploads(
           file.resume()
           return finish(badRequestError('bad_field'))
         }
-        const upload: Upload = { name: fileName }
+        const upload: ReceivedUpload = { name: fileName }
         form[name] = upload
         if (!reservesEarly && !tryReserve(request)) {
           upload.refused = 'busy'
@@ -197,27 +201,30 @@ export function registerMultipartUploads(
 export function registerRawUploads(app: FastifyInstance, uploadLimiter: UploadLimiter, contentTypes: RegExp): void {
   const tryReserve = createReserver(app, uploadLimiter)
   app.removeAllContentTypeParsers()
-  app.addContentTypeParser(contentTypes, (request, payload, done: (error: Error | null, body?: Upload) => void) => {
-    if (getContentLength(request) > uploadLimiter.maxFileBytes) return done(null, { refused: 'tooLarge' })
-    if (!tryReserve(request)) return done(null, { refused: 'busy' })
-    const chunks: Buffer[] = []
-    let isFinished = false
-    const exceedsLimit = createSizeCheck(uploadLimiter.maxFileBytes)
-    const finish = (error: Error | null, upload?: Upload) => {
-      if (isFinished) return
-      isFinished = true
-      chunks.length = 0
-      request.db.resetDeadline()
-      done(error, upload)
+  app.addContentTypeParser(
+    contentTypes,
+    (request, payload, done: (error: Error | null, body?: ReceivedUpload) => void) => {
+      if (getContentLength(request) > uploadLimiter.maxFileBytes) return done(null, { refused: 'tooLarge' })
+      if (!tryReserve(request)) return done(null, { refused: 'busy' })
+      const chunks: Buffer[] = []
+      let isFinished = false
+      const exceedsLimit = createSizeCheck(uploadLimiter.maxFileBytes)
+      const finish = (error: Error | null, upload?: ReceivedUpload) => {
+        if (isFinished) return
+        isFinished = true
+        chunks.length = 0
+        request.db.resetDeadline()
+        done(error, upload)
+      }
+      payload.on('data', (chunk: Buffer) => {
+        if (isFinished) return
+        if (exceedsLimit(chunk)) finish(null, { refused: 'tooLarge' })
+        else chunks.push(chunk)
+      })
+      payload.once('error', () => finish(badRequestError()))
+      payload.once('end', () => finish(null, { bytes: Buffer.concat(chunks) }))
     }
-    payload.on('data', (chunk: Buffer) => {
-      if (isFinished) return
-      if (exceedsLimit(chunk)) finish(null, { refused: 'tooLarge' })
-      else chunks.push(chunk)
-    })
-    payload.once('error', () => finish(badRequestError()))
-    payload.once('end', () => finish(null, { bytes: Buffer.concat(chunks) }))
-  })
+  )
 }
 
 /** Returns the body size that the client declared, or NaN if it declared none. */

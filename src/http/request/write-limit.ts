@@ -1,11 +1,11 @@
 import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { AppError } from '../../shared/errors.ts'
-import { getAccount } from '../auth/require-login.ts'
+import { getSignedInAccount } from '../auth/require-login.ts'
 import { getCurrentSessionHash } from '../auth/session.ts'
 
 /** Counts a request if it is a write. Returns the seconds to wait if it exceeds the limit, and otherwise undefined. */
-export type WriteCounter = (request: FastifyRequest) => Promise<number | undefined>
+export type WriteRateLimiter = (request: FastifyRequest) => Promise<number | undefined>
 
 function getCounterKey(request: FastifyRequest): string {
   const { list, routeOptions }: Partial<FastifyRequest> = request
@@ -13,14 +13,14 @@ function getCounterKey(request: FastifyRequest): string {
   if (list?.guestLink !== undefined) return `guests ${list.ownerId}`
   // Per session, so that a stolen session or token cannot prevent the user from revoking it.
   if (routeOptions?.url?.startsWith('/conta/')) return `session ${getCurrentSessionHash(request)}`
-  return `account ${getAccount(request).id}`
+  return `account ${getSignedInAccount(request).id}`
 }
 
 /**
  * Creates the per-minute write counter. Each web server counts in its own memory, because counters in the database
  * would double the writes.
  */
-export async function createWriteCounter(app: FastifyInstance, maxPerMinute: number): Promise<WriteCounter> {
+export async function createWriteRateLimiter(app: FastifyInstance, maxPerMinute: number): Promise<WriteRateLimiter> {
   let counter!: ReturnType<FastifyInstance['createRateLimit']>
   // Use a separate scope, or other scopes would inherit this limiter's decorators instead of getting their own.
   await app.register(async scope => {
@@ -38,7 +38,7 @@ export async function createWriteCounter(app: FastifyInstance, maxPerMinute: num
  * Rate-limits writes on pages for signed-in users or guests. Runs after the body is parsed, so that the error page can
  * preserve the form.
  */
-export function registerWriteLimit(pages: FastifyInstance, countWrite: WriteCounter): void {
+export function registerWriteRateLimit(pages: FastifyInstance, countWrite: WriteRateLimiter): void {
   pages.addHook('preHandler', async request => {
     const retryAfterSeconds = await countWrite(request)
     if (retryAfterSeconds !== undefined) throw new AppError('rate_limited', 429, 'tooManyWrites', { retryAfterSeconds })

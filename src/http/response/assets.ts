@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { Negotiator } from '@fastify/accept-negotiator'
 import type { FastifyInstance } from 'fastify'
-import { resolveReleasePath } from '../../shared/release.ts'
+import { resolveFromPackageRoot } from '../../shared/release.ts'
 import { matchesIfNoneMatch } from './etags.ts'
 
-/** The build puts the hashed assets next to the compiled server code. */
-const STATIC_FOLDER = resolveReleasePath('dist/static')
+/** The folder of the hashed static assets, which the build puts next to the compiled server code. */
+const STATIC_FOLDER = resolveFromPackageRoot('dist/static')
 
 const CONTENT_TYPES: Record<string, string> = {
   '.css': 'text/css; charset=utf-8',
@@ -20,9 +20,9 @@ const ENCODING_SUFFIXES = { br: '.br', gzip: '.gz' } as const
 type Encoding = keyof typeof ENCODING_SUFFIXES
 
 /** Maps each asset's plain name to its name with a content hash. */
-export type AssetNames = ReadonlyMap<string, string>
+export type AssetManifest = ReadonlyMap<string, string>
 
-export const readAssetNames = (): AssetNames =>
+export const readAssetManifest = (): AssetManifest =>
   new Map(Object.entries(JSON.parse(readFileSync(`${STATIC_FOLDER}/manifest.json`, 'utf8')) as Record<string, string>))
 
 interface Asset {
@@ -51,7 +51,7 @@ function readAsset(name: string, fileNames: ReadonlySet<string>): Asset {
  * The assets total a few hundred KB and are served from memory, because reads from a hanging disk would block other
  * file reads and password hashing.
  */
-export async function registerStaticAssets(app: FastifyInstance, names: AssetNames): Promise<void> {
+export async function registerStaticAssets(app: FastifyInstance, names: AssetManifest): Promise<void> {
   const fileNames = new Set(readdirSync(STATIC_FOLDER))
   const assetsByName = new Map([...names.values()].map(name => [name, readAsset(name, fileNames)]))
   const negotiator = new Negotiator({ supportedValues: Object.keys(ENCODING_SUFFIXES) })

@@ -1,11 +1,11 @@
 import { detectEmailTypo, type EmailTypo } from '../../accounts/email-typos.ts'
-import { type FieldErrors, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type FieldErrors, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 /**
  * Replaces the form's e-mail address with the one that the user chose at the typo prompt. Each button of the prompt
  * submits an address as `sure`.
  */
-export function withConfirmedEmail(form: RawForm): RawForm {
+export function applyEmailTypoChoice(form: RawFormValues): RawFormValues {
   const email = rawValue(form, 'sure')
   return email === '' ? form : { ...form, email }
 }
@@ -14,7 +14,7 @@ export function withConfirmedEmail(form: RawForm): RawForm {
  * Detects a typo only if the form has the `ask` field. API clients and pages of older releases omit it, and could not
  * show the prompt.
  */
-export const findEmailTypoToConfirm = (form: RawForm, email: string): EmailTypo | undefined =>
+export const findEmailTypoToConfirm = (form: RawFormValues, email: string): EmailTypo | undefined =>
   rawValue(form, 'ask') === '' ? undefined : detectEmailTypo(email)
 
 export const toEmailTypoErrors = ({ email, suggestion }: EmailTypo): FieldErrors => ({

@@ -9,9 +9,9 @@ import {
   ownListNotFoundError,
   unsupportedMediaTypeError
 } from '../../shared/errors.ts'
-import { type FormField, type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type FormFieldDescriptor, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { isCrossSite } from '../auth/csrf.ts'
-import { listExists } from '../auth/list-access.ts'
+import { requestListStillExists } from '../auth/list-access.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
@@ -32,7 +32,9 @@ export function toAppError(error: unknown): AppError {
  * Creates a function that converts an error to an `AppError` and logs it if it is a server error. Outage errors are
  * logged with throttling.
  */
-export function createFailureLogger(logThrottled: LogThrottle): (raw: unknown, request: FastifyRequest) => AppError {
+export function createRequestErrorLogger(
+  logThrottled: LogThrottle
+): (raw: unknown, request: FastifyRequest) => AppError {
   return (raw, request) => {
     const error = toAppError(raw)
     request.errorCode = error.code
@@ -46,7 +48,7 @@ export function createFailureLogger(logThrottled: LogThrottle): (raw: unknown, r
 }
 
 export function registerErrorPages(app: FastifyInstance, { logThrottled }: { logThrottled: LogThrottle }): void {
-  const logFailure = createFailureLogger(logThrottled)
+  const logFailure = createRequestErrorLogger(logThrottled)
   app.setErrorHandler(async (raw, request, reply) => {
     const error = logFailure(raw, request)
     const isMissing = error.page === 'notFound' || error.page === 'itemGone'
@@ -72,7 +74,7 @@ async function explainNotFound(request: FastifyRequest): Promise<AppError> {
   const { list }: Partial<FastifyRequest> = request
   if (!list || list.isForeign) return listNotAccessibleError()
   // The status is correct even if this query fails.
-  const exists = await listExists(request).catch(() => true)
+  const exists = await requestListStillExists(request).catch(() => true)
   if (!exists) return list.role === 'owner' ? ownListNotFoundError() : listNotAccessibleError()
   return request.routeOptions.url?.includes('/artigo/:item') ? itemNotFoundError() : notFoundError()
 }
@@ -146,7 +148,7 @@ interface ResendForm {
   action: string
   /** The encoding that the route expects. */
   enctype: string
-  fields: FormField[]
+  fields: FormFieldDescriptor[]
   /** The submitted values of the visible fields, by name. */
   values: Record<string, string>
   /** The hidden fields of the original page. */
@@ -164,7 +166,7 @@ function buildResendForm(error: AppError, request: FastifyRequest): ResendForm |
   if (hasFileUpload && !(form && request.body && !Object.values(request.body).some(isNonEmptyUpload))) return undefined
   if (isCrossSite(request)) return null
   if (typeof request.body !== 'object' || request.body === null) return null
-  const body = request.body as RawForm
+  const body = request.body as RawFormValues
   const fields = Object.values(form?.fields ?? {}).filter(({ name }) => typeof body[name] === 'string')
   const visibleFields = fields.filter(({ isSecret }) => !isSecret)
   return {

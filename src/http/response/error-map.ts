@@ -1,24 +1,24 @@
 import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
-import type { MessageKey, MessageParams } from '../../i18n/index.ts'
+import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
 import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
-import { MAX_ITEMS } from '../../lists/items/service.ts'
-import { MAX_JOINED_LISTS, MAX_LISTS, MAX_LISTS_WITH_DELETED } from '../../lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
+import { MAX_JOINED_LISTS, MAX_LISTS_WITH_DELETED, MAX_OWNED_LISTS } from '../../lists/limits.ts'
 import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM } from '../../lists/pictures/hashes.ts'
-import { MAX_INVITATIONS, MAX_MEMBERS } from '../../lists/sharing/invitations.ts'
-import { MAX_SHOPS } from '../../lists/shops/service.ts'
-import { Problem, type ProblemCode } from '../api/problem.ts'
+import { MAX_MEMBERS_PER_LIST, MAX_VALID_LINKS_PER_LIST } from '../../lists/sharing/invitations.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../../lists/shops/service.ts'
+import { ApiProblem, type ApiProblemCode } from '../api/problem.ts'
 
 export interface ErrorMapEntry {
   /**
    * The API's problem code, whose status and texts are in problem.ts. Omitted if the API cannot produce this reason.
    */
-  problem?: ProblemCode
+  problem?: ApiProblemCode
   /** The error code that page routes send in a JSON response, with status 409. */
   error?: string
   /** The key of the message that pages show to users. */
   key?: MessageKey
   /** Values for the placeholders in both texts. */
-  params?: MessageParams
+  params?: I18nMessageParams
 }
 
 /**
@@ -34,7 +34,7 @@ export const ERROR_MAP = {
   conflict: { problem: 'precondition_failed', error: 'conflict', key: 'item.conflict' },
   uidTaken: { problem: 'id_taken' },
   uidTwice: { problem: 'id_taken' },
-  full: { problem: 'list_full', error: 'list_full', key: 'list.full', params: { max: MAX_ITEMS } },
+  full: { problem: 'list_full', error: 'list_full', key: 'list.full', params: { max: MAX_ITEMS_PER_LIST } },
   outOfBounds: {
     problem: 'out_of_bounds',
     error: 'out_of_bounds',
@@ -43,7 +43,12 @@ export const ERROR_MAP = {
   },
   sameList: { problem: 'same_list', error: 'same_list', key: 'lists.sameList' },
   firstList: { problem: 'first_list', error: 'first_list', key: 'lists.first' },
-  tooManyLists: { problem: 'lists_full', error: 'too_many_lists', key: 'lists.tooMany', params: { max: MAX_LISTS } },
+  tooManyLists: {
+    problem: 'lists_full',
+    error: 'too_many_lists',
+    key: 'lists.tooMany',
+    params: { max: MAX_OWNED_LISTS }
+  },
   tooManyDeleted: {
     problem: 'deleted_lists_full',
     error: 'too_many_deleted_lists',
@@ -57,7 +62,12 @@ export const ERROR_MAP = {
     params: { max: MAX_JOINED_LISTS }
   },
   heirFull: { error: 'heir_full', key: 'sharing.heirFull' },
-  tooManyShops: { problem: 'shops_full', error: 'too_many_shops', key: 'shops.tooMany', params: { max: MAX_SHOPS } },
+  tooManyShops: {
+    problem: 'shops_full',
+    error: 'too_many_shops',
+    key: 'shops.tooMany',
+    params: { max: MAX_SHOPS_WITH_SORT_ORDER }
+  },
   tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS_PER_ACCOUNT } },
   tooManyPictures: {
     problem: 'item_pictures_full',
@@ -84,13 +94,13 @@ export const ERROR_MAP = {
     problem: 'members_full',
     error: 'too_many_members',
     key: 'sharing.full',
-    params: { max: MAX_MEMBERS }
+    params: { max: MAX_MEMBERS_PER_LIST }
   },
   tooManyInvitations: {
     problem: 'invitations_full',
     error: 'too_many_invitations',
     key: 'sharing.tooManyInvitations',
-    params: { max: MAX_INVITATIONS }
+    params: { max: MAX_VALID_LINKS_PER_LIST }
   },
   lastOwner: { problem: 'last_owner', error: 'last_owner', key: 'sharing.lastOwner' },
   undone: { problem: 'undone', error: 'undone', key: 'history.refused.undone' },
@@ -99,18 +109,18 @@ export const ERROR_MAP = {
   moved: { problem: 'moved', error: 'moved', key: 'history.refused.moved' }
 } as const satisfies Record<string, ErrorMapEntry>
 
-export type RejectionReason = keyof typeof ERROR_MAP
+export type ServiceRejectionReason = keyof typeof ERROR_MAP
 
 /** Returns the values for the placeholders in a problem code's texts, such as a limit. */
-export const getProblemParams = (code: ProblemCode): MessageParams =>
+export const getProblemMessageParams = (code: ApiProblemCode): I18nMessageParams =>
   Object.values<ErrorMapEntry>(ERROR_MAP).find(({ problem }) => problem === code)?.params ?? {}
 
 /**
  * Builds the API problem for a service's rejection.
  * @param current the resource's current state, for a client whose copy was stale
  */
-export function problemForReason(reason: RejectionReason, current?: object): Problem {
+export function problemForReason(reason: ServiceRejectionReason, current?: object): ApiProblem {
   const { problem, params }: ErrorMapEntry = ERROR_MAP[reason]
   if (problem === undefined) throw new Error(`${reason} has no API problem code`)
-  return new Problem(problem, { ...(params && { params }), ...(current && { current }) })
+  return new ApiProblem(problem, { ...(params && { params }), ...(current && { current }) })
 }

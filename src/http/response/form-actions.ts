@@ -1,12 +1,12 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import type { MessageKey, MessageParams } from '../../i18n/index.ts'
-import { computeDigest } from '../../shared/crypto.ts'
+import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
-import { type RawForm, rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { getFormBody } from '../request/body-parser.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
-import { ERROR_MAP, type ErrorMapEntry, type RejectionReason } from './error-map.ts'
-import { type FormErrors, respond } from './respond.ts'
+import { ERROR_MAP, type ErrorMapEntry, type ServiceRejectionReason } from './error-map.ts'
+import { type FormErrors, sendRouteOutcome } from './respond.ts'
 
 /** Helpers shared by the handlers of page buttons and forms. */
 
@@ -14,22 +14,22 @@ import { type FormErrors, respond } from './respond.ts'
  * Derives an action's idempotency key from the page's single key and the action's parameters. Returns undefined if the
  * form has no key.
  */
-export const formIdempotencyKey = (fields: RawForm, ...actionParts: (string | number)[]): string | undefined => {
+export const formIdempotencyKey = (fields: RawFormValues, ...actionParts: (string | number)[]): string | undefined => {
   const operation = rawValue(fields, 'operation')
-  return operation === '' ? undefined : computeDigest(operation, ...actionParts)
+  return operation === '' ? undefined : computeSha256Digest(operation, ...actionParts)
 }
 
 /**
  * Detects a request from the browser's outbox, the only sender of `X-Account`. Two tabs may send the same request, in
  * any order with later ones.
  */
-export const isFromOutbox = ({ headers }: FastifyRequest): boolean => headers['x-account'] !== undefined
+export const isFromBrowserOutbox = ({ headers }: FastifyRequest): boolean => headers['x-account'] !== undefined
 
 /**
  * Returns the `operation` field unchanged, for requests that have their own idempotency key, such as those from the
  * outbox.
  */
-export const getRequestIdempotencyKey = (request: FastifyRequest): string | undefined =>
+export const getRawFormIdempotencyKey = (request: FastifyRequest): string | undefined =>
   rawValue(getFormBody(request), 'operation') || undefined
 
 /**
@@ -37,9 +37,9 @@ export const getRequestIdempotencyKey = (request: FastifyRequest): string | unde
  * @throws AppError not_found if the reason has no page message
  */
 function describeRejection(
-  reason: RejectionReason,
+  reason: ServiceRejectionReason,
   overrideKey: MessageKey | undefined
-): { error: string; key: MessageKey; params?: MessageParams } {
+): { error: string; key: MessageKey; params?: I18nMessageParams } {
   const { error, key, params }: ErrorMapEntry = ERROR_MAP[reason]
   if (error === undefined || key === undefined) throw notFoundError()
   return { error, key: overrideKey ?? key, ...(params && { params }) }
@@ -52,15 +52,15 @@ function describeRejection(
 export function rejectAction(
   request: FastifyRequest,
   reply: FastifyReply,
-  reason: RejectionReason,
+  reason: ServiceRejectionReason,
   { redirectTo, key: overrideKey }: { redirectTo: string; key?: MessageKey }
 ): unknown {
   const { error, key, params } = describeRejection(reason, overrideKey)
   if (wantsJson(request)) {
     const message = getRequestTranslator(request)(key, params)
-    return respond(request, reply, { status: 409, error, message, page: async () => message })
+    return sendRouteOutcome(request, reply, { status: 409, error, message, page: async () => message })
   }
-  return respond(request, reply, { redirectTo, flash: { kind: 'error', key, ...(params && { params }) } })
+  return sendRouteOutcome(request, reply, { redirectTo, flash: { kind: 'error', key, ...(params && { params }) } })
 }
 
 interface RejectFormOptions {
@@ -78,12 +78,12 @@ interface RejectFormOptions {
 export function rejectForm(
   request: FastifyRequest,
   reply: FastifyReply,
-  reason: RejectionReason,
+  reason: ServiceRejectionReason,
   { page, field, key: overrideKey, json }: RejectFormOptions
 ): unknown {
   const { error, key, params } = describeRejection(reason, overrideKey)
   const fieldError = { key, ...(params && { params }) }
-  return respond(request, reply, {
+  return sendRouteOutcome(request, reply, {
     status: 409,
     error,
     page,

@@ -4,13 +4,16 @@ import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import { createTrustedProxyCheck } from '../request/forwarded-headers.ts'
 
-/** Well below the `timeout server` after which a load balancer drops an unresponsive server. */
+/**
+ * The interval between `102 Processing` responses to a slow request. It is well below the `timeout server` after which
+ * a load balancer drops an unresponsive server.
+ */
 const INTERIM_INTERVAL_MS = 500
 const CHECK_INTERVAL_MS = 250
 
 /**
- * A load balancer opts in to interim responses by sending this header with the value `102`. nginx, Caddy and some
- * clients would treat them as the final response.
+ * The request header with which a load balancer opts in to interim responses, by sending the value `102`. nginx, Caddy
+ * and some clients would treat them as the final response.
  */
 const INTERIM_HEADER = 'x-carrinho-interim'
 

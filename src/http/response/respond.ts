@@ -1,12 +1,12 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
-import { isMessageKey, type MessageDescriptor, type Translate, translateMessage } from '../../i18n/index.ts'
+import { isMessageKey, type MessageDescriptor, type TranslateFunction, translateMessage } from '../../i18n/index.ts'
 import type { FieldErrors } from '../../shared/form-schema.ts'
 import {
   clearCookie,
-  createSigner,
+  createHmacSigner,
   deriveSigningKeys,
-  type Signer,
+  type HmacSigner,
   setCookie,
   trustedCookieValues
 } from '../request/cookies.ts'
@@ -30,7 +30,7 @@ interface PageOutcome {
 /** A successful action, after which browsers are redirected. Without `json`, JSON clients are redirected too. */
 interface RedirectOutcome {
   redirectTo: string
-  flash?: Flash
+  flash?: FlashMessage
   /** The body of the JSON response. Its `status` defaults to 200. */
   json?: object
   status?: number
@@ -56,18 +56,18 @@ type RouteOutcome = PageOutcome | RedirectOutcome | RejectedOutcome
  * Sends a handler's outcome as HTML, a redirect or JSON, depending on what the client accepts. The handler must return
  * the result.
  */
-export function respond(request: FastifyRequest, reply: FastifyReply, outcome: RouteOutcome): unknown {
+export function sendRouteOutcome(request: FastifyRequest, reply: FastifyReply, outcome: RouteOutcome): unknown {
   const isJson = wantsJson(request)
   if ('error' in outcome) return sendRejection(request, reply, outcome, isJson)
   if (isJson && outcome.json !== undefined) {
     reply.header('cache-control', 'no-store')
     if (!('redirectTo' in outcome)) return outcome.json()
     const flashAction = outcome.flash?.action
-    const action = flashAction && { action: translateFlashAction(getRequestTranslator(request), flashAction) }
+    const action = flashAction && { action: translateFlashButton(getRequestTranslator(request), flashAction) }
     return reply.status(outcome.status ?? 200).send({ ...outcome.json, ...action })
   }
   if (!('redirectTo' in outcome)) return outcome.page()
-  if (outcome.flash) setFlash(reply, outcome.flash)
+  if (outcome.flash) setFlashMessage(reply, outcome.flash)
   return reply.redirect(outcome.redirectTo, 303)
 }
 
@@ -106,7 +106,7 @@ const FLASH_MAX_AGE_SECONDS = 60
 
 declare module 'fastify' {
   interface FastifyInstance {
-    flashSigner: Signer
+    flashSigner: HmacSigner
   }
 }
 
@@ -114,32 +114,32 @@ declare module 'fastify' {
  * A button beside a flash message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a CSRF
  * token and an idempotency key.
  */
-export interface FlashAction extends MessageDescriptor {
+export interface FlashActionButton extends MessageDescriptor {
   path: string
   name: string
   value: string
 }
 
-export interface Flash extends MessageDescriptor {
+export interface FlashMessage extends MessageDescriptor {
   kind: 'success' | 'info' | 'error'
   /** The version of the change that was made, and the path that undoes it. */
   undo?: { path: string; version: number }
   /** A follow-up action to offer. JSON responses carry it as `action`. */
-  action?: FlashAction
+  action?: FlashActionButton
 }
 
 /** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */
 export function registerFlashMessages(app: FastifyInstance, { config }: { config: Config }): void {
-  app.decorate('flashSigner', createSigner(deriveSigningKeys('flash', config.sessionSecrets)))
+  app.decorate('flashSigner', createHmacSigner(deriveSigningKeys('flash', config.sessionSecrets)))
 }
 
 /** Converts a flash message's button to the translated form that templates and scripts use. */
-export const translateFlashAction = (t: Translate, action: FlashAction) => {
+export const translateFlashButton = (t: TranslateFunction, action: FlashActionButton) => {
   const { path, name, value } = action
   return { text: translateMessage(t, action), path, name, value }
 }
 
-export function setFlash(reply: FastifyReply, flash: Flash): void {
+export function setFlashMessage(reply: FastifyReply, flash: FlashMessage): void {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
   setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, FLASH_MAX_AGE_SECONDS)
 }
@@ -148,12 +148,12 @@ export function setFlash(reply: FastifyReply, flash: Flash): void {
  * Returns the pending flash message and clears its cookie. A cookie without a valid signature belongs to another site
  * on this host, and is left alone.
  */
-export function takeFlash(request: FastifyRequest, reply: FastifyReply): Flash | undefined {
+export function consumeFlashMessage(request: FastifyRequest, reply: FastifyReply): FlashMessage | undefined {
   for (const value of trustedCookieValues(request, FLASH_COOKIE)) {
     const [text = '', signature = ''] = value.split('.')
     if (request.server.flashSigner.findSigningKey(text, signature) === undefined) continue
     clearCookie(reply, FLASH_COOKIE)
-    const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as Flash
+    const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
     // An older release may have signed it, with message keys that no longer exist.
     const messages = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
     return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined

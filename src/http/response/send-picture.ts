@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
-/** These headers make a browser treat the content only as a picture and never execute it. */
+/** The response headers for a picture. They make a browser treat the content only as a picture and never execute it. */
 const PICTURE_HEADERS = {
   'content-type': 'image/jpeg',
   'content-security-policy': "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox",

@@ -34,7 +34,7 @@ interface SocketErrorDeps {
  * Responds to a request that Node rejects before routing: one that is too slow, has oversized headers, or is not valid
  * HTTP.
  */
-export function handleSocketError(
+export function handleClientSocketError(
   error: ClientError,
   socket: Socket,
   { serverName, log, logThrottled }: SocketErrorDeps

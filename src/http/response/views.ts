@@ -5,22 +5,22 @@ import nunjucks from 'nunjucks'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import {
-  createScriptTextSerializer,
+  createBrowserI18nSerializer,
   createTimeElementFormatter,
   getTranslatorForLanguage,
   type Language,
-  languageNames,
+  NATIVE_LANGUAGE_NAMES,
   SUPPORTED_LANGUAGES,
-  type Translate,
+  type TranslateFunction,
   translateMessage
 } from '../../i18n/index.ts'
-import { generateUniqueKey } from '../../shared/crypto.ts'
-import { resolveReleasePath } from '../../shared/release.ts'
-import { findLastListId } from '../auth/list-access.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
+import { resolveFromPackageRoot } from '../../shared/release.ts'
+import { findLastViewedListId } from '../auth/list-access.ts'
 import { getRequestLanguage } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
-import type { AssetNames } from './assets.ts'
-import { type Flash, takeFlash, translateFlashAction } from './respond.ts'
+import type { AssetManifest } from './assets.ts'
+import { consumeFlashMessage, type FlashMessage, translateFlashButton } from './respond.ts'
 
 declare module 'fastify' {
   interface FastifyReply {
@@ -76,17 +76,17 @@ type PageName =
 
 export const NUNJUCKS_OPTIONS = { autoescape: true, throwOnUndefined: true, trimBlocks: true, lstripBlocks: true }
 
-export const VIEWS_FOLDER = resolveReleasePath('views')
+export const VIEWS_FOLDER = resolveFromPackageRoot('views')
 
 /** Returns the path of every template below views/, with forward slashes, as templates refer to each other. */
-export const listTemplates = (): string[] =>
+export const listViewTemplatePaths = (): string[] =>
   readdirSync(VIEWS_FOLDER, { recursive: true, encoding: 'utf8' })
     .filter(path => path.endsWith('.njk'))
     .map(path => path.replaceAll('\\', '/'))
 
 export async function registerViews(
   app: FastifyInstance,
-  { config, serverState, assetNames }: { config: Config; serverState: ServerState; assetNames: AssetNames }
+  { config, serverState, assetNames }: { config: Config; serverState: ServerState; assetNames: AssetManifest }
 ): Promise<void> {
   await app.register(view, {
     engine: { nunjucks },
@@ -102,7 +102,7 @@ export async function registerViews(
         })
         // Load all templates now, because the release directory's storage may hang later. Each is compiled on first
         // use: compiling all of them would slow start-up, and the tests check that they compile.
-        for (const file of listTemplates()) env.getTemplate(file)
+        for (const file of listViewTemplatePaths()) env.getTemplate(file)
       }
     }
   })
@@ -117,7 +117,7 @@ export async function registerViews(
     const { request } = this
     const lang = getRequestLanguage(request)
     const t = getTranslatorForLanguage(lang)
-    const flash = takeFlash(request, this)
+    const flash = consumeFlashMessage(request, this)
     const account = request.account
     this.headers({ 'cache-control': 'no-store', link: preload })
     return this.viewAsync(name, {
@@ -131,7 +131,7 @@ export async function registerViews(
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
       isSharedComputer: request.isSharedComputer,
       server: serverState.serverName,
-      lastList: account && findLastListId(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
+      lastList: account && findLastViewedListId(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,
       clusterPage: config.clusterPage,
       signupOpen: config.signup === 'open',
@@ -144,13 +144,13 @@ export async function registerViews(
 }
 
 /** Translates a flash message and its buttons for the template. The undo button comes last. */
-function toFlashView(flash: Flash, t: Translate) {
+function toFlashView(flash: FlashMessage, t: TranslateFunction) {
   const { kind, undo, action } = flash
   const actions = [
-    ...(action ? [{ ...translateFlashAction(t, action), isUndo: false }] : []),
+    ...(action ? [{ ...translateFlashButton(t, action), isUndo: false }] : []),
     ...(undo ? [{ text: t('undo.button'), path: undo.path, name: 'version', value: undo.version, isUndo: true }] : [])
   ]
-  return { kind, text: translateMessage(t, flash), actions, operation: generateUniqueKey() }
+  return { kind, text: translateMessage(t, flash), actions, operation: generateRandomId() }
 }
 
 const perLanguage = <T>(create: (language: Language) => T): Record<Language, T> => ({
@@ -159,12 +159,12 @@ const perLanguage = <T>(create: (language: Language) => T): Record<Language, T> 
   es: create('es')
 })
 
-const scriptTextsByLanguage = perLanguage(language => createScriptTextSerializer(getTranslatorForLanguage(language)))
+const scriptTextsByLanguage = perLanguage(language => createBrowserI18nSerializer(getTranslatorForLanguage(language)))
 
 const timeElementByLanguage = perLanguage(createTimeElementFormatter)
 
 const languageChoices = perLanguage(current =>
-  SUPPORTED_LANGUAGES.map(code => ({ code, name: languageNames[code], current: code === current }))
+  SUPPORTED_LANGUAGES.map(code => ({ code, name: NATIVE_LANGUAGE_NAMES[code], current: code === current }))
 )
 
 /** Returns a path at which the current page can be requested again with GET. For a POST, that is its form's page. */

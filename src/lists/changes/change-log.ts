@@ -1,13 +1,13 @@
 import { and, eq } from 'drizzle-orm'
-import { computeDigest, generateUniqueKey } from '../../shared/crypto.ts'
-import { historyLimitError } from '../../shared/errors.ts'
+import { computeSha256Digest, generateRandomId } from '../../shared/crypto.ts'
+import { dailyHistoryQuotaError } from '../../shared/errors.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
-import { type ChangeKind, changes } from '../../store/tables.ts'
+import { changes, type ListChangeKind } from '../../store/tables.ts'
 import { GUEST_ACTOR_ID, type ListRef } from '../access.ts'
 import { parseChangeDetail, serializeChangeDetail } from '../frozen-formats.ts'
 import type { ChangeDetail, ItemContent } from './diff.ts'
-import { createHistoryLimiter, HistoryLimitReached } from './history-limit.ts'
+import { createHistoryQuotaEnforcer, HistoryQuotaExceededError } from './history-limit.ts'
 import { type LockedList, listWriter } from './list-writer.ts'
 
 export interface ChangeRequest {
@@ -41,7 +41,7 @@ export type ChangeOutcome<Rejection extends { status: string } = never> =
 
 /** Describes what an operation did to a list, before it is written to the change log. */
 export interface ChangeDraft {
-  kind: ChangeKind
+  kind: ListChangeKind
   detail: ChangeDetail
   /** The additions as requested, before any was merged into an existing item. */
   added?: readonly ItemContent[]
@@ -66,7 +66,7 @@ type ChangeListener = (change: ListChangeEvent) => void
  * is hashed.
  */
 const toStoredKey = (operation: string): string =>
-  /^[\w-]{1,42}$/.test(operation) ? operation : computeDigest(operation)
+  /^[\w-]{1,42}$/.test(operation) ? operation : computeSha256Digest(operation)
 
 /**
  * Creates a change request with a digest of `digestParts`, the request's parameters. Generates an idempotency key if
@@ -78,8 +78,8 @@ export const createChangeRequest = (
   ...digestParts: (string | number)[]
 ): ChangeRequest => ({
   actorId,
-  key: toStoredKey(key ?? generateUniqueKey()),
-  digest: computeDigest(...digestParts),
+  key: toStoredKey(key ?? generateRandomId()),
+  digest: computeSha256Digest(...digestParts),
   at: Date.now()
 })
 
@@ -88,7 +88,7 @@ export interface Precondition {
   ifVersions?: readonly number[] | undefined
 }
 
-export const isStale = ({ ifVersions }: Precondition, version: number): boolean =>
+export const failsVersionPrecondition = ({ ifVersions }: Precondition, version: number): boolean =>
   ifVersions !== undefined && !ifVersions.includes(version)
 
 /** Returns the precondition's versions as digest input for `createChangeRequest`; empty if any version is accepted. */
@@ -99,7 +99,7 @@ export const toPreconditionDigestInput = ({ ifVersions }: Precondition): string[
  * Overrides the action's name in a request's idempotency digest. Pages and the API use different verbs, which must not
  * change: during a rolling upgrade, a request may reach an old server and its retry a new one.
  */
-export interface DigestVerb {
+export interface IdempotencyVerbOption {
   verb?: string
 }
 
@@ -160,8 +160,8 @@ export const isIdempotencyKeyUsed = async (db: Db, accountId: number, key: strin
  * idempotency key.
  * @param historyLimitBytes how many bytes of history an account may write per day
  */
-export function changeQueries(historyLimitBytes: number) {
-  const countUsage = createHistoryLimiter(historyLimitBytes)
+export function createChangeLogQueries(historyLimitBytes: number) {
+  const countUsage = createHistoryQuotaEnforcer(historyLimitBytes)
 
   /** Commits `apply` at most once per idempotency key, however often the request or its transaction is retried. */
   const applyOnce = async <R extends { status: string }>(
@@ -187,7 +187,7 @@ export function changeQueries(historyLimitBytes: number) {
         if (!(error instanceof Rollback) && !db.isDuplicate(error, 'change')) throw error
         const existing = await findByKey(db, actorId, key)
         if (existing === undefined) {
-          if (error instanceof HistoryLimitReached) throw historyLimitError(error.retryAfterSeconds)
+          if (error instanceof HistoryQuotaExceededError) throw dailyHistoryQuotaError(error.retryAfterSeconds)
           if (error instanceof KeyAlreadyUsed || !(error instanceof Rollback)) throw error
           return error.outcome as ChangeOutcome<R>
         }
@@ -273,7 +273,9 @@ export function changeQueries(historyLimitBytes: number) {
           return recordChange(
             db,
             tx,
-            part === undefined ? changeRequest : { ...changeRequest, key: computeDigest(changeRequest.key, part) },
+            part === undefined
+              ? changeRequest
+              : { ...changeRequest, key: computeSha256Digest(changeRequest.key, part) },
             list,
             currentDraft
           )

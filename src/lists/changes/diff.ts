@@ -16,7 +16,7 @@ export interface ItemChange {
   after: Partial<ItemContent> | null
 }
 
-export interface ListContent {
+export interface ListSettings {
   name: string
   isTemplate: boolean
   putAwayAt: number | null
@@ -26,7 +26,7 @@ export interface ListContent {
 /** The description of a change, stored in `changes.detail` by `serializeChangeDetail`. Its members are stored names. */
 export interface ChangeDetail {
   items: ItemChange[]
-  list?: { before: Partial<ListContent>; after: Partial<ListContent> }
+  list?: { before: Partial<ListSettings>; after: Partial<ListSettings> }
   /**
    * A change of a member's role; null means not a member. The name is filled in on reading.
    * @see historyQueries.fillMemberNames
@@ -45,22 +45,22 @@ export interface ChangeDetail {
   /** For each addition, the index in `items` of the item that it became. Absent if each became a separate item. */
   each?: number[]
   /** The additions whose item was already on the list and kept its quantity. A retry reports them again. */
-  present?: PresentItem[]
+  present?: AlreadyListedItem[]
   /** For a copy, the id of the source list. */
   from?: number
   /** The ids of all lists of an import, set on the change that created the last list. */
   imported?: number[]
   /** Fields that an edit left unchanged, because another user had changed them. */
-  conflicts?: EditConflict[]
+  conflicts?: FieldEditConflict[]
 }
 
-export interface PresentItem {
+export interface AlreadyListedItem {
   /** The index of the addition in the request. */
   index: number
   item: Pick<ItemContent, 'name' | 'thousandths' | 'unit' | 'shop'> & { id: number }
 }
 
-export interface EditConflict {
+export interface FieldEditConflict {
   field: string
   seen: string | number | boolean
   theirs: string | number | boolean
@@ -114,13 +114,13 @@ const collectItemRefs = ({ items }: ChangeDetail): Set<ItemRef | null | undefine
   new Set(items.flatMap(({ id, before, after }) => [id, before?.uid ?? after?.uid]))
 
 /** Returns the item ids or uids among `refs` that appear in a change's detail. */
-export function filterFoundRefs<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
+export function filterItemRefsInChange<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
   const found = collectItemRefs(detail)
   return refs.filter(ref => found.has(ref))
 }
 
 /** Returns the item ids or uids among `refs` that do not appear in a change's detail. */
-export function filterMissingRefs<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
+export function filterItemRefsNotInChange<R extends ItemRef>(refs: readonly R[], detail: ChangeDetail): R[] {
   const found = collectItemRefs(detail)
   return refs.filter(ref => !found.has(ref))
 }

@@ -1,17 +1,17 @@
 import { and, eq, gt, min, sum } from 'drizzle-orm'
-import { generateUniqueKey } from '../../shared/crypto.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { type ChangeKind, historyUsage } from '../../store/tables.ts'
+import { historyUsage, type ListChangeKind } from '../../store/tables.ts'
 import { GUEST_ACTOR_ID } from '../access.ts'
 
-export const HISTORY_USAGE_WINDOW_MS = 24 * 60 * 60_000
+export const HISTORY_QUOTA_WINDOW_MS = 24 * 60 * 60_000
 
 /** The storage that a change needs in addition to its detail: the other columns and the indexes. */
 const ROW_OVERHEAD_BYTES = 250
 /**
- * A server records and checks an account's usage only after this many bytes, so that an ordinary write needs no extra
- * statement.
+ * How many bytes of history an account writes before a server records and checks its usage. An ordinary write thus
+ * needs no extra statement.
  */
 const FLUSH_THRESHOLD_BYTES = 128 * 1024
 /**
@@ -23,10 +23,10 @@ const MAX_TRACKED_ACCOUNTS = 20_000
  * The kinds of change that stop at the limit. Edits, ticks and deletions are allowed up to twice the limit, so that a
  * list stays usable.
  */
-const GROWING_KINDS: readonly ChangeKind[] = ['add', 'copy', 'move', 'make', 'picture', 'undo']
+const GROWING_KINDS: readonly ListChangeKind[] = ['add', 'copy', 'move', 'make', 'picture', 'undo']
 
 /** Thrown when an account has reached its daily limit of history bytes. */
-export class HistoryLimitReached extends Rollback {
+export class HistoryQuotaExceededError extends Rollback {
   readonly retryAfterSeconds: number
 
   constructor(retryAfterSeconds: number) {
@@ -39,7 +39,7 @@ interface HistoryWrite {
   actorId: number
   /** The list's owner. The guests of all of an owner's lists share one quota, separate from the owner's. */
   ownerId: number
-  kind: ChangeKind
+  kind: ListChangeKind
   /** The size of the change's detail. */
   bytes: number
   at: number
@@ -47,10 +47,10 @@ interface HistoryWrite {
 
 /**
  * Creates a function that counts a change, in its transaction, against its author's daily history limit. The function
- * throws HistoryLimitReached only if earlier changes have used up the limit, so a single change is never too large. A
- * limit of 0 disables it.
+ * throws `HistoryQuotaExceededError` only if earlier changes have used up the limit, so a single change is never too
+ * large. A limit of 0 disables it.
  */
-export function createHistoryLimiter(limitBytes: number): (tx: Db, write: HistoryWrite) => Promise<void> {
+export function createHistoryQuotaEnforcer(limitBytes: number): (tx: Db, write: HistoryWrite) => Promise<void> {
   const unrecorded = new Map<string, number>()
 
   const trackUnrecorded = (subject: string, bytes: number): void => {
@@ -69,11 +69,11 @@ export function createHistoryLimiter(limitBytes: number): (tx: Db, write: Histor
     const [usage] = await tx
       .select({ bytes: sum(historyUsage.bytes).mapWith(Number), since: min(historyUsage.at).mapWith(Number) })
       .from(historyUsage)
-      .where(and(matchesSubject, gt(historyUsage.at, at - HISTORY_USAGE_WINDOW_MS)))
+      .where(and(matchesSubject, gt(historyUsage.at, at - HISTORY_QUOTA_WINDOW_MS)))
     if (usage && usage.bytes >= (GROWING_KINDS.includes(kind) ? limitBytes : 2 * limitBytes)) {
-      throw new HistoryLimitReached(Math.ceil((usage.since + HISTORY_USAGE_WINDOW_MS - at) / 1000))
+      throw new HistoryQuotaExceededError(Math.ceil((usage.since + HISTORY_QUOTA_WINDOW_MS - at) / 1000))
     }
     unrecorded.delete(subject)
-    await tx.insert(historyUsage).values({ accountId, id: generateUniqueKey(), isGuest, bytes, at })
+    await tx.insert(historyUsage).values({ accountId, id: generateRandomId(), isGuest, bytes, at })
   }
 }

@@ -1,12 +1,12 @@
 import { and, asc, count, eq, getTableColumns, inArray, type SQL, sql } from 'drizzle-orm'
-import { type Db, padToPowerOfTwo, splitIntoChunks } from '../../store/db.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { items, lists } from '../../store/tables.ts'
-import { canWriteList, isFirstList, type ListRef, matchesList } from '../access.ts'
+import { canWriteListSql, isFirstList, type ListRef, matchesListSql } from '../access.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
-import { resolveThousandths, toLegacyQuantity } from '../items/quantity.ts'
+import { getRowQuantityInThousandths, toLegacyQuantity } from '../items/quantity.ts'
 import { dropConflictingUids } from '../items/uids.ts'
-import { type ItemChange, type ItemContent, isEffectiveChange, type ListContent } from './diff.ts'
+import { type ItemChange, type ItemContent, isEffectiveChange, type ListSettings } from './diff.ts'
 
 /** An item read from a list, with its id and version. */
 export interface Item extends ItemContent {
@@ -19,21 +19,21 @@ export interface Item extends ItemContent {
 
 const { accountId: _accountId, listId: _listId, ...columnsWithoutList } = getTableColumns(items)
 /** The columns that an item is read with: all but those that place it on a list. */
-export const itemColumns = columnsWithoutList
+export const ITEM_SELECT_COLUMNS = columnsWithoutList
 
-const { id: _id, version: _version, quantity: _quantity, ...contentColumns } = itemColumns
+const { id: _id, version: _version, quantity: _quantity, ...contentColumns } = ITEM_SELECT_COLUMNS
 const CONTENT_KEYS = Object.keys(contentColumns) as (keyof ItemContent)[]
 
-export const toItem = (row: Pick<typeof items.$inferSelect, keyof typeof itemColumns>): Item => ({
+export const rowToItem = (row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item => ({
   ...row,
-  thousandths: resolveThousandths(row)
+  thousandths: getRowQuantityInThousandths(row)
 })
 
 /** Picks the fields of an item that a change records. */
 export const toItemContent = (item: ItemContent): ItemContent =>
   Object.fromEntries(CONTENT_KEYS.map(key => [key, item[key]])) as ItemContent
 
-export const indexContentsById = (listItems: readonly Item[]): Map<number, ItemContent> =>
+export const indexItemContentsById = (listItems: readonly Item[]): Map<number, ItemContent> =>
   new Map(listItems.map(item => [item.id, toItemContent(item)]))
 
 export type ListRow = typeof lists.$inferSelect
@@ -52,7 +52,7 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
 })
 
 /** Picks the fields of a list that a change records. */
-export const toListContent = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListContent => ({
+export const toListSettings = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListSettings => ({
   name,
   putAwayAt,
   removedAt,
@@ -65,7 +65,7 @@ export interface LockedList extends ListRow {
   itemListId: number
 }
 
-export const withItemListId = (list: ListRow): LockedList => ({
+export const toLockedList = (list: ListRow): LockedList => ({
   ...list,
   itemListId: list.firstOf === null ? list.id : 0
 })
@@ -81,11 +81,11 @@ const isOnList = ({ ownerId, itemListId }: LockedList) =>
 /** Reads and locks items of a list. */
 const selectForUpdate = async (tx: Db, list: LockedList, condition?: SQL): Promise<Item[]> => {
   const query = tx
-    .select(itemColumns)
+    .select(ITEM_SELECT_COLUMNS)
     .from(items)
     .where(and(isOnList(list), condition))
     .orderBy(asc(items.id))
-  return (await tx.forUpdate(query)).map(toItem)
+  return (await tx.forUpdate(query)).map(rowToItem)
 }
 
 const toStoredColumns = ({ version }: LockedList, content: ItemContent) => ({
@@ -97,12 +97,12 @@ const toStoredColumns = ({ version }: LockedList, content: ItemContent) => ({
 })
 
 async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<void> {
-  for (const chunk of splitIntoChunks(rows, INSERT_BATCH_SIZE)) await tx.insert(items).values(chunk)
+  for (const chunk of chunkSqlParams(rows, INSERT_BATCH_SIZE)) await tx.insert(items).values(chunk)
 }
 
 /** Builds conditions that together select these items of a list, one per statement. */
 const chunkConditions = (list: LockedList, ids: readonly number[]): (SQL | undefined)[] =>
-  splitIntoChunks(ids).map(chunk => and(inArray(items.id, padToPowerOfTwo(chunk)), isOnList(list)))
+  chunkSqlParams(ids).map(chunk => and(inArray(items.id, padSqlParamsToPowerOfTwo(chunk)), isOnList(list)))
 
 /** Queries that lock a list and read or write its rows and items, within a change's transaction. */
 export const listWriter = {
@@ -115,7 +115,7 @@ export const listWriter = {
     const numericId = ({ id }: ListRef) => (isFirstList(id) ? 0 : id)
     const incrementVersion = async (ref: ListRef) => {
       const incremented = { version: sql`${lists.version} + 1` }
-      const isWritable = and(matchesList(ref), canWriteList(tx, ref))
+      const isWritable = and(matchesListSql(ref), canWriteListSql(tx, ref))
       return (await tx.update(lists).set(incremented).where(isWritable)).affectedRows > 0
     }
     // Lock in a fixed order, so that two transactions that need the same lists cannot deadlock.
@@ -133,8 +133,8 @@ export const listWriter = {
     const locked: LockedList[] = []
     for (const ref of refs) {
       // The row exists, because its version has just been incremented.
-      const [found] = (await tx.select().from(lists).where(matchesList(ref))) as [ListRow]
-      locked.push(withItemListId(found))
+      const [found] = (await tx.select().from(lists).where(matchesListSql(ref))) as [ListRow]
+      locked.push(toLockedList(found))
     }
     return locked
   },
@@ -145,7 +145,7 @@ export const listWriter = {
    */
   async lockWithoutChange(tx: Db, ref: ListRef, at: number): Promise<number> {
     for (let attempt = 0; attempt <= MAX_FIRST_LIST_ATTEMPTS; attempt++) {
-      const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(matchesList(ref)))
+      const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(matchesListSql(ref)))
       if (found) return found.id
       if (!isFirstList(ref.id)) break
       await insertFirstList(tx, ref.ownerId, at)
@@ -170,8 +170,8 @@ export const listWriter = {
 
   async findByIds(tx: Db, list: LockedList, ids: readonly number[]): Promise<Map<number, Item>> {
     const found = new Map<number, Item>()
-    for (const chunk of splitIntoChunks(ids)) {
-      for (const item of await selectForUpdate(tx, list, inArray(items.id, padToPowerOfTwo(chunk))))
+    for (const chunk of chunkSqlParams(ids)) {
+      for (const item of await selectForUpdate(tx, list, inArray(items.id, padSqlParamsToPowerOfTwo(chunk))))
         found.set(item.id, item)
     }
     return found
@@ -187,7 +187,7 @@ export const listWriter = {
     const found = new Map<ItemRef, Item>(await listWriter.findByIds(tx, list, refs.filter(isItemId)))
     const uids = refs.filter(isItemUid)
     if (uids.length === 0) return found
-    for (const item of await selectForUpdate(tx, list, inArray(items.uid, padToPowerOfTwo(uids))))
+    for (const item of await selectForUpdate(tx, list, inArray(items.uid, padSqlParamsToPowerOfTwo(uids))))
       found.set(item.uid as string, item)
     return found
   },
@@ -213,11 +213,11 @@ export const listWriter = {
    */
   async restore(tx: Db, list: LockedList, restored: readonly Pick<ItemChange, 'id' | 'after'>[]): Promise<boolean> {
     const taken = new Set<number>()
-    for (const ids of splitIntoChunks(restored.map(({ id }) => id))) {
+    for (const ids of chunkSqlParams(restored.map(({ id }) => id))) {
       for (const { id } of await tx
         .select({ id: items.id })
         .from(items)
-        .where(inArray(items.id, padToPowerOfTwo(ids))))
+        .where(inArray(items.id, padSqlParamsToPowerOfTwo(ids))))
         taken.add(id)
     }
     const rows = restored
@@ -308,7 +308,7 @@ export const listWriter = {
   async updateList(
     tx: Db,
     { id }: ListRow,
-    { name, isTemplate, putAwayAt, removedAt }: Partial<ListContent>
+    { name, isTemplate, putAwayAt, removedAt }: Partial<ListSettings>
   ): Promise<void> {
     const content = {
       name,

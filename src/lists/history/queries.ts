@@ -1,8 +1,8 @@
 import { and, asc, between, desc, eq, exists, gt, inArray, isNull, lt, ne, notInArray, or, type SQL } from 'drizzle-orm'
-import { byteLengthSql, type RowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
-import { type Db, padToPowerOfTwo } from '../../store/db.ts'
-import { accounts, type ChangeKind, changes, DELETED_ACCOUNT_MARKER, lists } from '../../store/tables.ts'
-import { type ListRef, matchesList } from '../access.ts'
+import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { accounts, changes, DELETED_ACCOUNT_PASSWORD_MARKER, type ListChangeKind, lists } from '../../store/tables.ts'
+import { type ListRef, matchesListSql } from '../access.ts'
 import type { ChangeDetail } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { parseChangeDetail } from '../frozen-formats.ts'
@@ -25,7 +25,7 @@ const CHANGE_COLUMNS = {
 export interface HistoryChange {
   listId: number
   version: number
-  kind: ChangeKind
+  kind: ListChangeKind
   accountId: number
   at: number
   undoneBy: number | null
@@ -48,18 +48,18 @@ const isBetween = (listId: number, { after, before }: VersionRange) =>
   and(eq(changes.listId, listId), gt(changes.version, after), lt(changes.version, before))
 
 /** The limits at which a history search stops. The change that exceeds `maxSize` is still returned. */
-export interface HistorySearchLimits {
+export interface HistoryScanLimits {
   maxRows?: number
   maxSize?: number
 }
 
-interface HistorySearch extends VersionRange, HistorySearchLimits {
+interface HistorySearch extends VersionRange, HistoryScanLimits {
   /** Skips changes that concern only one other item. */
   itemId?: number
 }
 
 /** Reads the latest changes that match, as many as fit into a batch. The condition must select one list. */
-async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): Promise<RowBatch<ChangeWithAuthor>> {
+async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): Promise<DbRowBatch<ChangeWithAuthor>> {
   const sizes = { version: changes.version, bytes: byteLengthSql(changes.detail) }
   const { rows, hasMore } = await selectSizeLimitedBatch(
     limit => db.select(sizes).from(changes).where(condition).orderBy(desc(changes.version)).limit(limit),
@@ -124,9 +124,9 @@ export const historyQueries = {
     db: Db,
     list: ListRef,
     { before, limit }: { before: number; limit: number }
-  ): Promise<RowBatch<ChangeWithAuthor>> {
+  ): Promise<DbRowBatch<ChangeWithAuthor>> {
     // A scalar subquery for the list id lets the database read only this list's changes, in key order.
-    const listId = db.select({ id: lists.id }).from(lists).where(matchesList(list))
+    const listId = db.select({ id: lists.id }).from(lists).where(matchesListSql(list))
     return readBatch(db, and(eq(changes.listId, listId), lt(changes.version, before)), limit)
   },
 
@@ -137,11 +137,11 @@ export const historyQueries = {
   async fillMemberNames(db: Db, details: readonly Pick<ChangeDetail, 'member'>[]): Promise<void> {
     const members = details.flatMap(({ member }) => member ?? [])
     if (members.length === 0) return
-    const ids = padToPowerOfTwo([...new Set(members.map(({ id }) => id))])
+    const ids = padSqlParamsToPowerOfTwo([...new Set(members.map(({ id }) => id))])
     const found = await db
       .select({ id: accounts.id, name: accounts.name })
       .from(accounts)
-      .where(and(inArray(accounts.id, ids), ne(accounts.password, DELETED_ACCOUNT_MARKER)))
+      .where(and(inArray(accounts.id, ids), ne(accounts.password, DELETED_ACCOUNT_PASSWORD_MARKER)))
     const names = new Map(found.map(({ id, name }) => [id, name]))
     for (const member of members) member.name = names.get(member.id) ?? ''
   },
@@ -172,7 +172,7 @@ export const historyQueries = {
   },
 
   /** Marks the changes in a range as undone by the current change, unless they are already undone. */
-  async markUndone(tx: Db, { id, version }: LockedList, range: VersionRange, except?: ChangeKind[]): Promise<void> {
+  async markUndone(tx: Db, { id, version }: LockedList, range: VersionRange, except?: ListChangeKind[]): Promise<void> {
     await tx
       .update(changes)
       .set({ undoneBy: version })

@@ -1,27 +1,30 @@
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { diffItemContent, isEffectiveChange, revertChanges } from '../changes/diff.ts'
-import { type Item, indexContentsById } from '../changes/list-writer.ts'
+import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { toLegacyQuantity } from '../items/quantity.ts'
 import type { ListStore } from '../store.ts'
-import type { ChangeWithAuthor, HistoryChange, HistorySearchLimits } from './queries.ts'
-import { canUndo, findOtherAuthorName, undoOperations } from './undo.ts'
+import type { ChangeWithAuthor, HistoryChange, HistoryScanLimits } from './queries.ts'
+import { canUndoChange, createUndoOperations, getAuthorNameUnlessSelf } from './undo.ts'
 
 export { UNDO_WINDOW_MS } from './undo.ts'
 
 const PAGE_SIZE = 50
 /** How far back the history is searched for the changes of an item. */
-const ITEM_SEARCH_LIMITS: HistorySearchLimits = { maxRows: 1000, maxSize: 8 * 1024 * 1024 }
-/** An API client that has missed more than this gets the whole list, which is cheaper to read. */
-const SYNC_LIMITS = { maxRows: 2000, maxSize: 8 * 1024 * 1024 } satisfies HistorySearchLimits
+const ITEM_SEARCH_LIMITS: HistoryScanLimits = { maxRows: 1000, maxSize: 8 * 1024 * 1024 }
+/**
+ * The limits on the changes that are read to sync an API client. A client that has missed more gets the whole list,
+ * which is cheaper to read.
+ */
+const SYNC_LIMITS = { maxRows: 2000, maxSize: 8 * 1024 * 1024 } satisfies HistoryScanLimits
 
-export interface HistoryEntry extends ChangeWithAuthor {
+export interface ChangeWithUndoFlag extends ChangeWithAuthor {
   canUndo: boolean
 }
 
 /** Describes the change that removed items from a list. */
-export interface ItemRemoval {
+export interface ItemRemovalSummary {
   version: number
   /** The name of the first removed item. */
   name: string
@@ -59,7 +62,7 @@ export function createHistoryService(store: ListStore) {
   }
 
   return {
-    ...undoOperations(store),
+    ...createUndoOperations(store),
 
     /**
      * Returns a page of a list's history, latest first, and in `older` the cursor for the next page. A page of large
@@ -69,28 +72,32 @@ export function createHistoryService(store: ListStore) {
       db: DbSession,
       list: ListAccess,
       { before = Number.MAX_SAFE_INTEGER, limit = PAGE_SIZE }: { before?: number; limit?: number } = {}
-    ): Promise<{ entries: HistoryEntry[]; older: number | undefined }> {
+    ): Promise<{ entries: ChangeWithUndoFlag[]; older: number | undefined }> {
       const { rows, hasMore } = await history.findPage(db, list, { before, limit })
       await history.fillMemberNames(
         db,
         rows.map(({ detail }) => detail)
       )
       return {
-        entries: rows.map(change => ({ ...change, canUndo: canUndo(change, list.role) })),
+        entries: rows.map(change => ({ ...change, canUndo: canUndoChange(change, list.role) })),
         older: hasMore ? rows.at(-1)?.version : undefined
       }
     },
 
     /** Finds the change that removed all of these items, if it can be undone. */
-    async findRemoval(db: DbSession, list: ListAccess, ids: readonly number[]): Promise<ItemRemoval | undefined> {
+    async findRemoval(
+      db: DbSession,
+      list: ListAccess,
+      ids: readonly number[]
+    ): Promise<ItemRemovalSummary | undefined> {
       const wanted = new Set(ids)
       for await (const change of search(db, list, { before: Number.MAX_SAFE_INTEGER })) {
         const touched = change.detail.items.filter(item => wanted.has(item.id) && isEffectiveChange(item))
         if (touched.length === 0) continue
         const removed = touched.filter(({ after }) => after === null)
-        if (!canUndo(change, list.role) || removed.length < wanted.size) return undefined
+        if (!canUndoChange(change, list.role) || removed.length < wanted.size) return undefined
         const { version, detail } = change
-        const who = findOtherAuthorName(list, change)
+        const who = getAuthorNameUnlessSelf(list, change)
         return { version, name: removed[0]?.before?.name ?? '', isMove: detail.pair !== undefined, who }
       }
       return undefined
@@ -112,7 +119,7 @@ export function createHistoryService(store: ListStore) {
           const fields = Object.keys(diffItemContent(item.before, item.after)?.after ?? {})
           for (const field of fields.filter(name => !attributedFields.has(name))) {
             attributedFields.add(field)
-            const who = findOtherAuthorName(list, change)
+            const who = getAuthorNameUnlessSelf(list, change)
             if (who !== undefined) others[field] = who
           }
           if (fields.some(name => name !== 'doneAt')) edited ??= author
@@ -133,7 +140,7 @@ export function createHistoryService(store: ListStore) {
     ): Promise<{ version: number; items: Item[] } | undefined> {
       const current = await items.findListWithItems(db, list)
       if (!current || version > current.list.version || version < 0) return undefined
-      const snapshot = indexContentsById(current.items)
+      const snapshot = indexItemContentsById(current.items)
       let reached = current.list.version
       for await (const change of history.iterateBackwards(db, current.list.id, {
         after: version,
@@ -167,7 +174,7 @@ export function createHistoryService(store: ListStore) {
       const found = preloaded ?? (await items.findByIds(db, { ownerId: accountId, id: listId }, ids))
       const itemsById = new Map(found.map(item => [item.id, item]))
       if (ids.every(id => (itemsById.get(id)?.version ?? Number.POSITIVE_INFINITY) <= version)) return itemsById
-      const contents = indexContentsById(found)
+      const contents = indexItemContentsById(found)
       const wanted = new Set(ids)
       const relevantChanges = ({ detail }: HistoryChange) =>
         detail.items.filter(item => wanted.has(item.id) && isEffectiveChange(item))

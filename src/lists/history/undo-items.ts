@@ -62,7 +62,7 @@ export async function applyItemChanges(
 }
 
 /** The source or target side of a move between two lists. */
-export interface MoveSide {
+export interface ItemMoveSide {
   list: LockedList
   /** The entries that recorded the move on this list. */
   items: readonly ItemChange[]
@@ -72,9 +72,9 @@ export interface MoveSide {
  * Moves items back to their source list.
  * @throws `Rollback` if an item has changed since the move
  */
-export async function revertMove(
+export async function revertItemMove(
   tx: Db,
-  { source, target }: Record<'source' | 'target', MoveSide>,
+  { source, target }: Record<'source' | 'target', ItemMoveSide>,
   { actorId, at }: { actorId: number; at: number }
 ): Promise<Record<'source' | 'target', ItemChange[]>> {
   const ids = source.items.map(({ id }) => id)

@@ -1,6 +1,6 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
-import type { ChangeKind } from '../../store/tables.ts'
+import type { ListChangeKind } from '../../store/tables.ts'
 import { hasRole, type ListAccess, type ListRole } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import {
@@ -9,13 +9,13 @@ import {
   type ItemChange,
   invertItemChanges,
   isEffectiveChange,
-  type ListContent,
+  type ListSettings,
   revertChanges
 } from '../changes/diff.ts'
-import { indexContentsById, type LockedList, listWriter, toListContent } from '../changes/list-writer.ts'
+import { indexItemContentsById, type LockedList, listWriter, toListSettings } from '../changes/list-writer.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
-import { applyItemChanges, revertMove } from './undo-items.ts'
+import { applyItemChanges, revertItemMove } from './undo-items.ts'
 
 /** How long a change can be undone. */
 export const UNDO_WINDOW_MS = 30 * 24 * 60 * 60_000
@@ -24,33 +24,33 @@ export const UNDO_WINDOW_MS = 30 * 24 * 60 * 60_000
  * The reasons why an undo is rejected. `notThere`: there is no such change that the caller may undo. `undone`: it was
  * already undone. `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`:
  * reverting to a version would undo only one side of a move between two lists. The item limit is not a reason: an undo
- * may exceed MAX_ITEMS.
+ * may exceed MAX_ITEMS_PER_LIST.
  */
 type UndoRejection = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' }
 
 /** The result of an undo. `who` names the author of the undone change, unless that is the caller. */
 type UndoOutcome =
-  | ChangeApplied<{ kind: ChangeKind; items: ItemChange[]; who?: string | undefined }>
+  | ChangeApplied<{ kind: ListChangeKind; items: ItemChange[]; who?: string | undefined }>
   | ChangeRejected
   | UndoRejection
 
 /** Returns the name of a change's author, or undefined if that is the caller or is unknown. */
-export const findOtherAuthorName = (
+export const getAuthorNameUnlessSelf = (
   { actorId }: ListAccess,
   { accountId, who }: ChangeWithAuthor
 ): string | undefined => (accountId === actorId ? undefined : (who ?? undefined))
 
 /** The maximum number of tick changes that can be undone together. No history page shows more. */
-export const MAX_UNDO_TICKS = 100
+export const MAX_TICK_CHANGES_PER_UNDO = 100
 
 type MovePair = NonNullable<ChangeDetail['pair']>
 
 const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejection>({ status })
 
 /** The kinds of change to a list's settings, which can be undone although they affect no item. */
-const LIST_SETTING_KINDS: readonly ChangeKind[] = ['rename', 'template', 'away', 'back']
+const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'away', 'back']
 /** The kinds of change that stay in effect when a list is reverted to a version, which affects only its items. */
-const NON_ITEM_KINDS: ChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
+const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
 
 /**
  * Returns whether a change has an effect that this role may undo. Only the owner may change the list itself, so only
@@ -62,7 +62,7 @@ const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
     : detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
-export const canUndo = (change: HistoryChange, role: ListRole): boolean =>
+export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
   change.undoneBy === null && change.at >= Date.now() - UNDO_WINDOW_MS && isUndoable(change, role)
 
 /** Builds the fields of an undo's detail that refer to the undone change. */
@@ -72,7 +72,7 @@ const buildUndoDetail = ({ version, detail }: HistoryChange) => ({
 })
 
 /** Creates the operations that undo changes of a list. */
-export function undoOperations({ accounts, changes, history, items, members }: ListStore) {
+export function createUndoOperations({ accounts, changes, history, items, members }: ListStore) {
   /**
    * Returns the other list of a move, if it still exists and the account may write to it. An undo never reads or
    * changes any other list.
@@ -97,10 +97,10 @@ export function undoOperations({ accounts, changes, history, items, members }: L
   const revertListSettings = async (
     tx: Db,
     list: LockedList,
-    { before, after }: Record<'before' | 'after', Partial<ListContent>>
+    { before, after }: Record<'before' | 'after', Partial<ListSettings>>
   ) => {
-    const current = toListContent(list)
-    const isUnchanged = Object.entries(after).every(([field, value]) => current[field as keyof ListContent] === value)
+    const current = toListSettings(list)
+    const isUnchanged = Object.entries(after).every(([field, value]) => current[field as keyof ListSettings] === value)
     if (!isUnchanged) throw undoError('overtaken')
     await listWriter.updateList(tx, list, before)
   }
@@ -136,7 +136,7 @@ export function undoOperations({ accounts, changes, history, items, members }: L
   const summarize = async (db: Db, list: ListAccess, version: number) => {
     const [change] = (await history.findPage(db, list, { before: version + 1, limit: 1 })).rows
     if (change?.version !== version) return undefined
-    return { kind: change.kind, pair: change.detail.pair, who: findOtherAuthorName(list, change) }
+    return { kind: change.kind, pair: change.detail.pair, who: getAuthorNameUnlessSelf(list, change) }
   }
 
   return {
@@ -171,7 +171,7 @@ export function undoOperations({ accounts, changes, history, items, members }: L
           ]
           const isSource = change.detail.items.some(({ after }) => after === null)
           const sides = isSource ? { source: thisSide, target: otherSide } : { source: otherSide, target: thisSide }
-          const { source, target } = await revertMove(tx, sides, changeRequest)
+          const { source, target } = await revertItemMove(tx, sides, changeRequest)
           const buildDetail = (
             undoneChange: HistoryChange,
             items: ItemChange[],
@@ -221,7 +221,7 @@ export function undoOperations({ accounts, changes, history, items, members }: L
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo ticks', listAccess.id, first, last)
       let authorId = listAccess.actorId
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
-        if (last >= list.version || last - first >= MAX_UNDO_TICKS) throw undoError('notThere')
+        if (last >= list.version || last - first >= MAX_TICK_CHANGES_PER_UNDO) throw undoError('notThere')
         const range = { after: first - 1, before: last + 1 }
         // Keyed by item, so that memory use does not grow with the number of changes.
         const byItem = new Map<number, ItemChange>()
@@ -254,7 +254,7 @@ export function undoOperations({ accounts, changes, history, items, members }: L
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, version)
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
         if (version >= list.version - 1) throw undoError('notThere')
-        const current = indexContentsById(await listWriter.findAll(tx, list))
+        const current = indexItemContentsById(await listWriter.findAll(tx, list))
         const snapshot = new Map(current)
         /** For each moved item, the other list of its latest move; undefined if that move was undone. */
         const moved = new Map<number, number | undefined>()

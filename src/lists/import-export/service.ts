@@ -1,6 +1,6 @@
-import { computeDigest } from '../../shared/crypto.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { createOwnerAccess } from '../access.ts'
+import { createOwnerListAccess } from '../access.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
@@ -10,9 +10,9 @@ import {
 } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
-import { toStoredListData } from '../frozen-formats.ts'
-import { withFieldDefaults } from '../items/fields.ts'
-import { assertCanOwnLists, type ListLimitExceeded } from '../limits.ts'
+import { toFrozenImportFormat } from '../frozen-formats.ts'
+import { withItemFieldDefaults } from '../items/fields.ts'
+import { assertCanOwnMoreLists, type ListLimitExceeded } from '../limits.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
 import type { ListData } from './types.ts'
@@ -45,17 +45,17 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
         accountId,
         key,
         'import',
-        JSON.stringify(toStoredListData(importedLists))
+        JSON.stringify(toFrozenImportFormat(importedLists))
       )
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
-        await assertCanOwnLists(tx, accountId, importedLists.length, changeRequest.at)
+        await assertCanOwnMoreLists(tx, accountId, importedLists.length, changeRequest.at)
         const listIds: number[] = []
         const allContents: ItemContent[] = []
         let lastChange: RecordedChange | undefined
         for (const listData of importedLists) {
           const { name, isTemplate, items } = listData
           const contents = items.map(({ done, ...item }) => ({
-            ...withFieldDefaults(item),
+            ...withItemFieldDefaults(item),
             uid: null,
             doneAt: done ? changeRequest.at : null,
             pictures: null
@@ -105,7 +105,8 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       if (!(await lists.findIncludingRemoved(db, accountId, listId))) return undefined
       const change = await history.find(db, listId, version)
       const listIds = change?.detail.imported
-      for (const id of listIds ?? []) await remove(db, createOwnerAccess(accountId, id), computeDigest(key, id))
+      for (const id of listIds ?? [])
+        await remove(db, createOwnerListAccess(accountId, id), computeSha256Digest(key, id))
       return listIds
     }
   }

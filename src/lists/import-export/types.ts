@@ -1,10 +1,10 @@
 import type { FieldError } from '../../shared/field-error.ts'
-import type { SubmittedFields } from '../items/fields.ts'
+import type { SubmittedItemFields } from '../items/fields.ts'
 
 /** Format-independent types and limits for importing and exporting lists. */
 
 /** An item in an imported or exported file. An imported item has the later fields only if the file does. */
-export interface ItemData extends SubmittedFields {
+export interface ImportExportItem extends SubmittedItemFields {
   done: boolean
 }
 
@@ -13,11 +13,11 @@ export interface ListData {
   /** Empty if the file does not name the list. */
   name: string
   isTemplate: boolean
-  items: ItemData[]
+  items: ImportExportItem[]
 }
 
 /** A line of an imported file that the user should review, because it was skipped or is ambiguous. */
-export interface ImportRemark {
+export interface ImportLineWarning {
   /**
    * The line number as an editor or spreadsheet shows it. Undefined for a remark on the whole file, or for a format
    * without lines.
@@ -31,7 +31,7 @@ export interface ImportRemark {
 /** The decimal separator to assume for an ambiguous number, if the file's other rows do not show it. */
 export type DecimalSeparator = 'point' | 'comma'
 
-export interface ImportOptions {
+export interface ImportParseOptions {
   /** The separator that the user chose after being prompted because of `ParsedFile.decimal`. */
   decimal?: DecimalSeparator
   /** The account's known shops. A heading that matches none of them is treated as a section within a shop. */
@@ -41,9 +41,9 @@ export interface ImportOptions {
 export interface ParsedFile {
   lists: ListData[]
   /** Lines that were skipped entirely. */
-  unread: ImportRemark[]
+  unread: ImportLineWarning[]
   /** Ambiguous lines, which were imported with one of several possible meanings. */
-  doubts: ImportRemark[]
+  doubts: ImportLineWarning[]
   /** The decimal separator that was assumed. Set only if the other one would give different quantities. */
   decimal?: DecimalSeparator
 }
@@ -57,6 +57,6 @@ export interface ParseFailure {
 
 /** The size limit of an import in megabytes, applied to the bytes of a file and the characters of a text. */
 export const MAX_IMPORT_MB = 5
-export const MAX_IMPORT_SIZE = MAX_IMPORT_MB * 1024 * 1024
+export const MAX_IMPORT_BYTES = MAX_IMPORT_MB * 1024 * 1024
 /** The maximum number of lines in an imported file, including notes and empty rows. */
 export const MAX_IMPORT_LINES = 100_000

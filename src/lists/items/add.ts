@@ -3,31 +3,31 @@ import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import {
+  type AlreadyListedItem,
   type ChangeDetail,
   diffItemContent,
   type ItemChange,
-  type ItemContent,
-  type PresentItem
+  type ItemContent
 } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
-import { computeLegacyAddDigest, toAddDigestInput } from '../frozen-formats.ts'
+import { computeLegacyAddDigest, toAddItemsDigestInput } from '../frozen-formats.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
 import type { ListStore } from '../store.ts'
-import { type SubmittedFields, withFieldDefaults } from './fields.ts'
-import { createKnownNameResolver } from './known-names.ts'
-import { planMerge } from './merge.ts'
+import { type SubmittedItemFields, withItemFieldDefaults } from './fields.ts'
+import { createKnownItemNameResolver } from './known-names.ts'
+import { planItemMerge } from './merge.ts'
 import { isValidQuantity } from './quantity.ts'
-import { MAX_ITEMS } from './schema.ts'
+import { MAX_ITEMS_PER_LIST } from './schema.ts'
 import { findItemIdsByUid } from './uids.ts'
 
 /** An item to add, as the client sent it. */
-export type NewItem = SubmittedFields &
+export type NewItem = SubmittedItemFields &
   Partial<Pick<ItemContent, 'uid'>> & {
     /** Adds the item already ticked. */
     done?: boolean
     /**
      * The line as the user entered it. The whole line may turn out to be a known item name.
-     * @see createKnownNameResolver
+     * @see createKnownItemNameResolver
      */
     written?: string
   }
@@ -52,7 +52,7 @@ export type AddedItem = ItemChange & {
 }
 
 /** A requested item that is already on the list, so its quantity was left unchanged. */
-export interface DuplicateItem extends PresentItem {
+export interface DuplicateItem extends AlreadyListedItem {
   requested: ItemContent
 }
 
@@ -98,8 +98,8 @@ type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }
 /** Every requested item is already on the list and unticked, so nothing changed. */
 type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[] }
 
-export function addItemOperations({ changes, suggestions }: ListStore) {
-  const applyKnownNames = createKnownNameResolver({ suggestions })
+export function createAddItemOperations({ changes, suggestions }: ListStore) {
+  const applyKnownNames = createKnownItemNameResolver({ suggestions })
 
   const add = async (
     db: DbSession,
@@ -123,7 +123,7 @@ export function addItemOperations({ changes, suggestions }: ListStore) {
       list.id,
       String(merge),
       uids.join(),
-      ...toAddDigestInput(added),
+      ...toAddItemsDigestInput(added),
       ...(tickedIndexes.length > 0 ? ['ticked', tickedIndexes.join()] : []),
       ...(insteadOf.length > 0 ? ['instead of', insteadOf.join()] : [])
     )
@@ -133,7 +133,7 @@ export function addItemOperations({ changes, suggestions }: ListStore) {
     if (!added.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
     const contents = added.map(item => ({
       uid: item.uid ?? null,
-      ...withFieldDefaults(item),
+      ...withItemFieldDefaults(item),
       shop: item.shop || (defaultShop ?? ''),
       doneAt: item.done ? changeRequest.at : null,
       pictures: null
@@ -141,7 +141,7 @@ export function addItemOperations({ changes, suggestions }: ListStore) {
     const shops = new Map<number, string>()
     const texts = added.map(item => item.written ?? '')
     let resolved: readonly ItemContent[] = contents
-    const toDuplicates = (present: readonly PresentItem[]): DuplicateItem[] =>
+    const toDuplicates = (present: readonly AlreadyListedItem[]): DuplicateItem[] =>
       present.map(duplicate => ({ ...duplicate, requested: resolved[duplicate.index] as ItemContent }))
     const outcome = await changes.applyToList<AddRejection | AllDuplicates>(
       db,
@@ -152,7 +152,7 @@ export function addItemOperations({ changes, suggestions }: ListStore) {
         if ((await findItemIdsByUid(tx, list, uids)).size > 0) throw new Rollback({ status: 'uidTaken' })
         const replaced = [...(await listWriter.findByIds(tx, list, insteadOf)).values()]
         const removed = await listWriter.removeAll(tx, list, replaced)
-        const present: PresentItem[] = []
+        const present: AlreadyListedItem[] = []
         const { items, each } = await addOrMergeItems(tx, list, contents, merge, {
           onMerged: (id, { shop }) => shops.set(id, shop),
           ...(isWritten && {
@@ -218,10 +218,10 @@ export const toAddItemsResult = (
 /**
  * Checks that a list can hold `count` more items.
  * @param currentCount the number of items on the list, if already known
- * @throws `Rollback` with status `full` if the list would exceed MAX_ITEMS
+ * @throws `Rollback` with status `full` if the list would exceed MAX_ITEMS_PER_LIST
  */
 export async function assertCapacity(tx: Db, list: LockedList, count: number, currentCount?: number): Promise<void> {
-  if (count > 0 && (currentCount ?? (await listWriter.count(tx, list))) + count > MAX_ITEMS)
+  if (count > 0 && (currentCount ?? (await listWriter.count(tx, list))) + count > MAX_ITEMS_PER_LIST)
     throw new Rollback({ status: 'full' })
 }
 
@@ -255,7 +255,7 @@ export async function addOrMergeItems(
   const existing = shouldMerge ? (await listWriter.findAll(tx, list)).toReversed() : []
   const contents = await resolveContents(existing)
   const plan = shouldMerge
-    ? planMerge(existing, contents, toItemContent, onDuplicate === undefined)
+    ? planItemMerge(existing, contents, toItemContent, onDuplicate === undefined)
     : { changed: [], newItems: contents, each: undefined, duplicates: [] }
   if (!plan) throw new Rollback({ status: 'outOfBounds' })
   for (const index of plan.duplicates) onDuplicate?.(index, plan.changed[plan.each?.[index] ?? -1]?.item as Item)

@@ -5,17 +5,22 @@ import {
   type ChangeApplied,
   type ChangeRejected,
   createChangeRequest,
-  type DigestVerb,
-  isStale,
+  failsVersionPrecondition,
+  type IdempotencyVerbOption,
   type Precondition,
   toChangeResult,
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
-import { type ChangeDetail, filterFoundRefs, filterMissingRefs, type ItemChange } from '../changes/diff.ts'
+import {
+  type ChangeDetail,
+  filterItemRefsInChange,
+  filterItemRefsNotInChange,
+  type ItemChange
+} from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
-import type { StaleItem } from './edit.ts'
+import type { StaleItemRejection } from './edit.ts'
 
 /** The rejection when requested items are not on the list; `missing` names them. Nothing was changed. */
 export interface ItemsNotFound {
@@ -23,15 +28,15 @@ export interface ItemsNotFound {
   missing: readonly ItemRef[]
 }
 /** The result of a request that had nothing to do. No change is recorded, and the idempotency key stays unused. */
-export interface NothingToDo {
+export interface NothingToDoResult {
   status: 'nothing'
 }
-export interface StrictOption {
+export interface StrictBulkChangeOption {
   strict?: boolean
 }
 
 /** Creates the operations that tick, remove or clear any number of items as one change. */
-export function bulkItemOperations({ changes }: ListStore) {
+export function createBulkItemOperations({ changes }: ListStore) {
   return {
     /**
      * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users
@@ -49,7 +54,7 @@ export function bulkItemOperations({ changes }: ListStore) {
         kind: 'tick',
         detail: { items: await listWriter.tickAll(tx, list, { done, open, at: changeRequest.at }) }
       }))
-      return toChangeResult(outcome, ({ detail }) => ({ missing: filterMissingRefs(ids, detail) }))
+      return toChangeResult(outcome, ({ detail }) => ({ missing: filterItemRefsNotInChange(ids, detail) }))
     },
 
     /** Removes items from a list. The change stores their content, so that an undo can restore them. */
@@ -58,8 +63,8 @@ export function bulkItemOperations({ changes }: ListStore) {
       list: ListAccess,
       refs: readonly R[],
       key?: string,
-      { verb = 'remove', ...precondition }: Precondition & DigestVerb = {}
-    ): Promise<ChangeApplied<{ missing: R[] }> | ChangeRejected | ItemsNotFound | StaleItem> {
+      { verb = 'remove', ...precondition }: Precondition & IdempotencyVerbOption = {}
+    ): Promise<ChangeApplied<{ missing: R[] }> | ChangeRejected | ItemsNotFound | StaleItemRejection> {
       const changeRequest = createChangeRequest(
         list.actorId,
         key,
@@ -68,19 +73,19 @@ export function bulkItemOperations({ changes }: ListStore) {
         refs.join(),
         toPreconditionDigestInput(precondition).join()
       )
-      const outcome = await changes.applyToList<ItemsNotFound | StaleItem>(
+      const outcome = await changes.applyToList<ItemsNotFound | StaleItemRejection>(
         db,
         changeRequest,
         list,
         async (tx, list) => {
-          const found = dedupeItems((await listWriter.find(tx, list, refs)).values())
+          const found = dedupeItemsById((await listWriter.find(tx, list, refs)).values())
           if (found.length === 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing: refs })
-          const staleItem = found.find(({ version }) => isStale(precondition, version))
-          if (staleItem) throw new Rollback<StaleItem>({ status: 'stale', item: staleItem })
+          const staleItem = found.find(({ version }) => failsVersionPrecondition(precondition, version))
+          if (staleItem) throw new Rollback<StaleItemRejection>({ status: 'stale', item: staleItem })
           return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found) } }
         }
       )
-      return toChangeResult(outcome, ({ detail }) => ({ missing: filterMissingRefs(refs, detail) }))
+      return toChangeResult(outcome, ({ detail }) => ({ missing: filterItemRefsNotInChange(refs, detail) }))
     },
 
     /**
@@ -93,12 +98,12 @@ export function bulkItemOperations({ changes }: ListStore) {
       list: ListAccess,
       expected: readonly { id: R; version: number }[],
       key?: string,
-      { strict = false }: StrictOption = {}
+      { strict = false }: StrictBulkChangeOption = {}
     ): Promise<
       | ChangeApplied<{ removed: R[]; kept: R[]; missing: R[] }>
       | ChangeRejected
       | ItemsNotFound
-      | (NothingToDo & { kept: R[]; missing: R[] })
+      | (NothingToDoResult & { kept: R[]; missing: R[] })
     > {
       const changeRequest = createChangeRequest(
         list.actorId,
@@ -108,7 +113,7 @@ export function bulkItemOperations({ changes }: ListStore) {
         ...expected.flatMap(({ id, version }) => [id, version])
       )
       const refs = expected.map(({ id }) => id)
-      const outcome = await changes.applyToList<ItemsNotFound | (NothingToDo & { kept: R[]; missing: R[] })>(
+      const outcome = await changes.applyToList<ItemsNotFound | (NothingToDoResult & { kept: R[]; missing: R[] })>(
         db,
         changeRequest,
         list,
@@ -124,7 +129,7 @@ export function bulkItemOperations({ changes }: ListStore) {
             const [kept, missing] = [true, false].map(isFound => refs.filter(ref => found.has(ref) === isFound))
             throw new Rollback({ status: 'nothing', kept, missing })
           }
-          const existing = dedupeItems(found.values())
+          const existing = dedupeItemsById(found.values())
           const cleared = existing.filter(({ id }) => unchangedIds.has(id))
           const removed = await listWriter.removeAll(tx, list, cleared)
           const kept = existing.filter(({ id }) => !unchangedIds.has(id))
@@ -136,9 +141,9 @@ export function bulkItemOperations({ changes }: ListStore) {
           items: detail.items.filter(({ after }) => (after === null) === wasRemoved)
         })) as [ChangeDetail, ChangeDetail]
         return {
-          removed: filterFoundRefs(refs, cleared),
-          kept: filterFoundRefs(refs, remaining),
-          missing: filterMissingRefs(refs, detail)
+          removed: filterItemRefsInChange(refs, cleared),
+          kept: filterItemRefsInChange(refs, remaining),
+          missing: filterItemRefsNotInChange(refs, detail)
         }
       })
     }
@@ -146,7 +151,7 @@ export function bulkItemOperations({ changes }: ListStore) {
 }
 
 /** Drops duplicate items, which occur when a request names an item by both its id and its uid. */
-export const dedupeItems = (found: Iterable<Item>): Item[] => [
+export const dedupeItemsById = (found: Iterable<Item>): Item[] => [
   ...new Map(Array.from(found, item => [item.id, item])).values()
 ]
 

@@ -8,20 +8,20 @@ import {
   type ChangeRejected,
   type ChangeRequest,
   createChangeRequest,
-  type DigestVerb,
-  isStale,
+  failsVersionPrecondition,
+  type IdempotencyVerbOption,
   type Precondition,
   toChangeResult,
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
-import { diffItemContent, type EditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
+import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
-import { toEditDigestInput } from '../frozen-formats.ts'
+import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
 import { isValidQuantity } from './quantity.ts'
-import type { FoundItem } from './queries.ts'
+import type { ItemWithSharedFlag } from './queries.ts'
 
 /**
  * A field's new value, and in `seen` the value that the user saw when editing. The property names are part of the
@@ -37,15 +37,15 @@ export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & {
 
 export type ItemNotFound = { status: 'notThere' }
 /** The rejection when an item is not at the version that the precondition requires. */
-export type StaleItem = { status: 'stale'; item: Item }
+export type StaleItemRejection = { status: 'stale'; item: Item }
 type OutOfBounds = { status: 'outOfBounds' }
-type ConflictRejection = { status: 'conflict'; conflicts: EditConflict[] }
+type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
 
 /**
  * Creates a function that applies a change to one item. The item is looked up inside the transaction, so that a retry
  * is resolved by its idempotency key even if the item has been removed.
  */
-export const createItemChanger =
+export const createItemChangeRunner =
   ({ changes }: Pick<ListStore, 'changes'>) =>
   <R extends { status: string }>(
     db: DbSession,
@@ -55,16 +55,17 @@ export const createItemChanger =
     precondition: Precondition,
     apply: (tx: Db, list: LockedList, item: Item) => Promise<ChangeDraft>
   ) =>
-    changes.applyToList<R | ItemNotFound | StaleItem>(db, changeRequest, list, async (tx, locked) => {
+    changes.applyToList<R | ItemNotFound | StaleItemRejection>(db, changeRequest, list, async (tx, locked) => {
       const item = (await listWriter.find(tx, locked, [ref])).get(ref)
       if (!item) throw new Rollback<ItemNotFound>({ status: 'notThere' })
-      if (isStale(precondition, item.version)) throw new Rollback<StaleItem>({ status: 'stale', item })
+      if (failsVersionPrecondition(precondition, item.version))
+        throw new Rollback<StaleItemRejection>({ status: 'stale', item })
       return apply(tx, locked, item)
     })
 
 /** Creates the operations that change a single item, identified by its id or uid. */
-export function singleItemOperations({ items, changes }: ListStore) {
-  const changeItem = createItemChanger({ changes })
+export function createSingleItemOperations({ items, changes }: ListStore) {
+  const changeItem = createItemChangeRunner({ changes })
 
   return {
     /** Adds `delta` thousandths, which may be negative, to an item's quantity. */
@@ -74,7 +75,7 @@ export function singleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       delta: number,
       key?: string,
-      { verb = 'adjust' }: DigestVerb = {}
+      { verb = 'adjust' }: IdempotencyVerbOption = {}
     ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | OutOfBounds> {
       const changeRequest = createChangeRequest(list.actorId, key, verb, list.id, ref, delta)
       const outcome = await changeItem<OutOfBounds>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
@@ -102,9 +103,14 @@ export function singleItemOperations({ items, changes }: ListStore) {
       key?: string,
       precondition: Precondition = {}
     ): Promise<
-      | ChangeApplied<{ id: number; item: FoundItem | undefined }>
-      | { status: 'conflict'; version: number | undefined; item: FoundItem | undefined; conflicts: EditConflict[] }
-      | EditRejection
+      | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined }>
+      | {
+          status: 'conflict'
+          version: number | undefined
+          item: ItemWithSharedFlag | undefined
+          conflicts: FieldEditConflict[]
+        }
+      | ItemEditRejection
       | ChangeRejected
     > {
       const changeRequest = createChangeRequest(
@@ -114,7 +120,7 @@ export function singleItemOperations({ items, changes }: ListStore) {
         list.id,
         ref,
         toPreconditionDigestInput(precondition).join(),
-        toEditDigestInput(fields)
+        toItemEditDigestInput(fields)
       )
       const outcome = await changeItem<OutOfBounds | ConflictRejection>(
         db,
@@ -139,7 +145,7 @@ export function singleItemOperations({ items, changes }: ListStore) {
         }
       )
       const isRecorded = 'detail' in outcome
-      if (!isRecorded && outcome.status !== 'conflict') return outcome as EditRejection | ChangeRejected
+      if (!isRecorded && outcome.status !== 'conflict') return outcome as ItemEditRejection | ChangeRejected
       const item = await items.find(db, list, ref)
       const conflicts =
         'detail' in outcome ? (outcome.detail.conflicts ?? []) : (outcome as ConflictRejection).conflicts
@@ -152,7 +158,7 @@ export function singleItemOperations({ items, changes }: ListStore) {
 }
 
 /** The reasons why an edit of an item is rejected. */
-export type EditRejection = ItemNotFound | OutOfBounds | StaleItem
+export type ItemEditRejection = ItemNotFound | OutOfBounds | StaleItemRejection
 
 /**
  * Applies edits to an item's content. Fields that another user has changed in the meantime keep their value and are
@@ -162,10 +168,10 @@ function applyEdits(
   before: ItemContent,
   fields: ItemEdits,
   at: number
-): { after: ItemContent; conflicts: EditConflict[] } {
+): { after: ItemContent; conflicts: FieldEditConflict[] } {
   const { done, ...valueEdits } = fields
   const after = { ...before }
-  const conflicts: EditConflict[] = []
+  const conflicts: FieldEditConflict[] = []
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null
   for (const [field, edit] of Object.entries(valueEdits) as [ItemFieldKey, FieldEdit<ItemFieldValue>][]) {
     const theirs = before[field]

@@ -3,18 +3,25 @@
 
 import Type, { type Static, type TSchema } from 'typebox'
 import type { Language, MessageKey } from '../../i18n/index.ts'
-import { type FieldResult, failField } from '../../shared/field-error.ts'
+import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import {
-  type FieldSchema,
+  type FormFieldJsonSchema,
   integerField,
   multilineField,
   optionalTextField,
   textField
 } from '../../shared/form-schema.ts'
-import { MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
-import { keepExisting, type MergeRule, mergeNotes, mergeQuantities, mergeShops, mergeUnits } from './merge-rules.ts'
+import {
+  type ItemFieldMergeRule,
+  keepExistingOnMerge,
+  mergeNotes,
+  mergeQuantities,
+  mergeShops,
+  mergeUnits
+} from './merge-rules.ts'
 import {
   formatQuantity,
   MAX_QUANTITY,
@@ -35,9 +42,9 @@ export interface FieldSpec<V> {
   /** The value of a new item that was sent without the field. Undefined makes the field required. */
   default: V | undefined
   /** The form input: its name, label and limits. The limits are also enforced on API requests and imports. */
-  form: FieldSchema & { field: string }
+  form: FormFieldJsonSchema & { field: string }
   /** Parses a form value, if the limits in `form` are not enough. */
-  parse?(raw: unknown): FieldResult<V>
+  parse?(raw: unknown): FieldValidationResult<V>
   /** Formats the value for forms, the history and CSV files. Not needed for text. */
   format?(value: V, language: Language): string
   /** The member's name in the API and in JSON exports. */
@@ -47,9 +54,9 @@ export interface FieldSpec<V> {
   apiExample: unknown
   /** Convert between the stored value and the API's, if the two differ. */
   toJson?(value: V): unknown
-  fromJson?(json: unknown): FieldResult<V>
+  fromJson?(json: unknown): FieldValidationResult<V>
   /** Combines the values of two items when an addition is merged into an existing item. */
-  merge: MergeRule<V>
+  merge: ItemFieldMergeRule<V>
   /** Describes an edit in the history, with `{before}` and `{after}`. Null for the two parts of the amount. */
   historyText: MessageKey | null
   /** The heading of the field's column in CSV files. */
@@ -62,9 +69,9 @@ export const ITEM_FIELDS = {
     default: undefined,
     form: textField({ field: 'product_type', label: 'label.type' }),
     apiName: 'name',
-    apiSchema: Type.String({ minLength: 1, maxLength: MAX_TEXT_LENGTH, description: 'What to buy.' }),
+    apiSchema: Type.String({ minLength: 1, maxLength: MAX_TEXT_FIELD_LENGTH, description: 'What to buy.' }),
     apiExample: 'Laranjas',
-    merge: keepExisting,
+    merge: keepExistingOnMerge,
     historyText: 'history.field.type',
     columnTitle: 'file.column.name'
   },
@@ -88,9 +95,9 @@ export const ITEM_FIELDS = {
     }),
     apiExample: 1.5,
     toJson: (thousandths: number) => thousandths / QUANTITY_SCALE,
-    fromJson(quantity: unknown): FieldResult<number> {
+    fromJson(quantity: unknown): FieldValidationResult<number> {
       const value = toThousandths(Number(quantity))
-      return value ? { value } : failField('field.amount', { max: MAX_QUANTITY })
+      return value ? { value } : createFieldErrorResult('field.amount', { max: MAX_QUANTITY })
     },
     merge: mergeQuantities,
     historyText: null,
@@ -114,7 +121,7 @@ export const ITEM_FIELDS = {
     default: '',
     form: optionalTextField({ field: 'local', label: 'label.shop' }),
     apiName: 'shop',
-    apiSchema: Type.String({ maxLength: MAX_TEXT_LENGTH, description: 'Where to buy it; may be empty.' }),
+    apiSchema: Type.String({ maxLength: MAX_TEXT_FIELD_LENGTH, description: 'Where to buy it; may be empty.' }),
     apiExample: 'Mercado',
     merge: mergeShops,
     historyText: 'history.field.shop',
@@ -138,41 +145,45 @@ export const ITEM_FIELDS = {
 export const ITEM_FIELD_KEYS = Object.keys(ITEM_FIELDS) as ItemFieldKey[]
 
 /** The fields of release 1.0, which every client knows. This list never grows. */
-export const CORE_FIELD_KEYS = ['name', 'thousandths', 'unit', 'shop', 'note'] as const
+export const V1_ITEM_FIELD_KEYS = ['name', 'thousandths', 'unit', 'shop', 'note'] as const
 
 /** The fields added after release 1.0. An older page, client or stored change lacks them. */
-export const LATER_FIELD_KEYS = ITEM_FIELD_KEYS.filter(key => !CORE_FIELD_KEYS.some(coreKey => coreKey === key))
+export const POST_V1_ITEM_FIELD_KEYS = ITEM_FIELD_KEYS.filter(
+  key => !V1_ITEM_FIELD_KEYS.some(coreKey => coreKey === key)
+)
 
 /** An item's fields as a client sent them: the core fields, and only those later fields that were in the request. */
-export type SubmittedFields = Pick<EditableItem, (typeof CORE_FIELD_KEYS)[number]> & Partial<EditableItem>
+export type SubmittedItemFields = Pick<EditableItem, (typeof V1_ITEM_FIELD_KEYS)[number]> & Partial<EditableItem>
 
 /** An item's fields under their API names, with their API types. */
 export type ItemFieldsJson = {
   -readonly [K in ItemFieldKey as (typeof ITEM_FIELDS)[K]['apiName']]: Static<(typeof ITEM_FIELDS)[K]['apiSchema']>
 }
 
-export const getFieldSpec = (key: ItemFieldKey): FieldSpec<ItemFieldValue> =>
+export const getItemFieldSpec = (key: ItemFieldKey): FieldSpec<ItemFieldValue> =>
   ITEM_FIELDS[key] as FieldSpec<ItemFieldValue>
 
 /** Builds an object with one entry for each field. `toEntry` may return undefined to leave a field out. */
-export const mapItemFields = <T>(
+export const buildRecordFromItemFields = <T>(
   toEntry: (key: ItemFieldKey, spec: FieldSpec<ItemFieldValue>) => [name: string, value: T] | undefined
 ): Record<string, T> =>
-  Object.fromEntries(ITEM_FIELD_KEYS.map(key => toEntry(key, getFieldSpec(key))).filter(entry => entry !== undefined))
+  Object.fromEntries(
+    ITEM_FIELD_KEYS.map(key => toEntry(key, getItemFieldSpec(key))).filter(entry => entry !== undefined)
+  )
 
 /** Returns exactly the editable fields of `item`, with the default for each one that it lacks. */
-export const withFieldDefaults = (item: Pick<EditableItem, 'name'> & Partial<EditableItem>): EditableItem =>
-  mapItemFields((key, spec) => [key, item[key] === undefined ? spec.default : item[key]]) as EditableItem
+export const withItemFieldDefaults = (item: Pick<EditableItem, 'name'> & Partial<EditableItem>): EditableItem =>
+  buildRecordFromItemFields((key, spec) => [key, item[key] === undefined ? spec.default : item[key]]) as EditableItem
 
 /** Formats a field's value as a user reads and types it. */
-export const formatFieldValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
-  getFieldSpec(key).format?.(value, language) ?? String(value ?? '')
+export const formatItemFieldValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
+  getItemFieldSpec(key).format?.(value, language) ?? String(value ?? '')
 
 /** Converts fields to their API names and values. The result has the fields that `item` has. */
-export function toFieldsJson(item: EditableItem): ItemFieldsJson
-export function toFieldsJson(item: Partial<EditableItem>): Partial<ItemFieldsJson>
-export function toFieldsJson(item: Partial<EditableItem>): Partial<ItemFieldsJson> {
-  return mapItemFields((key, { apiName, toJson }) => {
+export function itemFieldsToApiJson(item: EditableItem): ItemFieldsJson
+export function itemFieldsToApiJson(item: Partial<EditableItem>): Partial<ItemFieldsJson>
+export function itemFieldsToApiJson(item: Partial<EditableItem>): Partial<ItemFieldsJson> {
+  return buildRecordFromItemFields((key, { apiName, toJson }) => {
     const value = item[key]
     return value === undefined ? undefined : [apiName, toJson ? toJson(value) : value]
   })

@@ -1,7 +1,7 @@
-import { foldText } from '../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { findKnownNameReading, findNumberedNameReadings } from '../quick-entry/amount.ts'
+import { findKnownNameWithNumber, findParsesWithNumberInName } from '../quick-entry/amount.ts'
 import type { ListStore } from '../store.ts'
 import { mergeKey } from './merge.ts'
 
@@ -13,7 +13,7 @@ const MAX_FOLDED_LENGTH = 140
  */
 export const foldItemName = (name: string): string =>
   [
-    ...foldText(name)
+    ...foldCaseAndAccents(name)
       .replace(/[\p{Cc}\s\p{Pd}/()"'«»<>]+/gu, ' ')
       .trim()
   ]
@@ -33,7 +33,7 @@ interface EnteredItems {
  * number stays in the name if that name is known: `19 Crimes` is a wine, not 19 of something. An item that is already
  * on the list keeps its shop.
  */
-export const createKnownNameResolver =
+export const createKnownItemNameResolver =
   ({ suggestions }: Pick<ListStore, 'suggestions'>) =>
   async (
     db: Db,
@@ -41,12 +41,12 @@ export const createKnownNameResolver =
     { contents, texts, fillsShops }: EnteredItems,
     existing: readonly Pick<ItemContent, 'name' | 'unit'>[]
   ): Promise<readonly ItemContent[]> => {
-    const names = new Set(existing.map(({ name }) => foldText(name)))
-    const isOnList = (name: string) => names.has(foldText(name))
+    const names = new Set(existing.map(({ name }) => foldCaseAndAccents(name)))
+    const isOnList = (name: string) => names.has(foldCaseAndAccents(name))
     const existingKeys = new Set(existing.map(mergeKey))
     // The names on the list are already loaded, so only other names are looked up.
     const namesToLookUp = contents.flatMap((content, index) => {
-      const alternatives = findNumberedNameReadings(texts[index] ?? '').map(({ name }) => name)
+      const alternatives = findParsesWithNumberInName(texts[index] ?? '').map(({ name }) => name)
       const isKnown = isOnList(content.name) || alternatives.some(isOnList)
       const needsShop = fillsShops && content.shop === '' && !existingKeys.has(mergeKey(content))
       return [
@@ -58,13 +58,13 @@ export const createKnownNameResolver =
     for (const { name, shop } of await suggestions.findByNames(db, accountId, [
       ...new Set(namesToLookUp.map(foldItemName))
     ])) {
-      names.add(foldText(name))
-      shops.set(foldText(name), shop)
+      names.add(foldCaseAndAccents(name))
+      shops.set(foldCaseAndAccents(name), shop)
     }
     const completed = contents.map((content, index) => {
-      const reading = findKnownNameReading(texts[index] ?? '', content.name, names)
+      const reading = findKnownNameWithNumber(texts[index] ?? '', content.name, names)
       const { name, thousandths, unit } = reading ? { ...reading, name: reading.name } : content
-      const shop = content.shop || (fillsShops ? (shops.get(foldText(name)) ?? '') : '')
+      const shop = content.shop || (fillsShops ? (shops.get(foldCaseAndAccents(name)) ?? '') : '')
       const isUnchanged = reading === undefined && shop === content.shop
       return isUnchanged ? content : { ...content, name, thousandths, unit, shop }
     })

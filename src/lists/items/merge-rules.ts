@@ -1,9 +1,9 @@
 // How each field of an item is combined when an addition is merged into an existing item.
 
-import { isLongerThan } from '../../shared/text.ts'
+import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
-import { shopsKey } from '../shops/shop-names.ts'
+import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { inflectUnit } from './quantity.ts'
 
 /** The two items of a merge, for a rule that depends on another field. */
@@ -13,9 +13,9 @@ interface MergedPair {
 }
 
 /** Returns a field's value after a merge, or undefined if the two values conflict and the items must stay separate. */
-export type MergeRule<V> = (existing: V, added: V, items: MergedPair) => V | undefined
+export type ItemFieldMergeRule<V> = (existing: V, added: V, items: MergedPair) => V | undefined
 
-export const keepExisting = <V>(existing: V): V => existing
+export const keepExistingOnMerge = <V>(existing: V): V => existing
 
 /** Returns the sum of the quantities. An addition that unticks an item replaces its quantity, which was bought. */
 function getMergedQuantity({ existing, added }: MergedPair): number {
@@ -23,21 +23,21 @@ function getMergedQuantity({ existing, added }: MergedPair): number {
   return isUnticking ? added.thousandths : existing.thousandths + added.thousandths
 }
 
-export const mergeQuantities: MergeRule<number> = (_existing, _added, items) => getMergedQuantity(items)
+export const mergeQuantities: ItemFieldMergeRule<number> = (_existing, _added, items) => getMergedQuantity(items)
 
 /** Keeps the existing unit, in the singular or plural that the new quantity needs. */
-export const mergeUnits: MergeRule<string> = (existing, _added, items) =>
+export const mergeUnits: ItemFieldMergeRule<string> = (existing, _added, items) =>
   inflectUnit(getMergedQuantity(items), existing)
 
 /** Merges items that have the same shops, or of which one has none. */
-export const mergeShops: MergeRule<string> = (existing, added) => {
-  const [existingKey, addedKey] = [shopsKey(existing), shopsKey(added)]
+export const mergeShops: ItemFieldMergeRule<string> = (existing, added) => {
+  const [existingKey, addedKey] = [toShopsComparisonKey(existing), toShopsComparisonKey(added)]
   return existingKey === '' || addedKey === '' || existingKey === addedKey ? existing || added : undefined
 }
 
 /** Appends the added note, unless the existing one contains it as whole lines. Notes that do not fit together conflict. */
-export const mergeNotes: MergeRule<string> = (existing, added) => {
+export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
   if (added === '' || `\n${existing}\n`.includes(`\n${added}\n`)) return existing
   const merged = existing === '' ? added : `${existing}\n${added}`
-  return isLongerThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
+  return hasMoreCodePointsThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
 }

@@ -1,9 +1,9 @@
-import { foldText } from '../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from '../pictures/hashes.ts'
-import { shopsKey } from '../shops/shop-names.ts'
-import { mapItemFields } from './fields.ts'
-import { isValidQuantity, unitKey } from './quantity.ts'
+import { toShopsComparisonKey } from '../shops/shop-names.ts'
+import { buildRecordFromItemFields } from './fields.ts'
+import { isValidQuantity, toUnitComparisonKey } from './quantity.ts'
 
 /** An existing item and its content after the merge. */
 interface MergedItem<I> {
@@ -35,8 +35,8 @@ interface MergeRow {
 
 /** Builds a key from an item's name and unit. Items with the same key may be merged, if their shops allow it. */
 export const mergeKey = ({ name, unit }: Pick<ItemContent, 'name' | 'unit'>): string =>
-  `${foldText(name)}\n${unitKey(unit)}`
-const itemShopsKey = ({ shop }: ItemContent): string => shopsKey(shop)
+  `${foldCaseAndAccents(name)}\n${toUnitComparisonKey(unit)}`
+const itemShopsKey = ({ shop }: ItemContent): string => toShopsComparisonKey(shop)
 
 /** Joins the pictures of two items. Returns undefined if they are too many for one item. */
 function mergePictures(existing: string | null, added: string | null): string | null | undefined {
@@ -51,7 +51,10 @@ function mergePictures(existing: string | null, added: string | null): string | 
  */
 function mergeContents(existing: ItemContent, added: ItemContent): ItemContent | undefined {
   if (added.doneAt !== null && existing.doneAt === null) return undefined
-  const fields = mapItemFields((key, { merge }) => [key, merge(existing[key], added[key], { existing, added })])
+  const fields = buildRecordFromItemFields((key, { merge }) => [
+    key,
+    merge(existing[key], added[key], { existing, added })
+  ])
   const pictures = mergePictures(existing.pictures, added.pictures)
   if (pictures === undefined || Object.values(fields).includes(undefined)) return undefined
   return { ...existing, ...fields, doneAt: added.doneAt === null ? null : existing.doneAt, pictures }
@@ -67,7 +70,7 @@ const matchScore = (existing: ItemContent, added: ItemContent): number =>
  * @param sumsDuplicates whether an unticked item's quantity is increased; otherwise only its other fields are
  * merged
  */
-export function planMerge<I extends ItemContent>(
+export function planItemMerge<I extends ItemContent>(
   existing: readonly I[],
   added: readonly ItemContent[],
   getContent: (item: I) => ItemContent,

@@ -8,19 +8,19 @@ import {
   createChangeRequest,
   toChangeResult
 } from '../changes/change-log.ts'
-import { filterMissingRefs, type ItemContent } from '../changes/diff.ts'
-import { type Item, type LockedList, listWriter, toItemContent, withItemListId } from '../changes/list-writer.ts'
+import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent, toLockedList } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 import type { ListStore } from '../store.ts'
 import { type AddItemsResult, addOrMergeItems, assertCapacity, toAddItemsResult } from './add.ts'
-import { dedupeItems, type ItemsNotFound, type NothingToDo, type StrictOption } from './bulk.ts'
+import { dedupeItemsById, type ItemsNotFound, type NothingToDoResult, type StrictBulkChangeOption } from './bulk.ts'
 
 type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
 type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
 
 /** Creates the operations that move or copy items between lists that an account can access. */
-export function moveCopyOperations({ items, changes, members }: ListStore) {
+export function createItemMoveCopyOperations({ items, changes, members }: ListStore) {
   return {
     /**
      * Moves items to another list that the actor may write to. An item loses its uid if that is in use there. With
@@ -32,7 +32,7 @@ export function moveCopyOperations({ items, changes, members }: ListStore) {
       refs: readonly R[],
       to: ListId,
       key?: string,
-      { strict = false }: StrictOption = {}
+      { strict = false }: StrictBulkChangeOption = {}
     ): Promise<
       | ChangeApplied<{ missing: R[]; to: { listId: number; version: number } | undefined }>
       | ChangeRejected
@@ -64,7 +64,10 @@ export function moveCopyOperations({ items, changes, members }: ListStore) {
           detail: { items: departed, pair: { listId: targetChange.listId, version: targetChange.version } }
         })
       })
-      return toChangeResult(outcome, ({ detail }) => ({ missing: filterMissingRefs(refs, detail), to: detail.pair }))
+      return toChangeResult(outcome, ({ detail }) => ({
+        missing: filterItemRefsNotInChange(refs, detail),
+        to: detail.pair
+      }))
     },
 
     /**
@@ -77,8 +80,8 @@ export function moveCopyOperations({ items, changes, members }: ListStore) {
       refs: readonly ItemRef[],
       to: ListId,
       key?: string,
-      { merge = false, strict = false }: StrictOption & { merge?: boolean } = {}
-    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDo> {
+      { merge = false, strict = false }: StrictBulkChangeOption & { merge?: boolean } = {}
+    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
       const targetAccess = await members.resolveAccess(db, list.actorId, to)
       return copyItems(db, changeRequest, list, targetAccess, { merge, strict }, (tx, from) =>
@@ -96,8 +99,8 @@ export function moveCopyOperations({ items, changes, members }: ListStore) {
       list: ListAccess,
       from: ListId,
       key?: string,
-      { merge = true, strict = false }: StrictOption & { merge?: boolean } = {}
-    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDo> {
+      { merge = true, strict = false }: StrictBulkChangeOption & { merge?: boolean } = {}
+    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'fill', list.id, from, String(merge))
       const source = await members.resolveAccess(db, list.actorId, from)
       return copyItems(db, changeRequest, source, list, { merge, strict }, (tx, sourceList) =>
@@ -119,7 +122,7 @@ export function moveCopyOperations({ items, changes, members }: ListStore) {
     const found = await listWriter.find(tx, list, refs)
     const missing = refs.filter(ref => !found.has(ref))
     if (strict && missing.length > 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing })
-    return dedupeItems(found.values())
+    return dedupeItemsById(found.values())
   }
 
   async function copyItems<R extends { status: string } = never>(
@@ -129,18 +132,18 @@ export function moveCopyOperations({ items, changes, members }: ListStore) {
     target: ListAccess,
     { merge, strict }: { merge: boolean; strict: boolean },
     readItems: (tx: Db, from: LockedList) => Promise<readonly Item[]>
-  ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDo | R> {
+  ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult | R> {
     // The source list does not change, so reading it need not wait for its writers.
     const from = await items.findList(db, source)
-    const outcome = await changes.applyToList<CopyRejection | NothingToDo | R>(
+    const outcome = await changes.applyToList<CopyRejection | NothingToDoResult | R>(
       db,
       changeRequest,
       target,
       async (tx, list) => {
         if (!from) throw new Rollback({ status: 'noList' })
         if (list.id === from.id) throw new Rollback<CopyRejection>({ status: 'sameList' })
-        const found = await readItems(tx, withItemListId(from))
-        if (found.length === 0 && !strict) throw new Rollback<NothingToDo>({ status: 'nothing' })
+        const found = await readItems(tx, toLockedList(from))
+        if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
         const contents = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
         const result = await addOrMergeItems(tx, list, contents, merge)
         const pictures = collectPictureHashes(result.items.map(({ after }) => after))

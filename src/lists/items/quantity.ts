@@ -1,5 +1,5 @@
-import { type FieldResult, failField } from '../../shared/field-error.ts'
-import { foldText, isFarLongerThan, isLongerThan, stripInvisible } from '../../shared/text.ts'
+import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
+import { foldCaseAndAccents, hasMoreCodePointsThan, isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
 
 /**
  * Quantities are integer thousandths, so they are exact on every database, in JSON and in sums. This module runs on the
@@ -31,7 +31,7 @@ const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
  * Regular expression source for a quantity as users write it, to embed in larger patterns. `parseThousandths` parses
  * the match.
  */
-export const NUMBER_PATTERN = String.raw`(?:\d{1,4} ?)?[${Object.keys(VULGAR_FRACTIONS).join('')}]|(?:\d{1,4} )?\d{1,2}[/⁄]\d{1,2}|\d*[.,]\d{1,3}|\d+`
+export const QUANTITY_REGEX_SOURCE = String.raw`(?:\d{1,4} ?)?[${Object.keys(VULGAR_FRACTIONS).join('')}]|(?:\d{1,4} )?\d{1,2}[/⁄]\d{1,2}|\d*[.,]\d{1,3}|\d+`
 
 const DECIMAL = /^0*(\d{0,4})(?:[.,](\d{1,3}))?$/
 const FRACTION = /^(?:(\d{1,4}) )?(\d{1,2})[/⁄](\d{1,2})$/
@@ -42,22 +42,22 @@ const MIXED_FRACTION = /^(\d{1,4})? ?(\D)$/
  * positive, exact and at most MAX_QUANTITY. A comma or point is always the decimal separator, never a thousands
  * separator.
  */
-export function parseThousandths(text: string): number | undefined {
+export function parseQuantityToThousandths(text: string): number | undefined {
   if (text === '') return undefined
   const thousandths = parseNumber(text.trim())
   return thousandths !== undefined && isValidQuantity(thousandths) ? thousandths : undefined
 }
 
 /** Returns whether a number's point or comma could be either a thousands or a decimal separator, as in `1.500`. */
-export const isAmbiguousNumber = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text)
+export const hasAmbiguousDecimalSeparator = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text)
 
 /**
  * Parses a quantity in free text, where the unit resolves ambiguity: `1.500 kg` is one and a half, `1.500 g` is fifteen
  * hundred. With other units such a number gives undefined, unless it has a leading zero: `01,500`.
  */
-export function parseThousandthsForUnit(text: string, unit: string | undefined): number | undefined {
-  if (!isAmbiguousNumber(text) || unit === 'kg' || unit === 'l') return parseThousandths(text)
-  return unit === 'g' || unit === 'ml' ? parseThousandths(text.replace(/[.,]/, '')) : undefined
+export function parseThousandthsWithUnitHint(text: string, unit: string | undefined): number | undefined {
+  if (!hasAmbiguousDecimalSeparator(text) || unit === 'kg' || unit === 'l') return parseQuantityToThousandths(text)
+  return unit === 'g' || unit === 'ml' ? parseQuantityToThousandths(text.replace(/[.,]/, '')) : undefined
 }
 
 function parseNumber(text: string): number | undefined {
@@ -76,15 +76,16 @@ function parseNumber(text: string): number | undefined {
 }
 
 /** Parses and validates a quantity from a form or JSON value, in thousandths. */
-export function parseQuantityField(raw: unknown): FieldResult<number> {
-  if (Array.isArray(raw)) return failField('field.repeated')
+export function parseQuantityField(raw: unknown): FieldValidationResult<number> {
+  if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
   const text = typeof raw === 'number' ? String(raw) : raw
-  if (typeof text !== 'string') return failField('field.required')
-  if (isFarLongerThan(text, MAX_QUANTITY_LENGTH)) return failField('field.amount', { max: MAX_QUANTITY })
+  if (typeof text !== 'string') return createFieldErrorResult('field.required')
+  if (isTextTooLongToClean(text, MAX_QUANTITY_LENGTH))
+    return createFieldErrorResult('field.amount', { max: MAX_QUANTITY })
   const number = stripInvisible(text).trim()
-  if (number === '') return failField('field.required')
-  const value = parseThousandths(number)
-  return value === undefined ? failField('field.amount', { max: MAX_QUANTITY }) : { value }
+  if (number === '') return createFieldErrorResult('field.required')
+  const value = parseQuantityToThousandths(number)
+  return value === undefined ? createFieldErrorResult('field.amount', { max: MAX_QUANTITY }) : { value }
 }
 
 const DECIMAL_SEPARATORS = { pt: ',', en: '.', es: ',' } as const
@@ -99,31 +100,34 @@ export function formatQuantity(thousandths: number, language: keyof typeof DECIM
 }
 
 /** Formats a quantity with its unit, if it has one: `1,5 kg`, `2 latas` or `3`. */
-export const formatAmount = (thousandths: number, unit: string, language: keyof typeof DECIMAL_SEPARATORS): string =>
-  formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
-
-/** Formats the amount shown next to an item's name. Returns an empty string for a quantity of 1 without a unit. */
-export const formatAmountLabel = (
+export const formatQuantityWithUnit = (
   thousandths: number,
   unit: string,
   language: keyof typeof DECIMAL_SEPARATORS
-): string => (thousandths === QUANTITY_SCALE && unit === '' ? '' : formatAmount(thousandths, unit, language))
+): string => formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
+
+/** Formats the amount shown next to an item's name. Returns an empty string for a quantity of 1 without a unit. */
+export const formatItemQuantityLabel = (
+  thousandths: number,
+  unit: string,
+  language: keyof typeof DECIMAL_SEPARATORS
+): string => (thousandths === QUANTITY_SCALE && unit === '' ? '' : formatQuantityWithUnit(thousandths, unit, language))
 
 /**
- * Formats an amount so that `parseThousandthsForUnit` parses it back unchanged, adding a leading zero if it would be
- * ambiguous.
+ * Formats an amount so that `parseThousandthsWithUnitHint` parses it back unchanged, adding a leading zero if it would
+ * be ambiguous.
  */
-export function formatParsableAmount(
+export function formatRoundTripQuantity(
   thousandths: number,
   unit: string,
   language: keyof typeof DECIMAL_SEPARATORS
 ): string {
-  const amount = formatAmount(thousandths, unit, language)
+  const amount = formatQuantityWithUnit(thousandths, unit, language)
   const number = formatQuantity(thousandths, language)
-  return parseThousandthsForUnit(number, unit) === thousandths ? amount : `0${amount}`
+  return parseThousandthsWithUnitHint(number, unit) === thousandths ? amount : `0${amount}`
 }
 
-/** Returns the step of the − and + buttons in thousandths: 100 for grams and millilitres, 1 for any other unit. */
+/** Returns the step of the − and + buttons, in thousandths: 100 units for grams and millilitres, 1 unit otherwise. */
 export const getQuantityStep = (unit: string): number =>
   unit === 'g' || unit === 'ml' ? 100 * QUANTITY_SCALE : QUANTITY_SCALE
 
@@ -142,7 +146,7 @@ export const toLegacyQuantity = (thousandths: number): number =>
  * Returns a row's quantity in thousandths. If the legacy whole `quantity` disagrees with `thousandths`, it was edited
  * by hand and takes precedence.
  */
-export const resolveThousandths = ({
+export const getRowQuantityInThousandths = ({
   quantity,
   thousandths
 }: {
@@ -169,20 +173,21 @@ for (const unit of Object.keys(UNIT_ALIASES)) {
  * for any other word.
  */
 export const findStandardUnit = (word: string): string | undefined =>
-  unitsByAlias.get(foldText(word).replace(/\.$/, ''))
+  unitsByAlias.get(foldCaseAndAccents(word).replace(/\.$/, ''))
 
 /**
  * Parses and validates a unit from a form or JSON value. Standard units are normalised; a custom unit stays as entered.
  */
-export function parseUnitField(raw: unknown): FieldResult<string> {
+export function parseUnitField(raw: unknown): FieldValidationResult<string> {
   if (raw === undefined || raw === null) return { value: '' }
-  if (Array.isArray(raw)) return failField('field.repeated')
-  if (typeof raw !== 'string') return failField('field.invalid')
+  if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
+  if (typeof raw !== 'string') return createFieldErrorResult('field.invalid')
   const word = stripInvisible(raw).trim().replace(/ +/g, ' ')
   const standard = findStandardUnit(word)
   if (standard !== undefined) return { value: standard }
-  if (isLongerThan(word, MAX_UNIT_LENGTH)) return failField('field.tooLong', { max: MAX_UNIT_LENGTH })
-  return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : failField('field.unit')
+  if (hasMoreCodePointsThan(word, MAX_UNIT_LENGTH))
+    return createFieldErrorResult('field.tooLong', { max: MAX_UNIT_LENGTH })
+  return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : createFieldErrorResult('field.unit')
 }
 
 /** Singular and plural forms of packaging units in all three languages, so that `2 caixas` merges with `1 caixa`. */
@@ -198,12 +203,12 @@ const UNIT_FORMS = (
   .split(' ')
   .map(pair => pair.split('/') as [singular: string, plural: string])
 
-const pairsByForm = new Map(UNIT_FORMS.flatMap(pair => pair.map(form => [foldText(form), pair] as const)))
+const pairsByForm = new Map(UNIT_FORMS.flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const)))
 
-const findUnitForms = (unit: string) => pairsByForm.get(foldText(unit))
+const findUnitForms = (unit: string) => pairsByForm.get(foldCaseAndAccents(unit))
 
 /** Builds a key that is equal for all spellings of a unit, singular and plural. */
-export const unitKey = (unit: string): string => foldText(findUnitForms(unit)?.[0] ?? unit)
+export const toUnitComparisonKey = (unit: string): string => foldCaseAndAccents(findUnitForms(unit)?.[0] ?? unit)
 
 /**
  * Returns a unit in the singular or, for a quantity above 1, the plural. The prefix that both forms share keeps its
@@ -212,9 +217,12 @@ export const unitKey = (unit: string): string => foldText(findUnitForms(unit)?.[
 export function inflectUnit(thousandths: number, unit: string): string {
   if (unit === '') return unit
   const target = findUnitForms(unit)?.[thousandths > 1000 ? 1 : 0]
-  if (target === undefined || foldText(target) === foldText(unit)) return unit
+  if (target === undefined || foldCaseAndAccents(target) === foldCaseAndAccents(unit)) return unit
   let prefixLength = 0
-  while (prefixLength < unit.length && foldText(unit.charAt(prefixLength)) === foldText(target.charAt(prefixLength)))
+  while (
+    prefixLength < unit.length &&
+    foldCaseAndAccents(unit.charAt(prefixLength)) === foldCaseAndAccents(target.charAt(prefixLength))
+  )
     prefixLength += 1
   const inflected = unit.slice(0, prefixLength) + target.slice(prefixLength)
   return /\p{Ll}/u.test(unit) ? inflected : inflected.toUpperCase()

@@ -1,29 +1,35 @@
 import { and, desc, eq, getTableColumns, gt, gte, inArray, lt, ne, type Placeholder, type SQL, sql } from 'drizzle-orm'
-import { type Db, defineCachedQuery, padToPowerOfTwo } from '../../store/db.ts'
+import { type Db, definePrebuiltSqlQuery, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,
   isFirstList,
-  isListShared,
+  isListSharedSql,
   itemListIdSql,
   type ListAccess,
   type ListRef,
-  matchesList
+  matchesListSql
 } from '../access.ts'
-import { type Item, itemColumns, type ListRow, placeholderFirstList, toItem } from '../changes/list-writer.ts'
+import {
+  ITEM_SELECT_COLUMNS,
+  type Item,
+  type ListRow,
+  placeholderFirstList,
+  rowToItem
+} from '../changes/list-writer.ts'
 
 interface ListWithItems {
   list: ListRow
   items: Item[]
 }
 
-export interface FoundItem extends Item {
+export interface ItemWithSharedFlag extends Item {
   /** Set if the item's list has a member or a guest link. */
   isShared: boolean
 }
 
 /** Creates the read queries for items (table `compras`). Items are written only through changes. */
-export function itemQueries() {
+export function createItemQueries() {
   const pageQueries = { first: buildPageQuery('first'), other: buildPageQuery(sql.placeholder('id')) }
 
   return {
@@ -34,12 +40,12 @@ export function itemQueries() {
     async findNewestOnFirstList(db: Db, accountId: number, limit: number, before?: number): Promise<Item[]> {
       const isOlder = before === undefined ? undefined : lt(items.id, before)
       const rows = await db
-        .select(itemColumns)
+        .select(ITEM_SELECT_COLUMNS)
         .from(items)
         .where(and(eq(items.accountId, accountId), eq(items.listId, 0), isOlder))
         .orderBy(desc(items.id))
         .limit(limit)
-      return rows.map(toItem)
+      return rows.map(rowToItem)
     },
 
     /**
@@ -53,7 +59,7 @@ export function itemQueries() {
 
     /** Returns a list without its items. */
     async findList(db: Db, list: ListRef): Promise<ListRow | undefined> {
-      const [row] = await db.select().from(lists).where(matchesList(list))
+      const [row] = await db.select().from(lists).where(matchesListSql(list))
       return row ?? findPlaceholderList(list)
     },
 
@@ -69,7 +75,7 @@ export function itemQueries() {
     async findByIds(db: Db, list: ListRef, ids: readonly number[]): Promise<Item[]> {
       return ids.length === 0
         ? []
-        : extractItems(await selectListWithItems(db, list, inArray(items.id, padToPowerOfTwo(ids))))
+        : extractItems(await selectListWithItems(db, list, inArray(items.id, padSqlParamsToPowerOfTwo(ids))))
     },
 
     /** Maps these item ids to their uids, across all of the account's lists. */
@@ -78,7 +84,7 @@ export function itemQueries() {
       const rows = await db
         .select({ id: items.id, uid: items.uid })
         .from(items)
-        .where(and(inArray(items.id, padToPowerOfTwo(ids)), eq(items.accountId, accountId)))
+        .where(and(inArray(items.id, padSqlParamsToPowerOfTwo(ids)), eq(items.accountId, accountId)))
       return new Map(rows.flatMap(({ id, uid }) => (uid === null ? [] : [[id, uid]])))
     },
 
@@ -96,7 +102,7 @@ export function itemQueries() {
         if (row[0] !== null) {
           listRow = mapRow<ListRow>(listKeys, row, 0)
           isShared = Boolean(row.at(-1))
-        } else if (row[listKeys.length] !== null) found.push(toItem(mapRow(itemKeys, row, listKeys.length)))
+        } else if (row[listKeys.length] !== null) found.push(rowToItem(mapRow(itemKeys, row, listKeys.length)))
         else orders.push(row.at(-2) as string)
       }
       return listRow && { list: listRow, isShared, items: found.sort((a, b) => b.id - a.id), orders }
@@ -111,14 +117,14 @@ export function itemQueries() {
     },
 
     /** Finds an item of a list by its id or uid. */
-    async find(db: Db, list: ListRef, ref: number | string): Promise<FoundItem | undefined> {
+    async find(db: Db, list: ListRef, ref: number | string): Promise<ItemWithSharedFlag | undefined> {
       const matchesRef = typeof ref === 'number' ? eq(items.id, ref) : eq(items.uid, ref)
       const [found] = await db
-        .select({ item: itemColumns, isShared: isListShared(db).mapWith(Boolean) })
+        .select({ item: ITEM_SELECT_COLUMNS, isShared: isListSharedSql(db).mapWith(Boolean) })
         .from(items)
-        .leftJoin(lists, matchesList(list))
+        .leftJoin(lists, matchesListSql(list))
         .where(and(matchesRef, isOnList(list)))
-      return found && { ...toItem(found.item), isShared: found.isShared }
+      return found && { ...rowToItem(found.item), isShared: found.isShared }
     },
 
     /** Returns the item ids that belong to another account. Only the security log may use this. */
@@ -127,7 +133,7 @@ export function itemQueries() {
       const rows = await db
         .select({ id: items.id, accountId: items.accountId })
         .from(items)
-        .where(inArray(items.id, padToPowerOfTwo(ids)))
+        .where(inArray(items.id, padSqlParamsToPowerOfTwo(ids)))
       return rows.filter(row => row.accountId !== accountId).map(({ id }) => id)
     }
   }
@@ -143,15 +149,15 @@ const isOnList = ({ ownerId, id }: ListRef) =>
  */
 const selectListWithItems = (db: Db, list: ListRef, condition?: SQL) =>
   db
-    .select({ list: lists, item: itemColumns })
+    .select({ list: lists, item: ITEM_SELECT_COLUMNS })
     .from(sql`(select 1 as one) as one`)
-    .leftJoin(lists, matchesList(list))
+    .leftJoin(lists, matchesListSql(list))
     .leftJoin(items, and(isOnList(list), condition))
     .orderBy(desc(items.id))
 
 type JoinedRows = Awaited<ReturnType<typeof selectListWithItems>>
 
-const extractItems = (rows: JoinedRows): Item[] => rows.flatMap(({ item }) => (item ? [toItem(item)] : []))
+const extractItems = (rows: JoinedRows): Item[] => rows.flatMap(({ item }) => (item ? [rowToItem(item)] : []))
 
 function toListWithItems(rows: JoinedRows, list: ListRef): ListWithItems | undefined {
   const row = rows[0]?.list ?? findPlaceholderList(list)
@@ -161,10 +167,10 @@ function toListWithItems(rows: JoinedRows, list: ListRef): ListWithItems | undef
 const findPlaceholderList = ({ ownerId, id }: ListRef) => (isFirstList(id) ? placeholderFirstList(ownerId) : undefined)
 
 const listKeys = Object.keys(getTableColumns(lists))
-const itemKeys = Object.keys(itemColumns)
+const itemKeys = Object.keys(ITEM_SELECT_COLUMNS)
 
 /** The columns of the union below. Each table fills its own and leaves the others null. */
-const allColumns = [...Object.values(getTableColumns(lists)), ...Object.values(itemColumns), shopOrders.ordered]
+const allColumns = [...Object.values(getTableColumns(lists)), ...Object.values(ITEM_SELECT_COLUMNS), shopOrders.ordered]
 const selectOnly = (wanted: object, isShared: SQL = sql`null`) => {
   const columns = Object.values(wanted)
   const all = allColumns.map((column, index) => [`c${index}`, columns.includes(column) ? column : sql`null`])
@@ -176,15 +182,15 @@ const selectOnly = (wanted: object, isShared: SQL = sql`null`) => {
  * for each item, which took 50% longer on MariaDB.
  */
 const buildPageQuery = (id: 'first' | Placeholder) =>
-  defineCachedQuery(db => {
+  definePrebuiltSqlQuery(db => {
     const list = { ownerId: sql.placeholder('ownerId'), id }
-    const itemListId = db.select({ place: itemListIdSql }).from(lists).where(matchesList(list))
+    const itemListId = db.select({ place: itemListIdSql }).from(lists).where(matchesListSql(list))
     const belongsToList = and(eq(items.accountId, list.ownerId), eq(items.listId, isFirstList(id) ? 0 : itemListId))
     const listQuery = db
-      .select(selectOnly(getTableColumns(lists), isListShared(db)))
+      .select(selectOnly(getTableColumns(lists), isListSharedSql(db)))
       .from(lists)
-      .where(matchesList(list))
-    const itemsQuery = db.select(selectOnly(itemColumns)).from(items).where(belongsToList)
+      .where(matchesListSql(list))
+    const itemsQuery = db.select(selectOnly(ITEM_SELECT_COLUMNS)).from(items).where(belongsToList)
     const ordersQuery = db
       .select(selectOnly([shopOrders.ordered]))
       .from(shopOrders)
@@ -200,7 +206,7 @@ function mapRow<R>(keys: readonly string[], row: readonly unknown[], offset: num
   return result as R
 }
 
-const tickAuthorsQuery = defineCachedQuery(db =>
+const tickAuthorsQuery = definePrebuiltSqlQuery(db =>
   db
     .select({ id: items.id, who: accounts.name })
     .from(lists)

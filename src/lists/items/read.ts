@@ -1,17 +1,17 @@
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
-import { buildShopOrdering, type ShopOrdering } from '../shops/groups.ts'
+import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/groups.ts'
 import type { ListStore } from '../store.ts'
-import type { FoundItem } from './queries.ts'
-import { MAX_ITEMS } from './schema.ts'
+import type { ItemWithSharedFlag } from './queries.ts'
+import { MAX_ITEMS_PER_LIST } from './schema.ts'
 
 /** How many items are read per query. A long list is streamed to API clients in batches. */
 const BATCH_SIZE = 500
 /** The timeout for each batch after the first, which uses the request's timeout. */
 const BATCH_TIMEOUT_MS = 8000
 
-export interface ItemBatch {
+export interface ItemBatchWithCursor {
   items: Item[]
   /** The last id of this batch; the next batch has the items with lower ids. Undefined if there are no more. */
   olderThan: number | undefined
@@ -51,13 +51,13 @@ export const toListInfo = (
 })
 
 /** Creates the operations that read a list and its items. */
-export function itemReadOperations({ items }: ListStore) {
+export function createItemReadOperations({ items }: ListStore) {
   const readBatch = async (
     db: DbSession,
     accountId: number,
     before: number | undefined,
     size: number
-  ): Promise<ItemBatch> => {
+  ): Promise<ItemBatchWithCursor> => {
     const rows = await items.findNewestOnFirstList(db, accountId, size + 1, before)
     if (rows.length <= size) return { items: rows, olderThan: undefined }
     const batchItems = rows.slice(0, size)
@@ -69,20 +69,20 @@ export function itemReadOperations({ items }: ListStore) {
      * Returns one batch of the first list's items for a JSON response, newest first. With `before`, starts below that
      * id.
      */
-    getBatch: (db: DbSession, accountId: number, before?: number): Promise<ItemBatch> =>
+    getBatch: (db: DbSession, accountId: number, before?: number): Promise<ItemBatchWithCursor> =>
       readBatch(db, accountId, before, BATCH_SIZE),
 
     /**
-     * Yields the batches after the first, up to MAX_ITEMS in total. Each is read only after the previous one was
+     * Yields the batches after the first, up to MAX_ITEMS_PER_LIST in total. Each is read only after the previous one was
      * consumed.
      */
     async *iterateBatchesAfter(
       db: DbSession,
       accountId: number,
-      { olderThan }: ItemBatch
-    ): AsyncGenerator<ItemBatch, void> {
+      { olderThan }: ItemBatchWithCursor
+    ): AsyncGenerator<ItemBatchWithCursor, void> {
       let cursor = olderThan
-      for (let count = BATCH_SIZE; cursor !== undefined && count < MAX_ITEMS; count += BATCH_SIZE) {
+      for (let count = BATCH_SIZE; cursor !== undefined && count < MAX_ITEMS_PER_LIST; count += BATCH_SIZE) {
         const batch = await readBatch(db.withNewDeadline(BATCH_TIMEOUT_MS), accountId, cursor, BATCH_SIZE)
         yield batch
         cursor = batch.olderThan
@@ -101,7 +101,7 @@ export function itemReadOperations({ items }: ListStore) {
     async findListView(
       db: DbSession,
       list: ListAccess
-    ): Promise<{ list: ListInfo; isShared: boolean; items: Item[]; ordering: ShopOrdering } | undefined> {
+    ): Promise<{ list: ListInfo; isShared: boolean; items: Item[]; ordering: ShopAndItemOrdering } | undefined> {
       const found = await items.findListWithOrders(db, list)
       if (!found) return undefined
       const open = found.items.filter(({ doneAt }) => doneAt === null)
@@ -111,7 +111,7 @@ export function itemReadOperations({ items }: ListStore) {
         list: toListInfo(found.list, list),
         isShared: found.isShared,
         items: [...open, ...done],
-        ordering: buildShopOrdering(found.orders)
+        ordering: buildShopAndItemOrdering(found.orders)
       }
     },
 
@@ -133,7 +133,7 @@ export function itemReadOperations({ items }: ListStore) {
       items.findUids(db, accountId, ids),
 
     /** Finds an item of a list by its id or uid. */
-    find: (db: DbSession, list: ListAccess, ref: number | string): Promise<FoundItem | undefined> =>
+    find: (db: DbSession, list: ListAccess, ref: number | string): Promise<ItemWithSharedFlag | undefined> =>
       items.find(db, list, ref),
 
     /** Maps the ids of items that other users ticked to those users' names, or to null for a guest. */

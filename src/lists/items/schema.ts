@@ -3,36 +3,36 @@ import {
   customTextField,
   defineForm,
   type FormDefinition,
-  type RawForm,
-  type ValidationResult
+  type FormValidationResult,
+  type RawFormValues
 } from '../../shared/form-schema.ts'
 import {
-  getFieldSpec,
+  buildRecordFromItemFields,
+  getItemFieldSpec,
   type ITEM_FIELDS,
   type ItemFieldKey,
-  LATER_FIELD_KEYS,
-  mapItemFields,
-  type SubmittedFields
+  POST_V1_ITEM_FIELD_KEYS,
+  type SubmittedItemFields
 } from './fields.ts'
 
 /** The maximum number of items on a list. A longer list in an adopted database can still be read and shortened. */
-export const MAX_ITEMS = 10_000
+export const MAX_ITEMS_PER_LIST = 10_000
 
 /** The form for adding or editing one item, with an input for each field. `operation` is its idempotency key. */
-export const itemFieldsForm = defineForm(Type.Object(mapItemFields((key, { form }) => [key, form])), {
+export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((key, { form }) => [key, form])), {
   hidden: ['operation'],
-  validators: mapItemFields((key, { parse }) => parse && [key, parse])
+  validators: buildRecordFromItemFields((key, { parse }) => parse && [key, parse])
 }) as unknown as FormDefinition<{ [K in ItemFieldKey]: (typeof ITEM_FIELDS)[K]['form'] }>
 
 /**
  * Validates a submitted item form. A later field that was not submitted is left out of the result, because a page of an
  * older release has no input for it.
  */
-export function parseItemForm(raw: RawForm): ValidationResult<SubmittedFields> {
+export function parseItemForm(raw: RawFormValues): FormValidationResult<SubmittedItemFields> {
   const checked = itemFieldsForm.check(raw)
   if (!checked.ok) return checked
-  const value: SubmittedFields = checked.value
-  for (const key of LATER_FIELD_KEYS) if (raw[getFieldSpec(key).form.field] === undefined) delete value[key]
+  const value: SubmittedItemFields = checked.value
+  for (const key of POST_V1_ITEM_FIELD_KEYS) if (raw[getItemFieldSpec(key).form.field] === undefined) delete value[key]
   return { ok: true, value }
 }
 

@@ -1,25 +1,25 @@
 import type { ListStore } from '../store.ts'
-import { addItemOperations } from './add.ts'
-import { bulkItemOperations } from './bulk.ts'
-import { singleItemOperations } from './edit.ts'
-import { moveCopyOperations } from './move-copy.ts'
-import { itemReadOperations } from './read.ts'
+import { createAddItemOperations } from './add.ts'
+import { createBulkItemOperations } from './bulk.ts'
+import { createSingleItemOperations } from './edit.ts'
+import { createItemMoveCopyOperations } from './move-copy.ts'
+import { createItemReadOperations } from './read.ts'
 
 export type { ChangeApplied, ChangeRejected } from '../changes/change-log.ts'
 export type { Item } from '../changes/list-writer.ts'
 export { type AddedItem, type AddItemsResult, type DuplicateItem, type NewItem, toNewItem } from './add.ts'
-export type { EditRejection, ItemEdits } from './edit.ts'
-export type { FoundItem } from './queries.ts'
-export { type ItemBatch, type ListInfo, toListInfo } from './read.ts'
-export { MAX_ITEMS } from './schema.ts'
+export type { ItemEditRejection, ItemEdits } from './edit.ts'
+export type { ItemWithSharedFlag } from './queries.ts'
+export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'
+export { MAX_ITEMS_PER_LIST } from './schema.ts'
 
 export type ItemService = ReturnType<typeof createItemService>
 
 /** Creates the service that reads, adds, edits, removes, moves and copies the items of lists. */
 export const createItemService = (store: ListStore) => ({
-  ...itemReadOperations(store),
-  ...singleItemOperations(store),
-  ...addItemOperations(store),
-  ...bulkItemOperations(store),
-  ...moveCopyOperations(store)
+  ...createItemReadOperations(store),
+  ...createSingleItemOperations(store),
+  ...createAddItemOperations(store),
+  ...createBulkItemOperations(store),
+  ...createItemMoveCopyOperations(store)
 })

@@ -1,5 +1,5 @@
 import { and, eq, inArray } from 'drizzle-orm'
-import { type Db, padToPowerOfTwo, splitIntoChunks } from '../../store/db.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { items } from '../../store/tables.ts'
 import type { ItemChange } from '../changes/diff.ts'
 
@@ -18,11 +18,11 @@ export async function findItemIdsByUid(
   uids: readonly string[]
 ): Promise<Map<string, number>> {
   const idsByUid = new Map<string, number>()
-  for (const chunk of splitIntoChunks(uids)) {
+  for (const chunk of chunkSqlParams(uids)) {
     const matchesChunk = and(
       eq(items.accountId, ownerId),
       eq(items.listId, itemListId),
-      inArray(items.uid, padToPowerOfTwo(chunk))
+      inArray(items.uid, padSqlParamsToPowerOfTwo(chunk))
     )
     const found = await tx.select({ id: items.id, uid: items.uid }).from(items).where(matchesChunk)
     for (const { id, uid } of found) idsByUid.set(uid as string, id)

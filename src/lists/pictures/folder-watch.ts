@@ -7,7 +7,7 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { ListStore } from '../store.ts'
 
 const CHECK_INTERVAL_MS = 15_000
-/** A server without a heartbeat for this long is no longer expected to have a marker file. */
+/** How long after its last heartbeat a server counts as running, and is expected to have a marker file. */
 const LIVE_WINDOW_MS = 5 * CHECK_INTERVAL_MS
 const QUERY_TIMEOUT_MS = 2000
 const DEREGISTER_TIMEOUT_MS = 500
@@ -16,7 +16,7 @@ const MAX_HEARTBEAT_GAP_MS = 1.25 * CHECK_INTERVAL_MS + QUERY_TIMEOUT_MS
 const POLL_INTERVAL_MS = 250
 
 /** Returns the `file_folders` rows of the servers that have sent a heartbeat recently. */
-export const findLivePictureFolders = ({ pictures }: ListStore, db: DbSession, now = Date.now()) =>
+export const findLiveServerPictureFolders = ({ pictures }: ListStore, db: DbSession, now = Date.now()) =>
   pictures.findFolders(db, now - LIVE_WINDOW_MS)
 
 interface FolderWatch {
@@ -37,7 +37,7 @@ interface FolderWatchDeps {
  * other.
  * @throws ConfigError if the folder is unusable, or is not the one that the running servers use
  */
-export async function watchPictureFolder({
+export async function monitorSharedPictureFolder({
   store,
   files,
   serverState,
@@ -55,7 +55,7 @@ export async function watchPictureFolder({
     await files.writeMarker(id, [], !isVerified)
     const db = createCheckSession(store)
     await db.withRetry(() => store.pictures.heartbeat(db, { id, name, unseen: joinNames(unseen), seenAt: now }))
-    const others = (await findLivePictureFolders(store, db, now)).filter(other => other.id !== id)
+    const others = (await findLiveServerPictureFolders(store, db, now)).filter(other => other.id !== id)
     let missing = await files.writeMarker(
       id,
       others.map(other => other.id),
@@ -63,7 +63,7 @@ export async function watchPictureFolder({
     )
     if (missing.length > 0) {
       // A server of an older release removes its marker when it stops, which it may have done in the meantime.
-      const stillLive = new Set((await findLivePictureFolders(store, db, now)).map(other => other.id))
+      const stillLive = new Set((await findLiveServerPictureFolders(store, db, now)).map(other => other.id))
       missing = missing.filter(other => stillLive.has(other))
     }
     const previous = unseen
@@ -142,7 +142,7 @@ export async function watchPictureFolder({
  * older release leaves one when it stops while the database is slow.
  */
 async function deleteStoppedServers(store: ListStore, files: FileStore, ownId: string): Promise<void> {
-  const rows = await findLivePictureFolders(store, createCheckSession(store))
+  const rows = await findLiveServerPictureFolders(store, createCheckSession(store))
   const ids = rows.map(row => row.id)
   const missing = await files.writeMarker(ownId, ids, true)
   for (const { id, seenAt } of rows.filter(row => missing.includes(row.id))) {

@@ -1,5 +1,5 @@
 /**
- * The maximum number of pictures per item and per account. An account's count includes pictures removed within the last
+ * The maximum number of pictures per item. The limit per account, below, also counts pictures removed within the last
  * month.
  */
 export const MAX_PICTURES_PER_ITEM = 3

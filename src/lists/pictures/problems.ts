@@ -1,9 +1,9 @@
-import type { FileStoreError, FileStoreProblem } from '../../files/errors.ts'
+import type { FileStoreError, FileStoreFailureReason } from '../../files/errors.ts'
 import type { MessageKey } from '../../i18n/index.ts'
 import {
   type AppError,
+  pictureStorageUnavailableError,
   picturesDisabledError,
-  picturesUnavailableError,
   serverBusyError,
   storageFullError
 } from '../../shared/errors.ts'
@@ -14,10 +14,10 @@ const MESSAGE_KEYS = {
   foreign: 'pictures.away',
   full: 'pictures.full',
   busy: 'picture.busy'
-} as const satisfies Record<FileStoreProblem, MessageKey>
+} as const satisfies Record<FileStoreFailureReason, MessageKey>
 
 /** Returns the message key that explains a problem with the picture folder. */
-export const getStorageProblemKey = (problem: FileStoreProblem) => MESSAGE_KEYS[problem]
+export const getPictureStorageMessageKey = (problem: FileStoreFailureReason) => MESSAGE_KEYS[problem]
 
 /** Converts a failure of the picture folder into the error for a request that needs the folder. */
 export function toPictureStorageError(error: FileStoreError): AppError {
@@ -29,6 +29,6 @@ export function toPictureStorageError(error: FileStoreError): AppError {
     case 'busy':
       return serverBusyError()
     default:
-      return picturesUnavailableError(error)
+      return pictureStorageUnavailableError(error)
   }
 }

@@ -1,14 +1,14 @@
 import { and, asc, eq, exists, gt, gte, inArray, isNull, like, lt, or, type SQL } from 'drizzle-orm'
-import { type Db, padToPowerOfTwo, splitIntoChunks } from '../../store/db.ts'
-import { lockAccount } from '../../store/lock-account.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { lockAccountRow } from '../../store/lock-account.ts'
 import { changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
-import { itemListIdSql, type ListRef, matchesList } from '../access.ts'
+import { itemListIdSql, type ListRef, matchesListSql } from '../access.ts'
 import { MAX_PICTURES_PER_ITEM, UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 
 type PictureRow = typeof pictures.$inferSelect
 type FolderRow = typeof fileFolders.$inferSelect
 type CheckedPicture = Pick<PictureRow, 'accountId' | 'hash' | 'unnamedSince'>
-export type NewPicture = Pick<PictureRow, 'hash' | 'smallHash' | 'bytes' | 'width' | 'height'>
+export type NewPictureRow = Pick<PictureRow, 'hash' | 'smallHash' | 'bytes' | 'width' | 'height'>
 
 const HASH_COLUMNS = { hash: pictures.hash, smallHash: pictures.smallHash }
 
@@ -56,7 +56,7 @@ export const pictureQueries = {
     const owner = db
       .select({ id: lists.ownerId })
       .from(lists)
-      .where(and(matchesList(list), actorId === ownerId ? undefined : isReferenced))
+      .where(and(matchesListSql(list), actorId === ownerId ? undefined : isReferenced))
     const [found] = await db
       .select(HASH_COLUMNS)
       .from(pictures)
@@ -65,11 +65,14 @@ export const pictureQueries = {
   },
 
   /** Returns the account's pictures that have one of these hashes. */
-  async findByHashes(db: Db, accountId: number, hashes: readonly string[]): Promise<NewPicture[]> {
+  async findByHashes(db: Db, accountId: number, hashes: readonly string[]): Promise<NewPictureRow[]> {
     const { bytes, width, height } = pictures
-    const found: NewPicture[] = []
-    for (const chunk of splitIntoChunks(hashes)) {
-      const matchesChunk = and(eq(pictures.accountId, accountId), inArray(pictures.hash, padToPowerOfTwo(chunk)))
+    const found: NewPictureRow[] = []
+    for (const chunk of chunkSqlParams(hashes)) {
+      const matchesChunk = and(
+        eq(pictures.accountId, accountId),
+        inArray(pictures.hash, padSqlParamsToPowerOfTwo(chunk))
+      )
       found.push(
         ...(await db
           .select({ ...HASH_COLUMNS, bytes, width, height })
@@ -89,7 +92,7 @@ export const pictureQueries = {
     accountId: number,
     { addedBy, at, limit }: { addedBy: number; at: number; limit: number }
   ): Promise<Set<string>> {
-    await lockAccount(tx, accountId)
+    await lockAccountRow(tx, accountId)
     const since = at - UNUSED_PICTURE_RETENTION_MS
     const isOldAndInUse = and(lt(pictures.addedAt, since), isNull(pictures.unnamedSince))
     const isOwn = or(isNull(pictures.addedBy), eq(pictures.addedBy, addedBy), isOldAndInUse)
@@ -164,7 +167,7 @@ export const pictureQueries = {
 
   /** Returns those of these file hashes that a picture of any account refers to. */
   async findReferencedHashes(db: Db, hashes: readonly string[]): Promise<Set<string>> {
-    const paddedHashes = padToPowerOfTwo(hashes)
+    const paddedHashes = padSqlParamsToPowerOfTwo(hashes)
     const rows = await db
       .select(HASH_COLUMNS)
       .from(pictures)

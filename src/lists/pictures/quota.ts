@@ -2,7 +2,7 @@ import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { Item } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ACCOUNT, parsePictureHashes } from './hashes.ts'
-import { type NewPicture, pictureQueries } from './queries.ts'
+import { type NewPictureRow, pictureQueries } from './queries.ts'
 
 /**
  * The rejection when a picture quota is used up. `accountFull`: the quota of the user who adds the pictures.
@@ -27,7 +27,7 @@ interface PictureAddition {
  */
 export async function addPicturesToAccount(
   tx: Db,
-  added: readonly NewPicture[],
+  added: readonly NewPictureRow[],
   { ownerId, actorId, at, isExempt = false }: PictureAddition
 ): Promise<void> {
   if (added.length === 0) return

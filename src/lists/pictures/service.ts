@@ -1,6 +1,6 @@
 import type { FileStore } from '../../files/files.ts'
-import { hashContent } from '../../files/folder.ts'
-import type { PictureRejection } from '../../files/jobs.ts'
+import { hashFileContent } from '../../files/folder.ts'
+import type { PictureRejectionReason } from '../../files/jobs.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -10,7 +10,7 @@ import {
   type ChangeRejected,
   type ChangeRequest,
   createChangeRequest,
-  isStale,
+  failsVersionPrecondition,
   type Precondition,
   type RecordedChange,
   toChangeResult,
@@ -19,7 +19,7 @@ import {
 import { getChangedItemId } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
-import { createItemChanger, type ItemNotFound, type StaleItem } from '../items/edit.ts'
+import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../items/edit.ts'
 import type { ListStore } from '../store.ts'
 import { isPictureHash, joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from './hashes.ts'
 import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'
@@ -35,8 +35,8 @@ const BATCH_SIZE = 100
  */
 type AddPictureRejection =
   | ItemNotFound
-  | StaleItem
-  | { status: 'notTaken'; why: PictureRejection }
+  | StaleItemRejection
+  | { status: 'notTaken'; why: PictureRejectionReason }
   | { status: 'tooManyPictures' }
   | PictureQuotaExceeded
 
@@ -51,7 +51,7 @@ interface AddedPicture {
 export type PictureService = ReturnType<typeof createPictureService>
 
 export function createPictureService({ changes, items, pictures }: ListStore, files: FileStore) {
-  const changeItem = createItemChanger({ changes })
+  const changeItem = createItemChangeRunner({ changes })
 
   /** Sets an item's pictures to those that `getHashes` returns. If it returns undefined, they stay unchanged. */
   const changePictures = <R extends { status: string } = never>(
@@ -104,14 +104,14 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
       const earlier =
         key === undefined
           ? undefined
-          : await changes.findEarlierOutcome(db, createRequest(''), () => createRequest(hashContent(upload)).digest)
+          : await changes.findEarlierOutcome(db, createRequest(''), () => createRequest(hashFileContent(upload)).digest)
       if (earlier?.status === 'reused') return earlier
       const earlierPicture = earlier && findAddedPicture(earlier)
       if (earlier && earlierPicture) return toChangeResult(earlier as ChangeOutcome, () => earlierPicture)
       if (!earlier) {
         const item = await items.find(db, list, ref)
         if (!item) return { status: 'notThere' }
-        if (isStale(precondition, item.version)) return { status: 'stale', item }
+        if (failsVersionPrecondition(precondition, item.version)) return { status: 'stale', item }
       }
       const scaled = await files.scale(upload)
       if ('refused' in scaled) return { status: 'notTaken', why: scaled.refused }
@@ -153,7 +153,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
       hash: string,
       key?: string,
       { strict = false, ...precondition }: Precondition & { strict?: boolean } = {}
-    ): Promise<ChangeApplied<{ found: boolean }> | ChangeRejected | ItemNotFound | StaleItem> {
+    ): Promise<ChangeApplied<{ found: boolean }> | ChangeRejected | ItemNotFound | StaleItemRejection> {
       const changeRequest = createChangeRequest(
         list.actorId,
         key,

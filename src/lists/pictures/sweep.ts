@@ -28,7 +28,11 @@ interface SweepOptions {
  * that no row refers to. Each round checks a sample from a random starting point, so that everything is covered within
  * hours. Returns the number of rows and files deleted.
  */
-export async function sweepPictures(store: ListStore, files: FileStore, options: SweepOptions = {}): Promise<number> {
+export async function sweepUnusedPictures(
+  store: ListStore,
+  files: FileStore,
+  options: SweepOptions = {}
+): Promise<number> {
   if (files.problem !== undefined) return 0
   return (await deleteUnusedRows(store, options)) + (await deleteOrphanedFiles(store, files, options))
 }

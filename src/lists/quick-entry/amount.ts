@@ -1,26 +1,26 @@
-import { foldText, hasVisibleCharacters } from '../../shared/text.ts'
+import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import {
   findStandardUnit,
   MAX_QUANTITY,
-  NUMBER_PATTERN,
-  parseThousandths,
-  parseThousandthsForUnit,
+  parseQuantityToThousandths,
+  parseThousandthsWithUnitHint,
   parseUnitField,
+  QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
 } from '../items/quantity.ts'
 import {
   AND_WORDS,
-  CONTAINER_UNITS,
-  CONTAINER_UNITS_BEFORE_OF,
+  COUNT_BY_MULTIPLIER_WORD,
   ITEMS_SOLD_IN_PAIRS,
-  MEASURE_UNITS,
-  MULTIPLIER_WORDS,
-  NON_QUANTITY_WORDS,
-  NON_QUANTITY_WORDS_AFTER_NUMBER_WORD,
-  NUMBER_WORDS,
-  NUMBERED_PRODUCT_WORDS,
+  NAME_WORDS_AFTER_NUMBER,
+  NAME_WORDS_AFTER_SPELLED_NUMBER,
   OF_WORDS,
-  PREPOSITIONS
+  PACKAGING_UNIT_WORDS,
+  PACKAGING_UNITS_NEEDING_OF,
+  PREPOSITIONS,
+  PRODUCT_WORDS_BEFORE_NUMBER,
+  THOUSANDTHS_BY_NUMBER_WORD,
+  UNITS_ONLY_BEFORE_NAME
 } from './words.ts'
 
 /**
@@ -28,26 +28,27 @@ import {
  * rest is the name.
  */
 
-export interface Amount {
+export interface QuantityWithUnit {
   thousandths: number
   unit: string
 }
-type NamedAmount = Amount & { name: string }
+type NamedAmount = QuantityWithUnit & { name: string }
 
 const MULTIPLIER_PATTERNS = {
-  before: new RegExp(`^(${NUMBER_PATTERN}) ?(?:[xX] |× ?)(.+)$`, 'u'),
-  after: new RegExp(`^(.+?) (?:([x×]) ?(${NUMBER_PATTERN})|(${NUMBER_PATTERN}) ?[x×])$`, 'u')
+  before: new RegExp(`^(${QUANTITY_REGEX_SOURCE}) ?(?:[xX] |× ?)(.+)$`, 'u'),
+  after: new RegExp(`^(.+?) (?:([x×]) ?(${QUANTITY_REGEX_SOURCE})|(${QUANTITY_REGEX_SOURCE}) ?[x×])$`, 'u')
 }
 const UNIT_PATTERNS = {
-  before: new RegExp(String.raw`^(${NUMBER_PATTERN}) ?(\p{L}+\.?):? (.+)$`, 'u'),
-  after: new RegExp(String.raw`^(.+?) (${NUMBER_PATTERN}) ?(\p{L}+\.?)$`, 'u'),
-  inBrackets: new RegExp(String.raw`^(.+?) ?[([](?:x ?)?(${NUMBER_PATTERN})(?: ?(\p{L}[^()[\]]*))?[)\]]$`, 'u')
+  before: new RegExp(String.raw`^(${QUANTITY_REGEX_SOURCE}) ?(\p{L}+\.?):? (.+)$`, 'u'),
+  after: new RegExp(String.raw`^(.+?) (${QUANTITY_REGEX_SOURCE}) ?(\p{L}+\.?)$`, 'u'),
+  inBrackets: new RegExp(String.raw`^(.+?) ?[([](?:x ?)?(${QUANTITY_REGEX_SOURCE})(?: ?(\p{L}[^()[\]]*))?[)\]]$`, 'u')
 }
-const LEADING_COUNT = new RegExp(`^(${NUMBER_PATTERN})( ?)(.+)$`, 'u')
+const LEADING_COUNT = new RegExp(`^(${QUANTITY_REGEX_SOURCE})( ?)(.+)$`, 'u')
 
 const isYear = (text: string): boolean => /^(19|20)\d\d$/.test(text)
 const endsIncomplete = (name: string): boolean =>
-  /[\d+×*/-]$|\dx$|\d (?:a|o|ou|or)$/i.test(name) || PREPOSITIONS.has(foldText(name.slice(name.lastIndexOf(' ') + 1)))
+  /[\d+×*/-]$|\dx$|\d (?:a|o|ou|or)$/i.test(name) ||
+  PREPOSITIONS.has(foldCaseAndAccents(name.slice(name.lastIndexOf(' ') + 1)))
 
 /**
  * Returns whether a name contains another item's count, as in `leite (2), pão (3)`, where the last count does not apply
@@ -57,14 +58,14 @@ const hasEarlierCount = (name: string): boolean => /(?:\((?:x ?)?\d{1,4}\)| [x×
 
 /** Returns the standard unit for a word after a number. `5G` and `64G` are not weights. */
 function findUnitAfterNumber(word: string, numberText: string): string | undefined {
-  const number = (parseThousandths(numberText) ?? 0) / QUANTITY_SCALE
+  const number = (parseQuantityToThousandths(numberText) ?? 0) / QUANTITY_SCALE
   if (word === 'G' && (number < 50 || Number.isInteger(Math.log2(number)))) return undefined
   return word === 'x' || word === 'X' ? undefined : findStandardUnit(word)
 }
 
 function parseLeadingMultiplier(text: string): NamedAmount | undefined {
   const [, number = '', name = ''] = MULTIPLIER_PATTERNS.before.exec(text) ?? []
-  const thousandths = parseThousandthsForUnit(number, '')
+  const thousandths = parseThousandthsWithUnitHint(number, '')
   if (thousandths === undefined) return undefined
   // `10 x 15 fotos` is a size; `2 x 500 g massa` is not.
   const [, size, unit = ''] = UNIT_PATTERNS.before.exec(name) ?? []
@@ -74,7 +75,7 @@ function parseLeadingMultiplier(text: string): NamedAmount | undefined {
 
 function parseTrailingMultiplier(text: string): NamedAmount | undefined {
   const [match = '', name = '', sign, after, before] = MULTIPLIER_PATTERNS.after.exec(text) ?? []
-  const thousandths = parseThousandthsForUnit(after ?? before ?? '', '')
+  const thousandths = parseThousandthsWithUnitHint(after ?? before ?? '', '')
   if (thousandths === undefined || /[x×*/+-]$/.test(name) || hasEarlierCount(name)) return undefined
   const isSpaced = / [x×] /.test(match.slice(name.length))
   // `foto 10 x 15` and `Windows x64` are names.
@@ -86,30 +87,30 @@ function parseLeadingUnit(text: string): NamedAmount | undefined {
   const [, number = '', word = '', rest = ''] = UNIT_PATTERNS.before.exec(text) ?? []
   if (number === '') return undefined
   const words = rest.split(' ')
-  const unit = MEASURE_UNITS.includes(foldText(word))
-    ? foldText(word)
+  const unit = UNITS_ONLY_BEFORE_NAME.includes(foldCaseAndAccents(word))
+    ? foldCaseAndAccents(word)
     : (findUnitAfterNumber(word, number) ?? findContainerUnit(word, words))
-  const thousandths = parseThousandthsForUnit(number, unit)
+  const thousandths = parseThousandthsWithUnitHint(number, unit)
   return unit === undefined || thousandths === undefined ? undefined : parseAfterUnit(words, { thousandths, unit })
 }
 
 /** Returns the word unchanged if it is a container unit when followed by these words. */
 const findContainerUnit = (word: string, rest: readonly string[]): string | undefined =>
-  CONTAINER_UNITS.has(foldText(word)) ||
-  (CONTAINER_UNITS_BEFORE_OF.has(foldText(word)) && OF_WORDS.has(foldText(rest[0] ?? '')))
+  PACKAGING_UNIT_WORDS.has(foldCaseAndAccents(word)) ||
+  (PACKAGING_UNITS_NEEDING_OF.has(foldCaseAndAccents(word)) && OF_WORDS.has(foldCaseAndAccents(rest[0] ?? '')))
     ? word
     : undefined
 
 /** Parses the words after a unit: an optional `e meio` (and a half), an optional `de`, and the name. */
 function parseAfterUnit(
   words: string[],
-  { thousandths, unit }: Amount,
+  { thousandths, unit }: QuantityWithUnit,
   requiresOfWord = false
 ): NamedAmount | undefined {
-  const [first = '', second = ''] = words.slice(0, 2).map(foldText)
+  const [first = '', second = ''] = words.slice(0, 2).map(foldCaseAndAccents)
   const isHalf = (first === 'e' && /^mei[oa]$/.test(second)) || (first === 'y' && /^medi[oa]$/.test(second))
   const rest = isHalf ? words.slice(2) : words
-  const hasOfWord = OF_WORDS.has(foldText(rest[0] ?? ''))
+  const hasOfWord = OF_WORDS.has(foldCaseAndAccents(rest[0] ?? ''))
   const name = rest.slice(hasOfWord ? 1 : 0).join(' ')
   if (name === '' || (requiresOfWord && !hasOfWord)) return undefined
   return { name, thousandths: thousandths + (isHalf ? QUANTITY_SCALE / 2 : 0), unit }
@@ -118,8 +119,9 @@ function parseAfterUnit(
 function parseTrailingUnit(text: string): NamedAmount | undefined {
   const [, name = '', number = '', word = ''] = UNIT_PATTERNS.after.exec(text) ?? []
   if (name === '' || endsIncomplete(name) || hasEarlierCount(name)) return undefined
-  const unit = findUnitAfterNumber(word, number) ?? (CONTAINER_UNITS.has(foldText(word)) ? word : undefined)
-  const thousandths = parseThousandthsForUnit(number, unit)
+  const unit =
+    findUnitAfterNumber(word, number) ?? (PACKAGING_UNIT_WORDS.has(foldCaseAndAccents(word)) ? word : undefined)
+  const thousandths = parseThousandthsWithUnitHint(number, unit)
   return unit === undefined || thousandths === undefined ? undefined : { name, thousandths, unit }
 }
 
@@ -128,13 +130,13 @@ function parseBracketedAmount(text: string, placeholder: string): NamedAmount | 
   const [, name = '', number = '', word = ''] = UNIT_PATTERNS.inBrackets.exec(text) ?? []
   if (name === '') return undefined
   const unit = parseUnitField(word).value
-  const thousandths = parseThousandthsForUnit(number, unit)
+  const thousandths = parseThousandthsWithUnitHint(number, unit)
   // In `2 latas de atum (120 g)`, the quantity is 2.
   if (thousandths === undefined || unit === undefined || startsWithAmount(name) || hasEarlierCount(name))
     return undefined
   if (
     name !== placeholder &&
-    (word === '' ? isYear(number) : NON_QUANTITY_WORDS.has(foldText(word.split(' ')[0] ?? '')))
+    (word === '' ? isYear(number) : NAME_WORDS_AFTER_NUMBER.has(foldCaseAndAccents(word.split(' ')[0] ?? '')))
   )
     return undefined
   return { name, thousandths, unit }
@@ -146,24 +148,24 @@ function parseBracketedAmount(text: string, placeholder: string): NamedAmount | 
  */
 function parseAmountInWords(text: string): NamedAmount | undefined {
   const words = text.split(' ')
-  const folded = words.slice(0, 3).map(foldText)
+  const folded = words.slice(0, 3).map(foldCaseAndAccents)
   const digits = /^\d/.test(text) ? (words[0] ?? '') : ''
-  const spelledNumber = NUMBER_WORDS[folded[0] ?? '']
-  const isNumbered = spelledNumber !== undefined || parseThousandths(digits) !== undefined
+  const spelledNumber = THOUSANDTHS_BY_NUMBER_WORD[folded[0] ?? '']
+  const isNumbered = spelledNumber !== undefined || parseQuantityToThousandths(digits) !== undefined
   const isHalfA = folded[0] === 'half' && folded[1] === 'a'
   const unitIndex = !isNumbered ? 0 : isHalfA ? 2 : 1
   const word = folded[unitIndex] ?? ''
   const rest = words.slice(unitIndex + 1)
   // Accept only spelled-out units, because a name could start with an abbreviation by chance.
   const unit = word.length >= 4 && (isNumbered || findStandardUnit(word)) ? findStandardUnit(word) : undefined
-  const thousandths = isNumbered ? (spelledNumber ?? parseThousandthsForUnit(digits, unit)) : QUANTITY_SCALE
+  const thousandths = isNumbered ? (spelledNumber ?? parseThousandthsWithUnitHint(digits, unit)) : QUANTITY_SCALE
   if (thousandths === undefined) return undefined
-  const multiple = MULTIPLIER_WORDS.get(word)
-  if (multiple !== undefined && !ITEMS_SOLD_IN_PAIRS.has(foldText(rest[1] ?? ''))) {
+  const multiple = COUNT_BY_MULTIPLIER_WORD.get(word)
+  if (multiple !== undefined && !ITEMS_SOLD_IN_PAIRS.has(foldCaseAndAccents(rest[1] ?? ''))) {
     const named = parseAfterUnit(rest, { thousandths, unit: '' }, word !== 'dozen' && !/^\d/.test(text))
     return named && { ...named, thousandths: named.thousandths * multiple }
   }
-  if (isNumbered && (CONTAINER_UNITS.has(word) || CONTAINER_UNITS_BEFORE_OF.has(word))) {
+  if (isNumbered && (PACKAGING_UNIT_WORDS.has(word) || PACKAGING_UNITS_NEEDING_OF.has(word))) {
     return parseAfterUnit(rest, { thousandths, unit: words[unitIndex] ?? '' }, true)
   }
   return unit === undefined ? undefined : parseAfterUnit(rest, { thousandths, unit }, true)
@@ -183,27 +185,30 @@ function parseQuarters(text: string): NamedAmount | undefined {
 /** Parses a spelled-out count: `dois pães`, `two lemons`. `Dos Equis` and `quatro queijos` are names. */
 function parseCountInWords(text: string): NamedAmount | undefined {
   const [, first = '', name = '', second = ''] = /^(\p{L}+) ((\p{Ll}[\p{L}\p{M}'’]+).*)$/u.exec(text) ?? []
-  const thousandths = NUMBER_WORDS[foldText(first)] ?? 0
-  const word = foldText(second)
+  const thousandths = THOUSANDTHS_BY_NUMBER_WORD[foldCaseAndAccents(first)] ?? 0
+  const word = foldCaseAndAccents(second)
   const isExcluded = [
-    NON_QUANTITY_WORDS,
-    NON_QUANTITY_WORDS_AFTER_NUMBER_WORD,
+    NAME_WORDS_AFTER_NUMBER,
+    NAME_WORDS_AFTER_SPELLED_NUMBER,
     AND_WORDS,
-    CONTAINER_UNITS,
-    CONTAINER_UNITS_BEFORE_OF,
+    PACKAGING_UNIT_WORDS,
+    PACKAGING_UNITS_NEEDING_OF,
     PREPOSITIONS
   ].some(wordSet => wordSet.has(word))
   if (
     thousandths <= QUANTITY_SCALE ||
     isExcluded ||
-    MEASURE_UNITS.includes(word) ||
+    UNITS_ONLY_BEFORE_NAME.includes(word) ||
     findStandardUnit(word) !== undefined
   )
     return undefined
   return { name, thousandths, unit: '' }
 }
 
-/** A higher number after a name is more likely part of the name: `farinha 55`, `protetor 50`. */
+/**
+ * The highest number after a name that is read as a quantity. A higher one is more likely part of the name: `farinha
+ * 55`, `protetor 50`.
+ */
 const MAX_TRAILING_COUNT = 24
 
 /** Parses a count after the name, as in `leite 2`. `omega 3` and `iPhone 15` are names. */
@@ -216,8 +221,11 @@ function parseTrailingCount(text: string): NamedAmount | undefined {
     endsIncomplete(name)
   )
     return undefined
-  const words = foldText(name).split(' ')
-  if (words.some(word => NUMBERED_PRODUCT_WORDS.has(word)) || NON_QUANTITY_WORDS.has(words[words.length - 1] ?? ''))
+  const words = foldCaseAndAccents(name).split(' ')
+  if (
+    words.some(word => PRODUCT_WORDS_BEFORE_NUMBER.has(word)) ||
+    NAME_WORDS_AFTER_NUMBER.has(words[words.length - 1] ?? '')
+  )
     return undefined
   return { name, thousandths: Number(number) * QUANTITY_SCALE, unit: '' }
 }
@@ -225,14 +233,15 @@ function parseTrailingCount(text: string): NamedAmount | undefined {
 /** Parses a count before the name: `3 leite`, `½ melancia`. */
 function parseLeadingCount(text: string, placeholder: string): NamedAmount | undefined {
   const [, number = '', space, name = ''] = LEADING_COUNT.exec(text) ?? []
-  const thousandths = parseThousandthsForUnit(number, '')
+  const thousandths = parseThousandthsWithUnitHint(number, '')
   if (thousandths === undefined) return undefined
   if (name === placeholder || /\D$/.test(number))
     return /^[\p{L}\p{Co}]/u.test(name) ? { name, thousandths, unit: '' } : undefined
   const isNumbered = /^0\d/.test(number) || isYear(number) || thousandths >= 1000 * QUANTITY_SCALE
   const [first = ''] = /^\p{L}[\p{L}\p{M}'’]+/u.exec(name) ?? []
-  const word = foldText(first)
-  const isMeasure = NON_QUANTITY_WORDS.has(word) || MEASURE_UNITS.includes(word) || findStandardUnit(word) !== undefined
+  const word = foldCaseAndAccents(first)
+  const isMeasure =
+    NAME_WORDS_AFTER_NUMBER.has(word) || UNITS_ONLY_BEFORE_NAME.includes(word) || findStandardUnit(word) !== undefined
   return space && !isNumbered && !isMeasure ? { name, thousandths, unit: '' } : undefined
 }
 
@@ -248,17 +257,18 @@ const OUTER_SEPARATORS = new RegExp(`^(?:${SEPARATOR})|(?:${SEPARATOR}|,)$`, 'g'
  * Returns whether a number looks like a price, such as `1,29`, which is an unlikely quantity for an item without a
  * unit.
  */
-export const isPrice = (text: string): boolean => /^\d+[.,](?!00)\d\d$/.test(text)
+export const looksLikePrice = (text: string): boolean => /^\d+[.,](?!00)\d\d$/.test(text)
 
 /** The maximum number of characters in an amount. */
 const MAX_AMOUNT_LENGTH = 40
 
 /** Parses a text that is only an amount, such as `2 L`, `x3` or `meia dúzia`. Returns undefined for any other text. */
-export function parseBareAmount(text: string): Amount | undefined {
+export function parseAmountOnlyText(text: string): QuantityWithUnit | undefined {
   const name = 'produto'
   if (text.length > MAX_AMOUNT_LENGTH) return undefined
   // In `vitamina: A`, the letter is not the English article.
-  const spelledNumber = foldText(text) === 'a' ? undefined : NUMBER_WORDS[foldText(text)]
+  const spelledNumber =
+    foldCaseAndAccents(text) === 'a' ? undefined : THOUSANDTHS_BY_NUMBER_WORD[foldCaseAndAccents(text)]
   if (typeof spelledNumber === 'number') return { thousandths: spelledNumber, unit: '' }
   const { thousandths, unit = '' } =
     [`${text} ${name}`, `${text} de ${name}`, `${name} ${text}`]
@@ -281,11 +291,11 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
   const isNumber = /\d$/.test(last.before) && /^\d/.test(last.after) && /^(?::| ?[-–—,] ?)$/.test(last.separator)
   // In `maçãs +/- 1 kg`, the dash is not a separator.
   const isIncomplete = last.before === '' || /[+/]$/.test(last.before)
-  const trailing = isIncomplete || isNumber || isPrice(last.after) ? undefined : parseBareAmount(last.after)
+  const trailing = isIncomplete || isNumber || looksLikePrice(last.after) ? undefined : parseAmountOnlyText(last.after)
   if (trailing) return { ...trailing, name: last.before }
   // `12: leite` may be a time.
   const isTime = /^\d+$/.test(first.before) && /^[:,]/.test(first.separator)
-  const leading = first.after === '' || isTime ? undefined : parseBareAmount(first.before)
+  const leading = first.after === '' || isTime ? undefined : parseAmountOnlyText(first.before)
   return leading && { ...leading, name: first.after }
 }
 
@@ -342,14 +352,14 @@ export const startsWithAmount = (text: string): boolean =>
  * Returns the interpretations of a text in which a number is part of the name: `19 Crimes`, `2 19 Crimes`, `19 Crimes
  * x2`.
  */
-export function findNumberedNameReadings(text: string): NamedAmount[] {
+export function findParsesWithNumberInName(text: string): NamedAmount[] {
   const words = text.split(' ')
   const parts = [1, 2].flatMap(count => [
     { amount: words.slice(0, count), name: words.slice(count) },
     { amount: words.slice(-count), name: words.slice(0, -count) }
   ])
   const candidates = parts.map(({ amount, name }) => ({
-    parsed: parseBareAmount(amount.join(' ')),
+    parsed: parseAmountOnlyText(amount.join(' ')),
     name: name.join(' ')
   }))
   return [{ parsed: { thousandths: QUANTITY_SCALE, unit: '' }, name: text }, ...candidates].flatMap(
@@ -368,7 +378,12 @@ const ENDS_WITH_NUMBER = /^\D+ \d+$/
  * @param type the name that the parser found in the text
  * @param names the known names, folded
  */
-export const findKnownNameReading = (text: string, type: string, names: ReadonlySet<string>): NamedAmount | undefined =>
-  findNumberedNameReadings(text).find(
-    ({ name }) => names.has(foldText(name)) && !(ENDS_WITH_NUMBER.test(name) && names.has(foldText(type)))
+export const findKnownNameWithNumber = (
+  text: string,
+  type: string,
+  names: ReadonlySet<string>
+): NamedAmount | undefined =>
+  findParsesWithNumberInName(text).find(
+    ({ name }) =>
+      names.has(foldCaseAndAccents(name)) && !(ENDS_WITH_NUMBER.test(name) && names.has(foldCaseAndAccents(type)))
   )

@@ -1,18 +1,18 @@
-import type { FieldResult } from '../../shared/field-error.ts'
-import { foldText } from '../../shared/text.ts'
+import type { FieldValidationResult } from '../../shared/field-error.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import { findStandardUnit, parseUnitField } from '../items/quantity.ts'
-import { joinShops } from '../shops/shop-names.ts'
-import { type Amount, isPrice, parseBareAmount } from './amount.ts'
-import { type ParsedItem, parseItemLine, validateNameAndShop } from './line.ts'
-import { stripListMarkers } from './marks.ts'
-import { CONTAINER_UNITS, MEASURE_UNITS } from './words.ts'
+import { joinShopNames } from '../shops/shop-names.ts'
+import { looksLikePrice, parseAmountOnlyText, type QuantityWithUnit } from './amount.ts'
+import { type ParsedQuickEntryItem, parseItemLine, validateItemNameAndShop } from './line.ts'
+import { stripBulletsAndCheckboxes } from './marks.ts'
+import { PACKAGING_UNIT_WORDS, UNITS_ONLY_BEFORE_NAME } from './words.ts'
 
 /** Parses rows pasted from a spreadsheet or table, with separate cells for the name, amount and shop. */
 
-export type ItemColumn = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
+export type PastedColumnKind = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
 
 /** The folded header names that users give each column. */
-const COLUMN_NAMES: Readonly<Record<ItemColumn, string>> = {
+const COLUMN_NAMES: Readonly<Record<PastedColumnKind, string>> = {
   name:
     'nome|artigo|artigos|produto|produtos|item|itens|descricao|ingrediente|ingredientes|compras|lista|lista de compras|o que|name|items|' +
     'product|products|article|description|ingredient|ingredients|shopping list|what|nombre|articulo|articulos|producto|productos|descripcion|food|alimento|comida',
@@ -27,26 +27,26 @@ const COLUMN_NAMES: Readonly<Record<ItemColumn, string>> = {
     'section|aisle|department|brand|precio|precios|precio unitario|importe|coste|seccion|pasillo'
 }
 const columnsByName = new Map(
-  (Object.keys(COLUMN_NAMES) as ItemColumn[]).flatMap(column =>
+  (Object.keys(COLUMN_NAMES) as PastedColumnKind[]).flatMap(column =>
     COLUMN_NAMES[column].split('|').map(name => [name, column] as const)
   )
 )
 
 /** Returns the meaning of a column from its header text, or undefined if it is not recognised. */
-export const findColumnByHeader = (name: string): ItemColumn | undefined =>
-  columnsByName.get(foldText(name).replace(/[.:?]$/, ''))
+export const findColumnKindByHeader = (name: string): PastedColumnKind | undefined =>
+  columnsByName.get(foldCaseAndAccents(name).replace(/[.:?]$/, ''))
 
-export interface TableHeader {
+export interface PastedTableHeader {
   delimiter: string
   /** The cells of the header. */
   names: readonly string[]
   /** The meaning of each column; undefined if it is not recognised. */
-  columns: readonly (ItemColumn | undefined)[]
+  columns: readonly (PastedColumnKind | undefined)[]
 }
 
-export type ParsedRow = ParsedItem & { note: string }
+export type ParsedPastedRow = ParsedQuickEntryItem & { note: string }
 
-/** Only this many cells are searched for a quantity or a shop. */
+/** The maximum number of a row's cells that are searched for a quantity or a shop. */
 const MAX_CELLS = 12
 
 /** Splits a line into cells. A cell may be quoted, with its own quotes doubled. */
@@ -61,12 +61,12 @@ const MARKDOWN_ROW = /^\|(.*)\|$/
 const stripOuterPipes = (line: string): string => MARKDOWN_ROW.exec(line.trim())?.[1] ?? line
 
 /** Parses a table's header line. Returns undefined if the line is not a header. */
-export function parseTableHeader(line: string): TableHeader | undefined {
+export function parsePastedTableHeader(line: string): PastedTableHeader | undefined {
   const delimiter = ['\t', '|', ';', ','].find(candidate => stripOuterPipes(line).includes(candidate))
   // A bulleted line is an item in our own list format, whatever its name.
   if (!delimiter || /^- /.test(line)) return undefined
   const names = splitCells(stripOuterPipes(line), delimiter)
-  const columns = names.map(findColumnByHeader)
+  const columns = names.map(findColumnKindByHeader)
   return columns.includes('name') && columns.filter(Boolean).length > 1 ? { delimiter, names, columns } : undefined
 }
 
@@ -74,7 +74,7 @@ export function parseTableHeader(line: string): TableHeader | undefined {
  * Splits a line into cells. Returns undefined if it is not a table row.
  * @param text the line without its list markers
  */
-export function splitTableRow(line: string, text: string, header?: TableHeader): string[] | undefined {
+export function splitPastedRowIntoCells(line: string, text: string, header?: PastedTableHeader): string[] | undefined {
   if (header && stripOuterPipes(line).includes(header.delimiter))
     return splitCells(stripOuterPipes(line), header.delimiter)
   if (text.includes('\t')) return splitCells(text, '\t')
@@ -84,36 +84,38 @@ export function splitTableRow(line: string, text: string, header?: TableHeader):
     ? undefined
     : ['|', ';']
         .map(delimiter => splitCells(line, delimiter))
-        .find(cells => cells.length > 2 && cells.slice(1, MAX_CELLS).some(cell => parseBareAmount(cell)))
+        .find(cells => cells.length > 2 && cells.slice(1, MAX_CELLS).some(cell => parseAmountOnlyText(cell)))
 }
 
 const YES_WORD = /^(?:true|verdadeiro|verdadero|sim|s[ií]|yes|x)$/i
 const NO_WORD = /^(?:false|falso|n[ãa]o|no)$/i
 const isTicked = (cell: string): boolean =>
-  YES_WORD.test(cell) || (stripListMarkers(cell).text === '' && stripListMarkers(cell).done)
+  YES_WORD.test(cell) || (stripBulletsAndCheckboxes(cell).text === '' && stripBulletsAndCheckboxes(cell).done)
 const isUnit = (word: string): boolean =>
-  findStandardUnit(word) !== undefined || CONTAINER_UNITS.has(foldText(word)) || MEASURE_UNITS.includes(foldText(word))
+  findStandardUnit(word) !== undefined ||
+  PACKAGING_UNIT_WORDS.has(foldCaseAndAccents(word)) ||
+  UNITS_ONLY_BEFORE_NAME.includes(foldCaseAndAccents(word))
 
 /**
  * Guesses the meaning of each cell in a row without a header: the name, the amount before or after it, then the shop.
  */
-export function guessColumns(allCells: readonly string[]): (ItemColumn | undefined)[] {
+export function guessPastedColumnKinds(allCells: readonly string[]): (PastedColumnKind | undefined)[] {
   const cells = allCells.slice(0, MAX_CELLS)
-  const columns = cells.map((cell): ItemColumn | undefined =>
+  const columns = cells.map((cell): PastedColumnKind | undefined =>
     NO_WORD.test(cell) || isTicked(cell) ? 'done' : undefined
   )
   const findUnassigned = (from: number, matches: (cell: string, index: number) => boolean) =>
     cells.findIndex((cell, index) => index >= from && !columns[index] && cell !== '' && matches(cell, index))
-  const assign = (index: number, column: ItemColumn) => {
+  const assign = (index: number, column: PastedColumnKind) => {
     if (index >= 0) columns[index] = column
   }
   const units = cells.map(isUnit)
-  const bareAmounts = cells.map(parseBareAmount)
+  const bareAmounts = cells.map(parseAmountOnlyText)
   // `1.500` is an amount only together with its unit, and a price can only follow the name.
   const amounts = cells.map(
     (cell, index) =>
-      (bareAmounts[index] !== undefined && (index === 0 || !isPrice(cell))) ||
-      (units[index + 1] && parseBareAmount(`${cell} ${cells[index + 1]}`) !== undefined)
+      (bareAmounts[index] !== undefined && (index === 0 || !looksLikePrice(cell))) ||
+      (units[index + 1] && parseAmountOnlyText(`${cell} ${cells[index + 1]}`) !== undefined)
   )
   const isAmount = (_: string, index: number) => amounts[index] === true
   const isUnitAt = (index: number) => units[index] === true && amounts[index - 1] === true
@@ -143,13 +145,16 @@ export function guessColumns(allCells: readonly string[]): (ItemColumn | undefin
  * Parses a table row into an item, putting cells that fit no field into its note. Returns undefined if the row has no
  * name.
  */
-export function parseTableRow(cells: readonly string[], header?: TableHeader): FieldResult<ParsedRow> | undefined {
-  const columns = header?.columns ?? guessColumns(cells)
-  const getCell = (column: ItemColumn) =>
+export function parsePastedTableRow(
+  cells: readonly string[],
+  header?: PastedTableHeader
+): FieldValidationResult<ParsedPastedRow> | undefined {
+  const columns = header?.columns ?? guessPastedColumnKinds(cells)
+  const getCell = (column: PastedColumnKind) =>
     cells.filter((cell, index) => columns[index] === column && cell !== '').join(' ')
   const [name, quantity, unit, shop] = [getCell('name'), getCell('quantity'), getCell('unit'), getCell('shop')]
   if (name === '') return undefined
-  const amount = parseBareAmount(`${quantity} ${unit}`.trim()) ?? withUnit(parseBareAmount(quantity), unit)
+  const amount = parseAmountOnlyText(`${quantity} ${unit}`.trim()) ?? withUnit(parseAmountOnlyText(quantity), unit)
   const parsed = parseItemLine(name)
   if (parsed.error) return parsed
   const notes = cells.flatMap((cell, index) => {
@@ -159,10 +164,10 @@ export function parseTableRow(cells: readonly string[], header?: TableHeader): F
     if (cell === '' || isUsed) return []
     return column === 'note' || !header ? cell : `${header.names[index] ?? ''}: ${cell}`
   })
-  return validateNameAndShop({
+  return validateItemNameAndShop({
     ...parsed.value,
-    ...(amount && { ...amount, name: stripListMarkers(name).text, text: '' }),
-    shop: joinShops([parsed.value.shop, shop]),
+    ...(amount && { ...amount, name: stripBulletsAndCheckboxes(name).text, text: '' }),
+    shop: joinShopNames([parsed.value.shop, shop]),
     done: parsed.value.done || isTicked(getCell('done')),
     explicit: {
       quantity: parsed.value.explicit.quantity || amount !== undefined,
@@ -173,7 +178,7 @@ export function parseTableRow(cells: readonly string[], header?: TableHeader): F
   })
 }
 
-function withUnit(amount: Amount | undefined, word: string): Amount | undefined {
+function withUnit(amount: QuantityWithUnit | undefined, word: string): QuantityWithUnit | undefined {
   const unit = parseUnitField(word).value
   return amount && unit !== undefined ? { thousandths: amount.thousandths, unit } : undefined
 }

@@ -31,14 +31,14 @@ const SENDER_AND_TEXT = /^(?:<([^<>]{1,80})>|([^:]{1,80}):)(?:\s+(.*))?$/
  */
 const SYSTEM_NOTICE =
   /^(.*?)(<[^<>]+>|^\S+\.\w{3,4} \([^()]+\)|^(?:this message was deleted|you deleted this message|(?:esta )?mensagem (?:foi )?apagada|apagou esta mensagem|(?:se )?elimin(?:ó|aste) este mensaje)\.?)$/i
-/** An iPhone puts a left-to-right mark before its system notices. */
+/** Matches the left-to-right mark that an iPhone puts before its system notices. */
 const IPHONE_NOTICE_MARK = /: ?\u200e/
 
 const hasTimestamp = (line: string): boolean =>
   EXPORTED_MESSAGE.test(line) || CONTAINS_TIME.test(BRACKETED_TIMESTAMP.exec(line)?.[1] ?? '')
 
 /** Parses a line as a chat message. Returns undefined if it has no timestamp before or after the sender. */
-export function parseChatMessage(raw: string, next = ''): ChatMessage | undefined {
+export function parsePastedChatMessage(raw: string, next = ''): ChatMessage | undefined {
   const line = stripInvisible(raw).trim()
   const [, sender] = HEADER_LINE.exec(line) ?? []
   if (sender !== undefined && next.trim() !== '') return { text: '', metadata: [sender] }

@@ -4,45 +4,50 @@
  * including the oldest.
  */
 
-import { type FieldError, failField } from '../../shared/field-error.ts'
+import { createFieldErrorResult, type FieldError } from '../../shared/field-error.ts'
 import {
-  foldText,
+  foldCaseAndAccents,
   hasControlCharacters,
+  hasMoreCodePointsThan,
   hasVisibleCharacters,
-  isLongerThan,
   stripInvisible
 } from '../../shared/text.ts'
-import { parseTableHeader, parseTableRow, splitTableRow, type TableHeader } from './cells.ts'
-import { parseChatMessage } from './chat-messages.ts'
 import {
-  NOT_MULTI_ITEM,
-  type ParsedItem,
+  type PastedTableHeader,
+  parsePastedTableHeader,
+  parsePastedTableRow,
+  splitPastedRowIntoCells
+} from './cells.ts'
+import { parsePastedChatMessage } from './chat-messages.ts'
+import {
+  EMPTY_MULTI_ITEM_RESULT,
   type ParsedLine,
+  type ParsedQuickEntryItem,
   parseItemLine,
   parseMultiItemLine,
-  stripLinePrefix,
-  validateNameAndShop
+  stripMarkersAndNumbering,
+  validateItemNameAndShop
 } from './line.ts'
-import { isNumberedList, ONLY_LIST_MARKERS, stripListMarkers } from './marks.ts'
-import { parseHeading, type QuickEntryHeading } from './shops.ts'
+import { areLinesNumbered, ONLY_LIST_MARKERS_REGEX, stripBulletsAndCheckboxes } from './marks.ts'
+import { parseQuickEntryHeading, type QuickEntryHeading } from './shops.ts'
 
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
-export const MAX_LINE_LENGTH = 600
+export const MAX_QUICK_ENTRY_LINE_LENGTH = 600
 export const MAX_QUICK_ENTRY_LINES = 200
 export const MAX_NOTE_LENGTH = 500
 
-export interface LineError {
+export interface QuickEntryLineError {
   line: number
   error: FieldError
 }
 
-export interface QuickEntryOptions {
+export interface QuickEntryParseOptions {
   maxLines?: number
   /** The account's known shops, which a line may start with. */
   shops?: readonly string[]
 }
 
-export type QuickEntryResult =
+export type QuickEntryParseResult =
   | {
       ok: true
       entries: ParsedLine[]
@@ -50,13 +55,13 @@ export type QuickEntryResult =
       ignored: string[]
       /**
        * Each entry's text without shop and list markers, which as a whole may be a known name.
-       * @see findNumberedNameReadings
+       * @see findParsesWithNumberInName
        */
       texts: string[]
       /** The other interpretation of a single line: as several items, or as one. */
       alternatives: ParsedLine[]
     }
-  | { ok: false; errors: LineError[] }
+  | { ok: false; errors: QuickEntryLineError[] }
 
 interface InputLine {
   /** The line with its leading whitespace, which may contain an empty cell. */
@@ -66,7 +71,7 @@ interface InputLine {
   line: number
 }
 
-export const NOTE_LINE = /^\s+> ?(.*)$/
+export const ITEM_NOTE_LINE_REGEX = /^\s+> ?(.*)$/
 
 /** Returns the lines with content, without the senders of chat messages. Stops at one more than `maxLines`. */
 function splitInputLines(text: string, maxLines: number, ignored: string[]): InputLine[] {
@@ -75,12 +80,17 @@ function splitInputLines(text: string, maxLines: number, ignored: string[]): Inp
   for (const [index, raw] of rawLines.entries()) {
     if (raw === '') continue
     if (lines.length > maxLines) break
-    const message = raw.length > MAX_LINE_LENGTH ? undefined : parseChatMessage(raw, rawLines[index + 1])
+    const message =
+      raw.length > MAX_QUICK_ENTRY_LINE_LENGTH ? undefined : parsePastedChatMessage(raw, rawLines[index + 1])
     ignored.push(...(message?.metadata ?? []))
     const untrimmed = message?.text ?? stripInvisible(raw)
-    const note = NOTE_LINE.exec(untrimmed)?.[1]
+    const note = ITEM_NOTE_LINE_REGEX.exec(untrimmed)?.[1]
     const content = untrimmed.trim()
-    if (note !== undefined || isLongerThan(untrimmed, MAX_LINE_LENGTH) || !ONLY_LIST_MARKERS.test(content)) {
+    if (
+      note !== undefined ||
+      hasMoreCodePointsThan(untrimmed, MAX_QUICK_ENTRY_LINE_LENGTH) ||
+      !ONLY_LIST_MARKERS_REGEX.test(content)
+    ) {
       lines.push({ untrimmed, content, note, line: index + 1 })
     }
   }
@@ -94,9 +104,9 @@ function splitInputLines(text: string, maxLines: number, ignored: string[]): Inp
  */
 export function parseQuickEntryText(
   text: string,
-  { maxLines = MAX_QUICK_ENTRY_LINES, shops: shopNames = [] }: QuickEntryOptions = {}
-): QuickEntryResult {
-  const knownShops = new Map(shopNames.filter(Boolean).map(shop => [foldText(shop), shop]))
+  { maxLines = MAX_QUICK_ENTRY_LINES, shops: shopNames = [] }: QuickEntryParseOptions = {}
+): QuickEntryParseResult {
+  const knownShops = new Map(shopNames.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
   const ignored: string[] = []
   const lines = splitInputLines(text, maxLines, ignored)
   if (lines.length > maxLines) {
@@ -106,33 +116,37 @@ export function parseQuickEntryText(
     }
   }
   // Reject overlong lines before any parser sees them.
-  const tooLong = lines.filter(({ untrimmed }) => isLongerThan(untrimmed, MAX_LINE_LENGTH))
+  const tooLong = lines.filter(({ untrimmed }) => hasMoreCodePointsThan(untrimmed, MAX_QUICK_ENTRY_LINE_LENGTH))
   if (tooLong.length > 0) {
     return {
       ok: false,
-      errors: tooLong.map(({ line }) => ({ line, ...failField('field.tooLong', { max: MAX_LINE_LENGTH }) }))
+      errors: tooLong.map(({ line }) => ({
+        line,
+        ...createFieldErrorResult('field.tooLong', { max: MAX_QUICK_ENTRY_LINE_LENGTH })
+      }))
     }
   }
-  const headingAt = ({ content, line }: InputLine) => parseHeading(content, lines.length > 1 && line === lines[0]?.line)
+  const headingAt = ({ content, line }: InputLine) =>
+    parseQuickEntryHeading(content, lines.length > 1 && line === lines[0]?.line)
   const itemLines = lines.filter(line => line.note === undefined && !headingAt(line))
-  const isNumbered = isNumberedList(itemLines.map(({ content }) => stripListMarkers(content).text))
+  const isNumbered = areLinesNumbered(itemLines.map(({ content }) => stripBulletsAndCheckboxes(content).text))
   const isSingleLine = itemLines.length === 1 && lines.every(({ note }) => note === undefined)
   // If every line has a check mark, the marks are bullets.
   const isBulleted =
-    itemLines.length > 1 && itemLines.every(({ content }) => stripLinePrefix(content, isNumbered).hasTick)
+    itemLines.length > 1 && itemLines.every(({ content }) => stripMarkersAndNumbering(content, isNumbered).hasTick)
 
   const entries: ParsedLine[] = []
   const texts: string[] = []
   let alternatives: ParsedLine[] = []
-  const errors: LineError[] = []
+  const errors: QuickEntryLineError[] = []
   let shop = ''
-  let table: TableHeader | undefined
+  let table: PastedTableHeader | undefined
   /** The latest heading, and whether lines have followed and used it. */
   let currentHeading: (QuickEntryHeading & { line: number; hasLines: boolean; isUsed: boolean }) | undefined
   /** A heading without lines is an error, unless a subheading follows. */
   const closeHeading = (next?: QuickEntryHeading) => {
     if (currentHeading && !currentHeading.hasLines && !(next && next.level > currentHeading.level)) {
-      errors.push({ line: currentHeading.line, ...failField('quick.onlyShop') })
+      errors.push({ line: currentHeading.line, ...createFieldErrorResult('quick.onlyShop') })
     } else if (currentHeading && !currentHeading.isUsed) ignored.push(currentHeading.text)
   }
   for (const inputLine of lines) {
@@ -145,23 +159,23 @@ export function parseQuickEntryText(
     }
     const heading = headingAt(inputLine)
     if (heading) {
-      const checked = validateNameAndShop({ name: heading.shop || content, shop: '' })
+      const checked = validateItemNameAndShop({ name: heading.shop || content, shop: '' })
       if (checked.error) addError(checked)
       closeHeading(heading)
       currentHeading = { ...heading, line, hasLines: false, isUsed: false }
       shop = heading.shop
       continue
     }
-    const header = parseTableHeader(untrimmed)
+    const header = parsePastedTableHeader(untrimmed)
     if (header) {
       table = header
       ignored.push(header.names.join(' '))
       continue
     }
     if (currentHeading) currentHeading.hasLines = true
-    const stripped = stripLinePrefix(content, isNumbered)
-    const cells = splitTableRow(untrimmed, stripped.text, table)
-    const toParsedLine = ({ text: _text, ...value }: ParsedItem & { note?: string }): ParsedLine => ({
+    const stripped = stripMarkersAndNumbering(content, isNumbered)
+    const cells = splitPastedRowIntoCells(untrimmed, stripped.text, table)
+    const toParsedLine = ({ text: _text, ...value }: ParsedQuickEntryItem & { note?: string }): ParsedLine => ({
       note: '',
       ...value,
       done: (value.done || stripped.done) && !isBulleted,
@@ -171,8 +185,10 @@ export function parseQuickEntryText(
     })
     // Only a single line may name several items.
     const { items, isCertain, mayBeOne } =
-      isSingleLine && !cells && stripped.text === content ? parseMultiItemLine(content, knownShops) : NOT_MULTI_ITEM
-    const parsed = cells ? parseTableRow(cells, table) : parseItemLine(content, isNumbered, knownShops)
+      isSingleLine && !cells && stripped.text === content
+        ? parseMultiItemLine(content, knownShops)
+        : EMPTY_MULTI_ITEM_RESULT
+    const parsed = cells ? parsePastedTableRow(cells, table) : parseItemLine(content, isNumbered, knownShops)
     if (!parsed) ignored.push((cells ?? []).filter(Boolean).join(' '))
     else if (parsed.error && !isCertain && items.length < 2) addError(parsed)
     else {
@@ -190,12 +206,13 @@ export function parseQuickEntryText(
   for (const entry of entries) {
     entry.note = hasVisibleCharacters(entry.note) ? entry.note.trim() : ''
     if (hasControlCharacters(entry.note.replace(/\n/g, '')))
-      errors.push({ line: entry.line, ...failField('field.controlCharacters') })
-    else if (isLongerThan(entry.note, MAX_NOTE_LENGTH))
-      errors.push({ line: entry.line, ...failField('field.tooLong', { max: MAX_NOTE_LENGTH }) })
+      errors.push({ line: entry.line, ...createFieldErrorResult('field.controlCharacters') })
+    else if (hasMoreCodePointsThan(entry.note, MAX_NOTE_LENGTH))
+      errors.push({ line: entry.line, ...createFieldErrorResult('field.tooLong', { max: MAX_NOTE_LENGTH }) })
   }
-  if (entries.length > maxLines) errors.push({ line: 1, ...failField('quick.tooManyLines', { max: maxLines }) })
-  if (entries.length === 0 && errors.length === 0) errors.push({ line: 1, ...failField('field.required') })
+  if (entries.length > maxLines)
+    errors.push({ line: 1, ...createFieldErrorResult('quick.tooManyLines', { max: maxLines }) })
+  if (entries.length === 0 && errors.length === 0) errors.push({ line: 1, ...createFieldErrorResult('field.required') })
   return errors.length > 0
     ? { ok: false, errors }
     : { ok: true, entries, texts, alternatives, ignored: [...new Set(ignored)].filter(hasVisibleCharacters) }

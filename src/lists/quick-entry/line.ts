@@ -1,18 +1,29 @@
-import { type FieldResult, failField } from '../../shared/field-error.ts'
+import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import {
-  foldText,
+  foldCaseAndAccents,
   hasControlCharacters,
+  hasMoreCodePointsThan,
   hasVisibleCharacters,
-  isLongerThan,
-  MAX_TEXT_LENGTH,
+  MAX_TEXT_FIELD_LENGTH,
   stripInvisible
 } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../items/quantity.ts'
-import { joinShops, splitShops } from '../shops/shop-names.ts'
+import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import { parseNameAndAmount } from './amount.ts'
-import { ONLY_CHECK_MARKS, ONLY_LIST_MARKERS, stripEmphasis, stripListMarkers, stripNumbering } from './marks.ts'
-import { type LineSegments, splitIntoItems } from './multi-item.ts'
-import { extractLeadingShops, type KnownShops, normalizeShopMentions, splitItemAndShops } from './shops.ts'
+import {
+  ONLY_CHECK_MARKS_REGEX,
+  ONLY_LIST_MARKERS_REGEX,
+  stripBulletsAndCheckboxes,
+  stripLineNumbering,
+  stripMarkdownEmphasis
+} from './marks.ts'
+import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
+import {
+  extractLeadingShops,
+  type KnownShopNameMap,
+  normalizeShopMentions,
+  splitLineIntoItemAndShops
+} from './shops.ts'
 import { PREPOSITIONS, SHOPPING_VERBS } from './words.ts'
 
 export interface ParsedLine {
@@ -30,7 +41,7 @@ export interface ParsedLine {
 }
 
 /** An item parsed from a line. `text` is the line without shop and list markers, or empty if the name was quoted. */
-export type ParsedItem = Omit<ParsedLine, 'note' | 'line'> & { text: string }
+export type ParsedQuickEntryItem = Omit<ParsedLine, 'note' | 'line'> & { text: string }
 
 /** Returns a private-use character that does not occur in the text. */
 function findUnusedCharacter(text: string): string {
@@ -46,12 +57,14 @@ const QUOTED_NAME = /(^|\s)("(?:[^"]|"")+"|[“„][^"“”„]+[“”])(?=[\s
  * Returns whether a text can be a shop name. A lone check mark cannot, because at the end of a line it would parse as a
  * tick.
  */
-const isShop = (text: string): boolean => hasVisibleCharacters(text) && !ONLY_CHECK_MARKS.test(text)
+const isShop = (text: string): boolean => hasVisibleCharacters(text) && !ONLY_CHECK_MARKS_REGEX.test(text)
 
 /** Strips a leading verb: `comprar café` becomes `café`. */
 function stripLeadingVerb(text: string): string {
   const [match = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
-  return SHOPPING_VERBS.has(foldText(verb)) && !PREPOSITIONS.has(foldText(next)) ? text.slice(match.length) : text
+  return SHOPPING_VERBS.has(foldCaseAndAccents(verb)) && !PREPOSITIONS.has(foldCaseAndAccents(next))
+    ? text.slice(match.length)
+    : text
 }
 
 /** A line split into its item text and its shops. */
@@ -70,7 +83,7 @@ type NormalizedLine = Pick<SplitLine, 'quoted' | 'placeholder'> & { text: string
 function normalizeLine(line: string): NormalizedLine {
   const placeholder = findUnusedCharacter(line)
   const [, , quoted = ''] = QUOTED_NAME.exec(line) ?? []
-  const text = stripEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
+  const text = stripMarkdownEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
     .replace(/\s+/g, ' ')
     .trim()
     // Drops a comma or semicolon at the end.
@@ -79,46 +92,53 @@ function normalizeLine(line: string): NormalizedLine {
 }
 
 /** Splits a line, or a part of it, into item text and shops. */
-function splitPart({ text, quoted, placeholder }: NormalizedLine, knownShops: KnownShops): FieldResult<SplitLine> {
+function splitPart(
+  { text, quoted, placeholder }: NormalizedLine,
+  knownShops: KnownShopNameMap
+): FieldValidationResult<SplitLine> {
   const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
-  const split = splitItemAndShops(normalizeShopMentions(text, knownShops), placeholder, knownShops)
-  const shopGroups = split.shops.map(group => splitShops(restoreQuoted(group)))
+  const split = splitLineIntoItemAndShops(normalizeShopMentions(text, knownShops), placeholder, knownShops)
+  const shopGroups = split.shops.map(group => splitShopNames(restoreQuoted(group)))
   const shops = shopGroups.every(group => group.length > 0 && group.every(isShop)) ? shopGroups.flat() : []
   // Tick markers may also be on the item text, with the shop before or after: `@Lidl: [x] leite`, `~~leite~~ @Lidl`.
-  const { text: item, done } = shops.length > 0 ? stripListMarkers(split.item) : { text, done: false }
-  if (item === '' && shops.length > 0) return failField('quick.onlyShop')
+  const { text: item, done } = shops.length > 0 ? stripBulletsAndCheckboxes(split.item) : { text, done: false }
+  if (item === '' && shops.length > 0) return createFieldErrorResult('quick.onlyShop')
   return { value: { body: stripLeadingVerb(item), shops, done, quoted, placeholder } }
 }
 
 /** Parses one item from a whole line, or from one part of a line with several items. */
-function parseItem({ body, shops, done, quoted, placeholder }: SplitLine): FieldResult<ParsedItem> {
+function parseItem({ body, shops, done, quoted, placeholder }: SplitLine): FieldValidationResult<ParsedQuickEntryItem> {
   const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
   const parsed = parseNameAndAmount(body, placeholder)
   const { name, thousandths, unit } = parsed ?? { name: body, thousandths: QUANTITY_SCALE, unit: '' }
-  return validateNameAndShop({
+  return validateItemNameAndShop({
     name: stripInvisible(name === placeholder ? quoted.slice(1, -1).replace(/""/g, '"') : restoreQuoted(name)).trim(),
     thousandths,
     unit,
-    shop: joinShops(shops),
+    shop: joinShopNames(shops),
     done,
     explicit: { quantity: parsed !== undefined, unit: unit !== '', shop: shops.length > 0 },
     text: quoted === '' ? body : ''
   })
 }
 
-export function validateNameAndShop<E extends { name: string; shop: string }>(entry: E): FieldResult<E> {
+export function validateItemNameAndShop<E extends { name: string; shop: string }>(entry: E): FieldValidationResult<E> {
   for (const text of [entry.name, entry.shop]) {
-    if (hasControlCharacters(text)) return failField('field.controlCharacters')
-    if (isLongerThan(text, MAX_TEXT_LENGTH)) return failField('field.tooLong', { max: MAX_TEXT_LENGTH })
+    if (hasControlCharacters(text)) return createFieldErrorResult('field.controlCharacters')
+    if (hasMoreCodePointsThan(text, MAX_TEXT_FIELD_LENGTH))
+      return createFieldErrorResult('field.tooLong', { max: MAX_TEXT_FIELD_LENGTH })
   }
-  return hasVisibleCharacters(entry.name) ? { value: entry } : failField('field.required')
+  return hasVisibleCharacters(entry.name) ? { value: entry } : createFieldErrorResult('field.required')
 }
 
 /** Strips a line's list markers and, in a numbered list, its number. A checkbox may come before or after the number. */
-export function stripLinePrefix(content: string, isNumbered: boolean): ReturnType<typeof stripListMarkers> {
-  const first = stripListMarkers(content)
+export function stripMarkersAndNumbering(
+  content: string,
+  isNumbered: boolean
+): ReturnType<typeof stripBulletsAndCheckboxes> {
+  const first = stripBulletsAndCheckboxes(content)
   if (!isNumbered) return first
-  const { text, done, hasTick } = stripListMarkers(stripNumbering(first.text))
+  const { text, done, hasTick } = stripBulletsAndCheckboxes(stripLineNumbering(first.text))
   return { text, done: done || first.done, hasTick: hasTick || first.hasTick }
 }
 
@@ -126,31 +146,31 @@ export function stripLinePrefix(content: string, isNumbered: boolean): ReturnTyp
 export function parseItemLine(
   content: string,
   isNumbered = false,
-  knownShops: KnownShops = new Map()
-): FieldResult<ParsedItem> {
-  if (ONLY_LIST_MARKERS.test(content)) return failField('field.required')
-  const { text, done } = stripLinePrefix(content, isNumbered)
+  knownShops: KnownShopNameMap = new Map()
+): FieldValidationResult<ParsedQuickEntryItem> {
+  if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
+  const { text, done } = stripMarkersAndNumbering(content, isNumbered)
   const split = splitPart(normalizeLine(text), knownShops)
   if (split.error) return split
   const parsed = parseItem(split.value)
   return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
 }
 
-type MultiItemLine = Omit<LineSegments, 'parts'> & { items: ParsedItem[] }
+type MultiItemLine = Omit<MultiItemLineSplit, 'parts'> & { items: ParsedQuickEntryItem[] }
 
-export const NOT_MULTI_ITEM: MultiItemLine = { items: [], isCertain: false, mayBeOne: true }
+export const EMPTY_MULTI_ITEM_RESULT: MultiItemLine = { items: [], isCertain: false, mayBeOne: true }
 
 /**
  * Parses a line that may name several items, such as `leite, pão e ovos`. A shop applies to the item before it and ends
  * at the next comma. A shop at the start of the line applies to all items that name none.
  */
-export function parseMultiItemLine(content: string, knownShops: KnownShops): MultiItemLine {
+export function parseMultiItemLine(content: string, knownShops: KnownShopNameMap): MultiItemLine {
   const line = normalizeLine(content)
   const { shops: sharedShops, rest } = extractLeadingShops(normalizeShopMentions(line.text, knownShops), knownShops)
-  const { parts, ...flags } = splitIntoItems(rest, knownShops)
+  const { parts, ...flags } = splitLineIntoItems(rest, knownShops)
   const items = parts.flatMap(text => {
     const { value } = splitPart({ ...line, text }, knownShops)
     return (value && parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops }).value) ?? []
   })
-  return items.length === parts.length ? { ...flags, items } : NOT_MULTI_ITEM
+  return items.length === parts.length ? { ...flags, items } : EMPTY_MULTI_ITEM_RESULT
 }

@@ -1,13 +1,13 @@
-import { foldText, stripInvisible } from '../../shared/text.ts'
-import { parseBareAmount, parseNameAndAmount, startsWithAmount } from './amount.ts'
-import { type KnownShops, splitItemAndShops } from './shops.ts'
+import { foldCaseAndAccents, stripInvisible } from '../../shared/text.ts'
+import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
+import { type KnownShopNameMap, splitLineIntoItemAndShops } from './shops.ts'
 import {
   AND_WORDS,
+  areOnlyDescriptorWords,
   DESCRIPTORS_AFTER_NUMBER_WORD,
-  isItemDescription,
-  NON_QUANTITY_WORDS,
-  NUMBER_WORDS,
-  PREPOSITIONS
+  NAME_WORDS_AFTER_NUMBER,
+  PREPOSITIONS,
+  THOUSANDTHS_BY_NUMBER_WORD
 } from './words.ts'
 
 /** Matches a comma or semicolon between items, but not a decimal comma or one inside brackets. */
@@ -27,25 +27,27 @@ const hasLeadingCount = (part: string): boolean =>
  */
 function isItem(part: string): boolean {
   const itemText = stripShops(part)
-  if (!/[\p{L}\p{Co}]/u.test(itemText) || parseBareAmount(itemText) !== undefined) return false
+  if (!/[\p{L}\p{Co}]/u.test(itemText) || parseAmountOnlyText(itemText) !== undefined) return false
   if (startsWithAmount(itemText)) return true
-  const words = foldText(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
+  const words = foldCaseAndAccents(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
   const [first = '', second = ''] = words
   // `half a melon`, `a melon` and `o pão` are items; `meio gordo`, `a gosto` and `o azul` are descriptions.
-  if ((NUMBER_WORDS[first] ?? 1000) < 1000 || first === 'a' || first === 'o')
+  if ((THOUSANDTHS_BY_NUMBER_WORD[first] ?? 1000) < 1000 || first === 'a' || first === 'o')
     return (
       second !== '' &&
       !PREPOSITIONS.has(second) &&
       !AND_WORDS.has(second) &&
       !DESCRIPTORS_AFTER_NUMBER_WORD.has(second) &&
-      !isItemDescription([second])
+      !areOnlyDescriptorWords([second])
     )
-  return !PREPOSITIONS.has(first) && !NON_QUANTITY_WORDS.has(first) && !isItemDescription(words)
+  return !PREPOSITIONS.has(first) && !NAME_WORDS_AFTER_NUMBER.has(first) && !areOnlyDescriptorWords(words)
 }
 
 /** Returns whether a part that follows a shop is also a shop: a known one, or a repeat of an earlier one. */
-const isAnotherShop = (part: string, shops: readonly string[], knownShops: KnownShops): boolean =>
-  shops.length > 0 && (knownShops.has(foldText(part)) || shops.some(shop => foldText(shop) === foldText(part)))
+const isAnotherShop = (part: string, shops: readonly string[], knownShops: KnownShopNameMap): boolean =>
+  shops.length > 0 &&
+  (knownShops.has(foldCaseAndAccents(part)) ||
+    shops.some(shop => foldCaseAndAccents(shop) === foldCaseAndAccents(part)))
 
 /** Appends a description to a part, in front of its shop. */
 function appendDescription(part: string, description: string): string {
@@ -59,13 +61,14 @@ function appendDescription(part: string, description: string): string {
  * Splits a part such as `pão e ovos` at the end of a line. Elsewhere, or after an unknown shop, it splits only before
  * an amount.
  */
-function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShops): string[] {
+function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShopNameMap): string[] {
   const halves = part.split(AND_SEPARATOR)
   const [first = '', second = ''] = halves
   if (halves.length !== 2 || !isItem(first)) return [part]
   if (second.startsWith('@')) return halves
   const shop = first.split(SHOP_MARKER)[1]
-  const isCertain = hasLeadingCount(second) || hasShop(second) || (shop !== undefined && knownShops.has(foldText(shop)))
+  const isCertain =
+    hasLeadingCount(second) || hasShop(second) || (shop !== undefined && knownShops.has(foldCaseAndAccents(shop)))
   return isItem(second) && (isCertain || (isLast && shop === undefined)) ? halves : [part]
 }
 
@@ -76,13 +79,13 @@ function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShops): stri
 const isShort = (part: string): boolean => {
   const itemText = stripShops(part)
   const { name } = parseNameAndAmount(itemText, '') ?? { name: itemText }
-  const words = foldText(name.replace(/ ?\([^()]*\)/g, ''))
+  const words = foldCaseAndAccents(name.replace(/ ?\([^()]*\)/g, ''))
     .split(' ')
-    .filter(word => !PREPOSITIONS.has(word) && NUMBER_WORDS[word] === undefined)
+    .filter(word => !PREPOSITIONS.has(word) && THOUSANDTHS_BY_NUMBER_WORD[word] === undefined)
   return !/^\d/.test(name) && words.length <= 2
 }
 
-export interface LineSegments {
+export interface MultiItemLineSplit {
   parts: string[]
   /** Set if the parts are certainly separate items. Otherwise the line is parsed as one item. */
   isCertain: boolean
@@ -97,7 +100,7 @@ export interface LineSegments {
  * Splits a text into items at commas and a final "and", each with its own shops. A part that is not an item describes
  * the previous one. Returns no parts if the text does not start with an item.
  */
-export function splitIntoItems(text: string, knownShops: KnownShops): LineSegments {
+export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): MultiItemLineSplit {
   const segments = text
     .replace(/(\p{L}{3})\.$/u, '$1')
     .split(ITEM_SEPARATOR)
@@ -107,7 +110,7 @@ export function splitIntoItems(text: string, knownShops: KnownShops): LineSegmen
   const parts: string[] = []
   for (const part of pieces) {
     const previous = parts[parts.length - 1]
-    const isShop = part.startsWith('@') && splitItemAndShops(part, '', knownShops).item === ''
+    const isShop = part.startsWith('@') && splitLineIntoItemAndShops(part, '', knownShops).item === ''
     if (previous !== undefined && isShop) parts[parts.length - 1] = `${previous} ${part}`
     else if (previous !== undefined && isAnotherShop(part, previous.split(SHOP_MARKER).slice(1), knownShops))
       parts[parts.length - 1] = `${previous} @${part}`

@@ -1,36 +1,37 @@
-import { foldText, hasVisibleCharacters, MAX_TEXT_LENGTH } from '../../shared/text.ts'
-import { NUMBER_PATTERN } from '../items/quantity.ts'
-import { joinShops, splitShops } from '../shops/shop-names.ts'
-import { parseBareAmount, parseNameAndAmount, startsWithAmount } from './amount.ts'
-import { LEADING_CHECKBOX, stripEmphasis, stripListMarkers } from './marks.ts'
+import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
+import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
+import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
+import { LEADING_CHECKBOX_REGEX, stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './marks.ts'
 import { AND_WORDS } from './words.ts'
 
 /** Finds shop names in quick-entry text, within a line and in headings. */
 
 const AMOUNT_AFTER_SHOP = new RegExp(
-  String.raw`^(.+?) ((?:${NUMBER_PATTERN}) ?(?:[xX×]|\p{L}+\.?)|[x×] ?(?:${NUMBER_PATTERN}))$`,
+  String.raw`^(.+?) ((?:${QUANTITY_REGEX_SOURCE}) ?(?:[xX×]|\p{L}+\.?)|[x×] ?(?:${QUANTITY_REGEX_SOURCE}))$`,
   'u'
 )
 const SHOP_WITH_COLON = /^([^:]*[^:\s])\s*:\s*(\S.*)$/
 
 /** Maps the folded name of each of an account's shops to its original spelling. */
-export type KnownShops = ReadonlyMap<string, string>
+export type KnownShopNameMap = ReadonlyMap<string, string>
 
 const SHOP_PREPOSITIONS = new Set('no na nos nas do da dos das em en del from at in'.split(' '))
 /**
  * Matches text that may name a shop without an at sign, or several things after one, so that parsing needs the known
  * shops.
  */
-export const POSSIBLE_SHOP_MENTION = new RegExp(
+export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
   String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|:|\(|@[^@\n]*(?:[,;]|\s(?:${[...AND_WORDS].join('|')})\s)`,
   'i'
 )
 
 /** Rewrites mentions of a known shop, such as `pão no Lidl`, `Lidl: pão` and `pão (Lidl)`, to the `@Lidl` form. */
-export function normalizeShopMentions(text: string, knownShops: KnownShops): string {
+export function normalizeShopMentions(text: string, knownShops: KnownShopNameMap): string {
   const spaced = text.replace(/(\S) @ (?=\p{L})/gu, '$1 @')
   if (knownShops.size === 0 || /(?:^| )@\S/.test(spaced)) return spaced
-  const findShop = (name: string) => (name.length > MAX_TEXT_LENGTH ? undefined : knownShops.get(foldText(name)))
+  const findShop = (name: string) =>
+    name.length > MAX_TEXT_FIELD_LENGTH ? undefined : knownShops.get(foldCaseAndAccents(name))
   const [, first = '', rest = ''] = /^([^:]+): ?([^:\s].*)$/.exec(text) ?? []
   const [, item = '', last = ''] = /^(.*\S) ?\(([^()]+)\)$/.exec(text) ?? []
   const [shopBefore, shopAfter] = [findShop(first), findShop(last)]
@@ -40,7 +41,7 @@ export function normalizeShopMentions(text: string, knownShops: KnownShops): str
   for (const [index, word] of words.entries()) {
     if (index === 0 || !SHOP_PREPOSITIONS.has(word.toLowerCase())) continue
     const shopText = words.slice(/^(?:el|la)$/i.test(words[index + 1] ?? '') ? index + 2 : index + 1).join(' ')
-    if (shopText.length > MAX_TEXT_LENGTH) continue
+    if (shopText.length > MAX_TEXT_FIELD_LENGTH) continue
     const [, name = shopText, amount = ''] = findShop(shopText) ? [] : (AMOUNT_AFTER_SHOP.exec(shopText) ?? [])
     const shop = findShop(name)
     if (shop) return [...words.slice(0, index), `@${shop}`, amount].join(' ').trim()
@@ -52,30 +53,30 @@ export function normalizeShopMentions(text: string, knownShops: KnownShops): str
  * Splits a line that starts with a shop, if it is certain where the item starts: after a colon or a known shop, or at
  * an amount or checkbox.
  */
-function splitLeadingShop(text: string, knownShops: KnownShops): { shop: string; item: string } | undefined {
+function splitLeadingShop(text: string, knownShops: KnownShopNameMap): { shop: string; item: string } | undefined {
   const [, shopText, rest = ''] = SHOP_WITH_COLON.exec(text) ?? []
   // In `@Lidl leite: 2 L`, the colon precedes the amount, not the item.
-  if (shopText !== undefined && !parseBareAmount(rest)) return { shop: shopText, item: rest }
-  if (knownShops.has(foldText(text))) return undefined
+  if (shopText !== undefined && !parseAmountOnlyText(rest)) return { shop: shopText, item: rest }
+  if (knownShops.has(foldCaseAndAccents(text))) return undefined
   const words = text.split(' ')
   const parts = words.slice(1).map((_, index) => ({
     shop: words.slice(0, index + 1).join(' '),
     item: words.slice(index + 1).join(' ')
   }))
   return (
-    parts.reverse().find(({ shop }) => knownShops.has(foldText(shop))) ??
+    parts.reverse().find(({ shop }) => knownShops.has(foldCaseAndAccents(shop))) ??
     // In `@Mercado alface, 2 kg peras`, it is unclear where the shop name ends.
     parts
       .reverse()
-      .find(({ shop, item }) => !shop.includes(',') && (LEADING_CHECKBOX.test(item) || startsWithAmount(item)))
+      .find(({ shop, item }) => !shop.includes(',') && (LEADING_CHECKBOX_REGEX.test(item) || startsWithAmount(item)))
   )
 }
 
 /** Extracts the shops at the start of a line, which apply to all its items: `@Lidl: leite, pão e ovos`. */
-export function extractLeadingShops(text: string, knownShops: KnownShops): { shops: string[]; rest: string } {
+export function extractLeadingShops(text: string, knownShops: KnownShopNameMap): { shops: string[]; rest: string } {
   const first = text.startsWith('@') ? splitLeadingShop(text.slice(1), knownShops) : undefined
   return first
-    ? { shops: first.shop.split(/ @(?=[^\s@])/).flatMap(splitShops), rest: first.item }
+    ? { shops: first.shop.split(/ @(?=[^\s@])/).flatMap(splitShopNames), rest: first.item }
     : { shops: [], rest: text }
 }
 
@@ -83,10 +84,10 @@ export function extractLeadingShops(text: string, knownShops: KnownShops): { sho
  * Splits a line into its item text and its shops. The shops may come first, or be followed by an amount (`pão @Lidl 2
  * kg`).
  */
-export function splitItemAndShops(
+export function splitLineIntoItemAndShops(
   text: string,
   placeholder: string,
-  knownShops: KnownShops
+  knownShops: KnownShopNameMap
 ): { item: string; shops: string[] } {
   if (!text.includes('@')) return { item: text.trim(), shops: [] }
   const [before = '', ...shops] = ` ${text}`.split(/ @(?=[^\s@])/)
@@ -133,16 +134,16 @@ const LIST_TITLE_PREFIX = /^(?:lista|compras?) (?:d[aeo]s?|del|para|n[ao]) |^(?:
  * Parses a heading that applies to the lines below it, such as `# Lidl`, `Lidl:` or `@Lidl @Aldi:`. On the first line,
  * a list title needs no colon. Returns undefined if the line is not a heading.
  */
-export function parseHeading(content: string, isFirstLine = false): QuickEntryHeading | undefined {
+export function parseQuickEntryHeading(content: string, isFirstLine = false): QuickEntryHeading | undefined {
   const [, hashes, bold, label = bold] = MARKDOWN_HEADING.exec(content) ?? []
   if (hashes !== undefined && label !== undefined) return { text: label, shop: label, level: hashes.length }
   const ruledText = RULED_HEADING.exec(content)?.[2]?.trim()
   if (ruledText && hasVisibleCharacters(ruledText)) return { text: ruledText, shop: ruledText, level: 7 }
-  const { text, done } = stripListMarkers(content)
-  const plain = stripEmphasis(text)
+  const { text, done } = stripBulletsAndCheckboxes(content)
+  const plain = stripMarkdownEmphasis(text)
   const hasColon = /[:：]$/.test(plain)
   if (!hasColon && !isFirstLine) return undefined
-  const words = foldText(plain.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
+  const words = foldCaseAndAccents(plain.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
   const isTitle = LIST_TITLES.has(words)
   const isListTitle = isTitle || (LIST_TITLE_PREFIX.test(words) && !/[:：,;]/.test(plain))
   if (isListTitle && isFirstLine && text === content && !/^\d|["@]/.test(plain))
@@ -150,6 +151,6 @@ export function parseHeading(content: string, isFirstLine = false): QuickEntryHe
   const name = plain.slice(0, -1).trim()
   if (done || !hasColon || /[:"]/.test(name) || !/\p{L}/u.test(name)) return undefined
   const [before = '', ...shops] = ` ${name}`.split(/ @(?=[^\s@])/)
-  if (shops.length > 0) return before === '' ? { text: name, shop: joinShops(shops), level: 7 } : undefined
+  if (shops.length > 0) return before === '' ? { text: name, shop: joinShopNames(shops), level: 7 } : undefined
   return isTitle ? { text: name, shop: '', level: 0 } : { text: name, shop: name.replace(/\s+/g, ' '), level: 7 }
 }

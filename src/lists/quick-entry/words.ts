@@ -3,12 +3,12 @@
 /**
  * Non-standard units that are recognised only before a name: `20 cl natas` has an amount, but `cola 33cl` is a name.
  */
-export const MEASURE_UNITS = ['cl', 'dl', 'lb', 'lbs', 'oz']
+export const UNITS_ONLY_BEFORE_NAME = ['cl', 'dl', 'lb', 'lbs', 'oz']
 /**
  * Packaging words that are always a unit after a number. Ambiguous words are left out: `sacos de lixo`, `barras de
  * cereais`, `molho de tomate`.
  */
-export const CONTAINER_UNITS = new Set(
+export const PACKAGING_UNIT_WORDS = new Set(
   (
     'caixa caixas pacote pacotes lata latas garrafa garrafas garrafao garrafoes frasco frascos boiao boioes ' +
     'embalagem embalagens pack packs cuvete cuvetes grade grades maco macos ' +
@@ -17,11 +17,11 @@ export const CONTAINER_UNITS = new Set(
   ).split(' ')
 )
 /** Packaging words that are a unit only when `of` or `de` follows: in `1 can opener`, `can` is part of the name. */
-export const CONTAINER_UNITS_BEFORE_OF = new Set(
+export const PACKAGING_UNITS_NEEDING_OF = new Set(
   'box packet can tin bottle jar carton tub bunch pint pints pound pounds loaf loaves par pares pair pairs'.split(' ')
 )
 /** Words that show that the preceding number is part of the name: `5 estrelas`, `2 em 1 champô`, `30 cm`. */
-export const NON_QUANTITY_WORDS = new Set(
+export const NAME_WORDS_AFTER_NUMBER = new Set(
   (
     'em in en por a o ou or up estrela estrelas star stars estrella estrellas ano anos year years dia dias day days ' +
     'mes meses month months hora horas hour hours h min mm cm km mg mcg ui iu va kw kwh mah gb tb mb ghz mhz ' +
@@ -70,20 +70,20 @@ const isDescriptor = (word: string): boolean => DESCRIPTORS.has(word) || /[^e]ed
  * Returns whether folded words only describe an item without naming one: `fatiado fino` and `fresco do dia`, but not
  * `white bread`.
  */
-export const isItemDescription = ([first = '', second]: readonly string[]): boolean =>
+export const areOnlyDescriptorWords = ([first = '', second]: readonly string[]): boolean =>
   isDescriptor(first) &&
   (second === undefined || isDescriptor(second) || PREPOSITIONS.has(second) || AND_WORDS.has(second))
 /** Verbs that are dropped before an item's name: `comprar café`. */
 export const SHOPPING_VERBS = new Set(['comprar', 'trazer', 'traer', 'buy'])
 /** Words that form a name with a preceding spelled-out number, such as the pizza `quatro queijos` or a fraction. */
-export const NON_QUANTITY_WORDS_AFTER_NUMBER_WORD = new Set(
+export const NAME_WORDS_AFTER_SPELLED_NUMBER = new Set(
   (
     'queijo queijos queso quesos cheese cheeses estacoes estaciones seasons ' +
     'quarto quartos cuarto cuartos quarter quarters terco tercos tercio tercios third thirds'
   ).split(' ')
 )
 /** Words of product names that end with a number: `omega 3`, `fraldas 4`. */
-export const NUMBERED_PRODUCT_WORDS = new Set(
+export const PRODUCT_WORDS_BEFORE_NUMBER = new Set(
   (
     'omega iphone ipad galaxy pixel windows fifa playstation ps xbox formula aptamil nan dodot pampers huggies ' +
     'fralda fraldas panal panales nappy nappies diaper diapers ' +
@@ -98,7 +98,7 @@ export const ITEMS_SOLD_IN_PAIRS = new Set(
     'socks tights gloves shoes trainers slippers boots earrings chopsticks scissors'
   ).split(' ')
 )
-export const NUMBER_WORDS: Readonly<Record<string, number>> = {
+export const THOUSANDTHS_BY_NUMBER_WORD: Readonly<Record<string, number>> = {
   meio: 500,
   meia: 500,
   medio: 500,
@@ -137,7 +137,7 @@ export const NUMBER_WORDS: Readonly<Record<string, number>> = {
   ten: 10_000
 }
 /** Maps words such as `dozen` and `couple` to the count that they stand for. */
-export const MULTIPLIER_WORDS = new Map([
+export const COUNT_BY_MULTIPLIER_WORD = new Map([
   ...'duzia duzias docena docenas dozen'.split(' ').map(word => [word, 12] as const),
   ...'par couple'.split(' ').map(word => [word, 2] as const)
 ])

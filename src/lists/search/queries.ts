@@ -2,7 +2,7 @@ import { and, desc, eq, isNull, lte } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { accounts, items, lists, members } from '../../store/tables.ts'
 import { itemListIdSql } from '../access.ts'
-import { MAX_ID } from '../ids.ts'
+import { MAX_DATABASE_ID } from '../ids.ts'
 
 const itemColumns = {
   id: items.id,
@@ -20,7 +20,7 @@ export type SearchItemRow = Pick<typeof items.$inferSelect, keyof typeof itemCol
 export type SearchListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
 type SharedItemRow = SearchItemRow & Pick<SearchListRow, 'putAwayAt'> & { list: string; owner: string }
 
-const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_ID : id - 1)
+const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_DATABASE_ID : id - 1)
 
 /** Queries that read the items on all of an account's lists, for the search. */
 export const searchQueries = {

@@ -1,21 +1,21 @@
-import { foldText } from '../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { resolveThousandths } from '../items/quantity.ts'
+import { getRowQuantityInThousandths } from '../items/quantity.ts'
 import type { ListStore } from '../store.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 
 const MAX_RESULTS = 100
-/** Only this many of the newest items are searched. */
+/** The maximum number of items that one search scans, newest first. */
 const MAX_SCANNED_ITEMS = 50_000
 const BATCH_SIZE = 2000
 
-export interface SearchHit extends Omit<SearchItemRow, 'listId' | 'quantity' | 'thousandths'> {
+export interface ItemSearchHit extends Omit<SearchItemRow, 'listId' | 'quantity' | 'thousandths'> {
   thousandths: number
   list: Pick<SearchListRow, 'name' | 'putAwayAt'> & { id: number | 'first'; owner?: string }
 }
 
 interface SearchResult {
-  found: SearchHit[]
+  found: ItemSearchHit[]
   /** Whether further items exist that are not shown. */
   more: boolean
 }
@@ -32,28 +32,28 @@ export function createSearchService({ search }: ListStore) {
      * rules and wildcards.
      */
     async find(db: DbSession, accountId: number, query: string): Promise<SearchResult> {
-      const words = foldText(query).split(' ').filter(Boolean)
+      const words = foldCaseAndAccents(query).split(' ').filter(Boolean)
       if (words.length === 0) return { found: [], more: false }
       const rows = await search.findOwnLists(db, accountId)
       const first = rows.find(({ firstOf }) => firstOf !== null)
-      const lists = new Map<number, SearchHit['list']>([
+      const lists = new Map<number, ItemSearchHit['list']>([
         [0, { ...FIRST_LIST, name: first?.name ?? '' }],
         ...rows.filter(({ firstOf }) => firstOf === null).map(list => [list.id, list] as const)
       ])
 
-      const found: SearchHit[] = []
+      const found: ItemSearchHit[] = []
       const toHit = (
         { listId: _, quantity, thousandths, ...item }: SearchItemRow,
-        list: SearchHit['list']
-      ): SearchHit => ({
+        list: ItemSearchHit['list']
+      ): ItemSearchHit => ({
         ...item,
-        thousandths: resolveThousandths({ quantity, thousandths }),
+        thousandths: getRowQuantityInThousandths({ quantity, thousandths }),
         list
       })
       /** Searches items in batches. Returns whether it left some out. */
       const scan = async <Row extends SearchItemRow>(
         readBatch: (before: number | undefined) => Promise<Row[]>,
-        mapRow: (row: Row) => SearchHit | undefined
+        mapRow: (row: Row) => ItemSearchHit | undefined
       ): Promise<boolean> => {
         let before: number | undefined
         for (let count = 0; count < MAX_SCANNED_ITEMS; count += BATCH_SIZE) {
@@ -90,6 +90,6 @@ function matchesAllWords(
   words: readonly string[],
   { name, shop, note }: Pick<SearchItemRow, 'name' | 'shop' | 'note'>
 ): boolean {
-  const text = [name, shop, note].map(foldText).join('\n')
+  const text = [name, shop, note].map(foldCaseAndAccents).join('\n')
   return words.every(word => text.includes(word))
 }

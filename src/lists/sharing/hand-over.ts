@@ -1,20 +1,20 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
-import { createOwnerAccess, type ListAccess } from '../access.ts'
+import { createOwnerListAccess, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { type LockedList, listWriter } from '../changes/list-writer.ts'
-import type { HistorySearchLimits } from '../history/queries.ts'
+import type { HistoryScanLimits } from '../history/queries.ts'
 import { UNDO_WINDOW_MS } from '../history/undo.ts'
-import { assertCanJoinList, assertCanOwnLists, type JoinLimitExceeded } from '../limits.ts'
+import { assertCanJoinList, assertCanOwnMoreLists, type JoinedListLimitExceeded } from '../limits.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 import type { ListStore } from '../store.ts'
 
 /** How much history is searched for pictures. A hand-over must fit into one transaction, however long the history is. */
-const PICTURE_SEARCH_LIMITS: HistorySearchLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
+const PICTURE_SEARCH_LIMITS: HistoryScanLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
 
 /** The reasons why a hand-over is rejected. `heirFull`: the new owner has reached the limit of lists. */
-type HandOverRejection = { status: 'notThere' | 'heirFull' } | JoinLimitExceeded | PictureQuotaExceeded
+type HandOverRejection = { status: 'notThere' | 'heirFull' } | JoinedListLimitExceeded | PictureQuotaExceeded
 
 interface HandOverOptions {
   key?: string | undefined
@@ -22,7 +22,7 @@ interface HandOverOptions {
   isLeaving?: boolean
 }
 
-export function handOverOperations({ changes, members, history }: ListStore) {
+export function createListHandOverOperations({ changes, members, history }: ListStore) {
   /** Finds the hashes of the pictures on a list, and of those that an undo could restore. */
   const findPictures = async (tx: Db, list: LockedList, now: number): Promise<Set<string>> => {
     const hashes = collectPictureHashes(await listWriter.findAll(tx, list))
@@ -50,7 +50,7 @@ export function handOverOperations({ changes, members, history }: ListStore) {
       const previousRole = await members.findMemberRole(tx, locked.id, newOwnerId)
       if (previousRole === undefined) throw new Rollback({ status: 'notThere' })
       if (!isLeaving) {
-        await assertCanOwnLists(tx, newOwnerId, 1, at).catch(error => {
+        await assertCanOwnMoreLists(tx, newOwnerId, 1, at).catch(error => {
           throw error instanceof Rollback ? new Rollback({ status: 'heirFull' }) : error
         })
         await assertCanJoinList(tx, locked.ownerId)
@@ -80,7 +80,7 @@ export function handOverOperations({ changes, members, history }: ListStore) {
         for (const [listId, heir] of heirs) {
           const session = nextSession()
           if (!session) return false
-          await handOver(session, createOwnerAccess(accountId, listId), heir, { isLeaving: true })
+          await handOver(session, createOwnerListAccess(accountId, listId), heir, { isLeaving: true })
         }
       }
       return false

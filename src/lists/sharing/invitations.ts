@@ -1,4 +1,4 @@
-import { computeDigest, deriveSecrets, generateUniqueKey } from '../../shared/crypto.ts'
+import { computeSha256Digest, deriveSecretsFromSeed, generateRandomId } from '../../shared/crypto.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
@@ -6,23 +6,23 @@ import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
-import { assertCanJoinList, type JoinLimitExceeded } from '../limits.ts'
+import { assertCanJoinList, type JoinedListLimitExceeded } from '../limits.ts'
 import type { ListStore } from '../store.ts'
-import type { FoundInvitation, InvitationRow } from './queries.ts'
+import type { InvitationRow, InvitationWithListAndOwner } from './queries.ts'
 
 /** The maximum number of members of a list, not counting its owner. */
-export const MAX_MEMBERS = 50
+export const MAX_MEMBERS_PER_LIST = 50
 /** The maximum number of valid links per list, including guest links. */
-export const MAX_INVITATIONS = 20
+export const MAX_VALID_LINKS_PER_LIST = 20
 /** How many days an invitation stays valid by default. */
 export const DEFAULT_INVITATION_DAYS = 7
 /** How many days a guest link stays valid. The period is long because such a link may be pinned up in a kitchen. */
-export const GUEST_LINK_DAYS = 365
+export const GUEST_LINK_VALID_DAYS = 365
 
 const DAY_MS = 86_400_000
 const TOKEN_BYTES = 16
 
-export interface NewInvitation {
+export interface NewInvitationOptions {
   role: MemberRole
   days: number
   /** Lets several users accept the invitation. */
@@ -33,7 +33,7 @@ export interface NewInvitation {
 
 /** The reason why a link is no longer valid. */
 type ClosedReason = 'used' | 'revoked' | 'expired'
-export interface Invitation extends FoundInvitation {
+export interface InvitationWithStatus extends InvitationWithListAndOwner {
   /** The reason why the invitation cannot be accepted; undefined while it is valid. */
   closed: ClosedReason | undefined
 }
@@ -41,7 +41,7 @@ export interface Invitation extends FoundInvitation {
 type JoinRejection =
   | { status: 'member'; listId: number }
   | { status: ClosedReason | 'tooManyMembers' }
-  | JoinLimitExceeded
+  | JoinedListLimitExceeded
 
 const findClosedReason = (
   { revokedAt, usedAt, isReusable, expiresAt }: InvitationRow,
@@ -56,9 +56,9 @@ const findClosedReason = (
  * Creates the operations for a list's invitations and guest links.
  * @param secrets the site's secrets, from which the links' tokens are derived
  */
-export function invitationOperations({ changes, members }: ListStore, secrets: readonly string[]) {
-  const findInvitation = async (db: DbSession, token: string): Promise<Invitation | undefined> => {
-    const found = await members.findInvitation(db, computeDigest(token), 0)
+export function createInvitationOperations({ changes, members }: ListStore, secrets: readonly string[]) {
+  const findInvitation = async (db: DbSession, token: string): Promise<InvitationWithStatus | undefined> => {
+    const found = await members.findInvitation(db, computeSha256Digest(token), 0)
     return found?.listExists ? { ...found, closed: findClosedReason(found, Date.now()) } : undefined
   }
 
@@ -77,27 +77,27 @@ export function invitationOperations({ changes, members }: ListStore, secrets: r
     async invite(
       db: DbSession,
       list: ListAccess,
-      { role, days, isReusable, isGuest = false }: NewInvitation,
-      key: string = generateUniqueKey()
+      { role, days, isReusable, isGuest = false }: NewInvitationOptions,
+      key: string = generateRandomId()
     ): Promise<
       | { status: 'done'; id: string; token: string; expiresAt: number }
       | ChangeRejected
       | { status: 'tooManyInvitations' | 'tooManyMembers' }
     > {
       const now = Date.now()
-      const id = computeDigest(list.actorId, isGuest ? 'guest link' : 'invite', key)
+      const id = computeSha256Digest(list.actorId, isGuest ? 'guest link' : 'invite', key)
       const lifetimeMs = days * DAY_MS
       const work = async (tx: Db): Promise<{ token: string; expiresAt: number }> => {
         const listId = await listWriter.lockWithoutChange(tx, list, now)
         const deriveTokens = (createdAt: number) =>
-          deriveSecrets('link', secrets, computeDigest(id, key, listId, createdAt), TOKEN_BYTES).map(bytes =>
-            bytes.toString('base64url')
+          deriveSecretsFromSeed('link', secrets, computeSha256Digest(id, key, listId, createdAt), TOKEN_BYTES).map(
+            bytes => bytes.toString('base64url')
           )
         const [token] = deriveTokens(now) as [string]
         const validLinks = await members.findValidInvitations(tx, listId, now)
         const row = {
           id,
-          hash: computeDigest(token),
+          hash: computeSha256Digest(token),
           listId,
           role,
           createdAt: now,
@@ -114,13 +114,13 @@ export function invitationOperations({ changes, members }: ListStore, secrets: r
             existing.isReusable === row.isReusable &&
             existing.expiresAt - existing.createdAt === lifetimeMs
           const existingToken = deriveTokens(existing.createdAt).find(
-            candidate => computeDigest(candidate) === existing.hash
+            candidate => computeSha256Digest(candidate) === existing.hash
           )
           if (hasSameTerms && existingToken) return { token: existingToken, expiresAt: existing.expiresAt }
           throw new Rollback({ status: 'reused' })
         }
-        if (validLinks.length >= MAX_INVITATIONS) throw new Rollback({ status: 'tooManyInvitations' })
-        if (!isGuest && (await members.count(tx, listId)) >= MAX_MEMBERS) {
+        if (validLinks.length >= MAX_VALID_LINKS_PER_LIST) throw new Rollback({ status: 'tooManyInvitations' })
+        if (!isGuest && (await members.count(tx, listId)) >= MAX_MEMBERS_PER_LIST) {
           throw new Rollback({ status: 'tooManyMembers' })
         }
         await members.addInvitation(tx, row)
@@ -151,7 +151,7 @@ export function invitationOperations({ changes, members }: ListStore, secrets: r
      * the token is unknown or the list was deleted.
      */
     async findGuestAccess(db: DbSession, token: string): Promise<ListAccess | { closed: ClosedReason } | undefined> {
-      const found = await members.findInvitation(db, computeDigest(token), 1)
+      const found = await members.findInvitation(db, computeSha256Digest(token), 1)
       if (!found?.listExists) return undefined
       const closed = findClosedReason(found, Date.now())
       if (closed) return { closed }
@@ -160,7 +160,7 @@ export function invitationOperations({ changes, members }: ListStore, secrets: r
     },
 
     /** Returns whether an account is already the owner or a member of the invitation's list. */
-    isMember: async (db: DbSession, { listId }: Invitation, accountId: number): Promise<boolean> =>
+    isMember: async (db: DbSession, { listId }: InvitationWithStatus, accountId: number): Promise<boolean> =>
       (await members.findAccess(db, listId, accountId)) !== undefined,
 
     /** Adds the account to the invitation's list. An existing member keeps their role and does not use up the link. */
@@ -184,7 +184,8 @@ export function invitationOperations({ changes, members }: ListStore, secrets: r
           if (await members.findMemberRole(tx, listId, accountId)) throw new Rollback({ status: 'member', listId })
           if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
             throw new Rollback({ status: invitation.closed ?? 'used' })
-          if ((await members.count(tx, locked.id)) >= MAX_MEMBERS) throw new Rollback({ status: 'tooManyMembers' })
+          if ((await members.count(tx, locked.id)) >= MAX_MEMBERS_PER_LIST)
+            throw new Rollback({ status: 'tooManyMembers' })
           await assertCanJoinList(tx, accountId)
           await members.add(tx, { listId, accountId, role, joinedAt: changeRequest.at })
           return { kind: 'member', detail: buildMemberChangeDetail(accountId, null, role) }

@@ -1,20 +1,20 @@
 import { and, asc, count, desc, eq, getTableColumns, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
-import { type Db, defineCachedQuery, padToPowerOfTwo } from '../../store/db.ts'
+import { type Db, definePrebuiltSqlQuery, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, invitations, type ListRole, lists, type MemberRole, members } from '../../store/tables.ts'
 import {
-  createOwnerAccess,
+  createOwnerListAccess,
   isFirstList,
-  isValidLink,
+  isInvitationValidSql,
   type ListAccess,
   type ListId,
   type ListRef,
-  matchesList
+  matchesListSql
 } from '../access.ts'
 
 export type InvitationRow = typeof invitations.$inferSelect
 
 /** An invitation with its list and that list's owner. */
-export interface FoundInvitation extends InvitationRow {
+export interface InvitationWithListAndOwner extends InvitationRow {
   /** The list's name; empty for an unnamed first list. */
   list: string
   /** False if the list was deleted. */
@@ -25,7 +25,7 @@ export interface FoundInvitation extends InvitationRow {
 }
 
 /** A user with access to a list: its owner or a member. */
-export interface Member {
+export interface ListMember {
   id: number
   name: string
   role: ListRole
@@ -34,7 +34,7 @@ export interface Member {
 const isMember = (listId: number | typeof lists.id, accountId: number | Placeholder) =>
   and(eq(members.listId, listId), eq(members.accountId, accountId))
 
-const roleQuery = defineCachedQuery(db =>
+const roleQuery = definePrebuiltSqlQuery(db =>
   db
     .select({ ownerId: lists.ownerId, owner: accounts.name, role: members.role })
     .from(lists)
@@ -47,7 +47,7 @@ const roleQuery = defineCachedQuery(db =>
 export const memberQueries = {
   /** Returns a list's numeric id. Undefined if the list does not exist, or is a first list that has no row yet. */
   async findListId(db: Db, list: ListRef): Promise<number | undefined> {
-    const [found] = await db.select({ id: lists.id }).from(lists).where(matchesList(list))
+    const [found] = await db.select({ id: lists.id }).from(lists).where(matchesListSql(list))
     return found?.id
   },
 
@@ -72,15 +72,15 @@ export const memberQueries = {
    * later query or transaction finds nothing.
    */
   async resolveAccess(db: Db, accountId: number, id: ListId): Promise<ListAccess> {
-    if (isFirstList(id)) return createOwnerAccess(accountId, id)
+    if (isFirstList(id)) return createOwnerListAccess(accountId, id)
     return {
-      ...createOwnerAccess(accountId, id),
+      ...createOwnerListAccess(accountId, id),
       ...((await memberQueries.findAccess(db, id, accountId)) ?? { isForeign: true })
     }
   },
 
   /** Returns a list's owner, then its members in the order in which they joined. */
-  async findByList(db: Db, listId: number): Promise<Member[]> {
+  async findByList(db: Db, listId: number): Promise<ListMember[]> {
     const [owner] = await db
       .select({ id: accounts.id, name: accounts.name })
       .from(lists)
@@ -102,7 +102,7 @@ export const memberQueries = {
       .select({ listId: members.listId, id: accounts.id, name: accounts.name })
       .from(members)
       .innerJoin(accounts, eq(accounts.id, members.accountId))
-      .where(inArray(members.listId, padToPowerOfTwo(listIds)))
+      .where(inArray(members.listId, padSqlParamsToPowerOfTwo(listIds)))
       .orderBy(asc(members.joinedAt), asc(members.accountId))
   },
 
@@ -144,7 +144,7 @@ export const memberQueries = {
     db
       .select()
       .from(invitations)
-      .where(and(eq(invitations.listId, listId), isValidLink(now)))
+      .where(and(eq(invitations.listId, listId), isInvitationValidSql(now)))
       .orderBy(desc(invitations.createdAt)),
 
   /**
@@ -160,7 +160,7 @@ export const memberQueries = {
    * @param isGuest 1 finds only guest links, which cannot be used to join; 0 finds only invitations, which do not show
    * the list
    */
-  async findInvitation(db: Db, hash: string, isGuest: 0 | 1): Promise<FoundInvitation | undefined> {
+  async findInvitation(db: Db, hash: string, isGuest: 0 | 1): Promise<InvitationWithListAndOwner | undefined> {
     const [found] = await db
       .select({
         ...getTableColumns(invitations),
@@ -182,7 +182,7 @@ export const memberQueries = {
       await tx
         .update(invitations)
         .set({ usedAt: now })
-        .where(and(eq(invitations.id, id), isValidLink(now)))
+        .where(and(eq(invitations.id, id), isInvitationValidSql(now)))
     ).affectedRows > 0,
 
   /**
@@ -193,7 +193,7 @@ export const memberQueries = {
     await tx
       .update(invitations)
       .set({ revokedAt: now })
-      .where(and(eq(invitations.listId, listId), isValidLink(now), role && eq(invitations.role, role)))
+      .where(and(eq(invitations.listId, listId), isInvitationValidSql(now), role && eq(invitations.role, role)))
   },
 
   /** Revokes a link. Returns whether it belonged to this list and was still valid. */
@@ -202,6 +202,6 @@ export const memberQueries = {
       await db
         .update(invitations)
         .set({ revokedAt: now })
-        .where(and(eq(invitations.id, id), eq(invitations.listId, listId), isValidLink(now)))
+        .where(and(eq(invitations.id, id), eq(invitations.listId, listId), isInvitationValidSql(now)))
     ).affectedRows > 0
 }

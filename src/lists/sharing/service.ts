@@ -5,11 +5,11 @@ import { isFirstList, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
-import { handOverOperations } from './hand-over.ts'
-import { invitationOperations } from './invitations.ts'
-import type { Member } from './queries.ts'
+import { createListHandOverOperations } from './hand-over.ts'
+import { createInvitationOperations } from './invitations.ts'
+import type { ListMember } from './queries.ts'
 
-export type { Member } from './queries.ts'
+export type { ListMember } from './queries.ts'
 
 export type SharingService = ReturnType<typeof createSharingService>
 
@@ -21,14 +21,14 @@ export function createSharingService(store: ListStore, secrets: readonly string[
   const { changes, members, accounts } = store
 
   return {
-    ...invitationOperations(store, secrets),
-    ...handOverOperations(store),
+    ...createInvitationOperations(store, secrets),
+    ...createListHandOverOperations(store),
 
     resolveAccess: (db: DbSession, accountId: number, listId: number): Promise<ListAccess> =>
       members.resolveAccess(db, accountId, listId),
 
     /** Returns a list's owner and then its members, or undefined if the list does not exist. */
-    async findMembers(db: DbSession, list: ListAccess): Promise<Member[] | undefined> {
+    async findMembers(db: DbSession, list: ListAccess): Promise<ListMember[] | undefined> {
       const id = await members.findListId(db, list)
       if (id !== undefined) return members.findByList(db, id)
       if (!isFirstList(list.id)) return undefined

@@ -1,13 +1,18 @@
-import { foldText } from '../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
-import { SHOP_LIST_KEY, serializeShopOrder } from './groups.ts'
-import { createShopOrderUpdater, dedupeNames, parseOrderNames, parseTrips } from './order-rows.ts'
-import { splitShops } from './shop-names.ts'
-import { groupTicksIntoTrips, learnItemOrder, REORDER_THRESHOLDS } from './shop-order.ts'
+import { ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './groups.ts'
+import {
+  createShopSortOrderUpdater,
+  dedupeNamesByFoldedText,
+  parseShopSortOrderNames,
+  parseStoredShoppingTrips
+} from './order-rows.ts'
+import { splitShopNames } from './shop-names.ts'
+import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './shop-order.ts'
 
 /** The maximum number of shops for which an account can store an order. */
-export const MAX_SHOPS = 200
+export const MAX_SHOPS_WITH_SORT_ORDER = 200
 const MAX_TRIPS = 12
 const MAX_STOPS = 150
 /** The maximum number of names in one trip. A single stop holds all items that were ticked at once. */
@@ -18,8 +23,10 @@ const LEARN_TIMEOUT_MS = 5000
  * Returns whether an account that has orders for the shops `known` may store one for `shop`. The order of the shops
  * themselves is not counted.
  */
-export const canAddShopOrder = (shop: string, known: readonly string[]): boolean =>
-  shop === SHOP_LIST_KEY || known.includes(shop) || known.filter(other => other !== SHOP_LIST_KEY).length < MAX_SHOPS
+export const canStoreShopSortOrder = (shop: string, known: readonly string[]): boolean =>
+  shop === ORDER_OF_SHOPS_ROW_KEY ||
+  known.includes(shop) ||
+  known.filter(other => other !== ORDER_OF_SHOPS_ROW_KEY).length < MAX_SHOPS_WITH_SORT_ORDER
 
 /** A ticked item. An old change may lack some of these fields. */
 interface TickedItem {
@@ -43,40 +50,44 @@ function truncateStops(stops: readonly (readonly string[])[]): string[][] {
  */
 export function createShopOrderLearner(store: ListStore, onError: (error: unknown) => void) {
   const { shopOrders, createJobSession } = store
-  const updateOrder = createShopOrderUpdater(store)
+  const updateOrder = createShopSortOrderUpdater(store)
   let queue = Promise.resolve()
 
   const learn = async (accountId: number, ticked: readonly TickedItem[]) => {
-    const spellings = new Map(ticked.map(({ name = '' }) => [foldText(name), name]))
-    const shopNames = new Map(ticked.flatMap(({ shop = '' }) => splitShops(shop)).map(shop => [foldText(shop), shop]))
+    const spellings = new Map(ticked.map(({ name = '' }) => [foldCaseAndAccents(name), name]))
+    const shopNames = new Map(
+      ticked.flatMap(({ shop = '' }) => splitShopNames(shop)).map(shop => [foldCaseAndAccents(shop), shop])
+    )
     const ticks = ticked.flatMap(({ name = '', shop = '', doneAt }) =>
-      doneAt ? [{ name: foldText(name), shops: splitShops(shop).map(foldText), at: doneAt }] : []
+      doneAt
+        ? [{ name: foldCaseAndAccents(name), shops: splitShopNames(shop).map(foldCaseAndAccents), at: doneAt }]
+        : []
     )
     const trips = groupTicksIntoTrips(ticks)
     if (trips.length === 0) return
     const db = createJobSession('learning', LEARN_TIMEOUT_MS)
     const rows = await shopOrders.findAll(db, accountId)
-    if (rows.some(({ shop, learns }) => shop === SHOP_LIST_KEY && learns === 0)) return
+    if (rows.some(({ shop, learns }) => shop === ORDER_OF_SHOPS_ROW_KEY && learns === 0)) return
     const known = new Set(rows.map(({ shop }) => shop))
     for (const { shop, at, stops } of trips) {
-      if (!canAddShopOrder(shop, [...known])) continue
+      if (!canStoreShopSortOrder(shop, [...known])) continue
       known.add(shop)
       await updateOrder(db, accountId, shop, row => {
-        const earlierTrips = parseTrips(row.trips)
+        const earlierTrips = parseStoredShoppingTrips(row.trips)
         if (earlierTrips.some(trip => trip.at === at)) return undefined
         const latestTrips = [{ shop, at, stops: truncateStops(stops) }, ...earlierTrips]
           .sort((a, b) => b.at - a.at)
           .slice(0, MAX_TRIPS)
-        const names = dedupeNames(parseOrderNames(row.ordered))
-        const spelled = new Map([...spellings, ...names.map(name => [foldText(name), name] as const)])
-        const threshold = row.byHand ? REORDER_THRESHOLDS.byHand : REORDER_THRESHOLDS.learned
-        const next = learnItemOrder(names.map(foldText), latestTrips, at, threshold).map(
+        const names = dedupeNamesByFoldedText(parseShopSortOrderNames(row.ordered))
+        const spelled = new Map([...spellings, ...names.map(name => [foldCaseAndAccents(name), name] as const)])
+        const threshold = row.byHand ? ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand : ITEM_SWAP_EVIDENCE_THRESHOLDS.learned
+        const next = learnItemOrderFromTrips(names.map(foldCaseAndAccents), latestTrips, at, threshold).map(
           name => spelled.get(name) ?? name
         )
         return {
           ...row,
           name: shopNames.get(shop) ?? row.name,
-          ordered: serializeShopOrder(row.shop, next),
+          ordered: serializeShopSortOrder(row.shop, next),
           trips: JSON.stringify(latestTrips)
         }
       })

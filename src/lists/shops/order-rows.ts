@@ -1,8 +1,8 @@
-import { foldText } from '../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListStore } from '../store.ts'
-import { type OrderRequest, parseShopOrder, serializeShopOrder } from './groups.ts'
-import type { ShopOrderRow } from './queries.ts'
+import { type AppliedReorderRequest, parseShopSortOrder, serializeShopSortOrder } from './groups.ts'
+import type { ShopSortOrderRow } from './queries.ts'
 import type { ShoppingTrip } from './shop-order.ts'
 
 /** The maximum number of read-modify-write attempts when a row is updated concurrently. */
@@ -20,32 +20,33 @@ function parseJsonArray(json: string): unknown[] {
   }
 }
 
-export const parseOrderNames = (json: string): string[] => parseShopOrder(json)?.names ?? []
-export const parseOrderRequests = (json: string): OrderRequest[] => parseShopOrder(json)?.requests ?? []
+export const parseShopSortOrderNames = (json: string): string[] => parseShopSortOrder(json)?.names ?? []
+export const parseAppliedReorderRequests = (json: string): AppliedReorderRequest[] =>
+  parseShopSortOrder(json)?.requests ?? []
 
-export function parseTrips(json: string): ShoppingTrip[] {
+export function parseStoredShoppingTrips(json: string): ShoppingTrip[] {
   const trips = parseJsonArray(json).filter((value): value is ShoppingTrip => {
     const { shop, at, stops } = (value ?? {}) as Partial<ShoppingTrip>
     return isString(shop) && typeof at === 'number' && Array.isArray(stops) && stops.every(stop => Array.isArray(stop))
   })
   // An older release may have folded names differently.
-  return trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.map(foldText)) }))
+  return trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.map(foldCaseAndAccents)) }))
 }
 
 /** Removes names that are equal when folded, keeping the first spelling of each. */
-export const dedupeNames = (names: readonly string[]): string[] =>
-  [...new Map([...names].reverse().map(name => [foldText(name), name])).values()].reverse()
+export const dedupeNamesByFoldedText = (names: readonly string[]): string[] =>
+  [...new Map([...names].reverse().map(name => [foldCaseAndAccents(name), name])).values()].reverse()
 
 /**
  * Returns a shop's row without the matching item names, in its order and its trips. Returns undefined if no name
  * matches.
  */
-export function removeNameFromOrder(
-  row: ShopOrderRow,
+export function removeNamesFromShopOrder(
+  row: ShopSortOrderRow,
   shouldRemove: (name: string) => boolean
-): ShopOrderRow | undefined {
-  const names = parseOrderNames(row.ordered)
-  const trips = parseTrips(row.trips)
+): ShopSortOrderRow | undefined {
+  const names = parseShopSortOrderNames(row.ordered)
+  const trips = parseStoredShoppingTrips(row.trips)
   const hasMatch = names.some(shouldRemove) || trips.some(({ stops }) => stops.some(stop => stop.some(shouldRemove)))
   if (!hasMatch) return undefined
   const remainingTrips = trips.map(trip => ({
@@ -54,7 +55,7 @@ export function removeNameFromOrder(
   }))
   return {
     ...row,
-    ordered: serializeShopOrder(
+    ordered: serializeShopSortOrder(
       row.shop,
       names.filter(name => !shouldRemove(name))
     ),
@@ -67,13 +68,13 @@ export function removeNameFromOrder(
  * one, or undefined to leave it unchanged. After a concurrent write it is called again with the current row, so it must
  * be idempotent.
  */
-export const createShopOrderUpdater =
+export const createShopSortOrderUpdater =
   ({ shopOrders }: Pick<ListStore, 'shopOrders'>) =>
   (
     db: DbSession,
     accountId: number,
     shop: string,
-    update: (row: ShopOrderRow, maybeDone: boolean) => ShopOrderRow | undefined
+    update: (row: ShopSortOrderRow, maybeDone: boolean) => ShopSortOrderRow | undefined
   ) =>
     db.withRetry(async maybeDone => {
       for (let attempt = 0; attempt < MAX_WRITE_ATTEMPTS; attempt += 1) {
@@ -83,7 +84,7 @@ export const createShopOrderUpdater =
           accountId,
           shop,
           name: shop,
-          ordered: serializeShopOrder(shop, []),
+          ordered: serializeShopSortOrder(shop, []),
           byHand: 0,
           trips: '[]',
           learns: 1,
@@ -91,10 +92,10 @@ export const createShopOrderUpdater =
         }
         const updated = update(found ?? blank, maybeDone)
         if (!updated) return
-        const order = parseShopOrder(updated.ordered)
+        const order = parseShopSortOrder(updated.ordered)
         // A row stores the latest requests that set it. Other writes, such as learning, must not lose them.
-        const requests = order?.requests.length || !found ? order?.requests : parseOrderRequests(found.ordered)
-        const ordered = order ? serializeShopOrder(order.shop, order.names, requests) : updated.ordered
+        const requests = order?.requests.length || !found ? order?.requests : parseAppliedReorderRequests(found.ordered)
+        const ordered = order ? serializeShopSortOrder(order.shop, order.names, requests) : updated.ordered
         const row = { ...updated, ordered, version: updated.version + 1 }
         if (found) {
           if (await shopOrders.replace(db, row, found.version)) return

@@ -2,7 +2,7 @@ import { and, desc, eq } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { items, rememberedItems, shopOrders } from '../../store/tables.ts'
 
-export type ShopOrderRow = typeof shopOrders.$inferSelect
+export type ShopSortOrderRow = typeof shopOrders.$inferSelect
 
 /** The maximum number of an account's items that are scanned for item and shop names. */
 const MAX_SCANNED_ITEMS = 10_000
@@ -21,7 +21,7 @@ export const shopOrderQueries = {
       .where(eq(shopOrders.accountId, accountId))
   },
 
-  async find(db: Db, accountId: number, shop: string): Promise<ShopOrderRow | undefined> {
+  async find(db: Db, accountId: number, shop: string): Promise<ShopSortOrderRow | undefined> {
     const [row] = await db.select().from(shopOrders).where(matchesShop(accountId, shop))
     return row
   },
@@ -30,12 +30,12 @@ export const shopOrderQueries = {
    * Inserts a shop order.
    * @throws a duplicate-key error if a concurrent request inserted it first
    */
-  async add(db: Db, row: ShopOrderRow): Promise<void> {
+  async add(db: Db, row: ShopSortOrderRow): Promise<void> {
     await db.insert(shopOrders).values(row)
   },
 
   /** Overwrites the row if it is still at `expectedVersion`. Returns false otherwise. */
-  async replace(db: Db, { accountId, shop, ...row }: ShopOrderRow, expectedVersion: number): Promise<boolean> {
+  async replace(db: Db, { accountId, shop, ...row }: ShopSortOrderRow, expectedVersion: number): Promise<boolean> {
     const { affectedRows } = await db
       .update(shopOrders)
       .set(row)

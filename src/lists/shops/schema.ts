@@ -1,17 +1,17 @@
 import Type from 'typebox'
-import { defineForm, type RawForm } from '../../shared/form-schema.ts'
-import { hasVisibleCharacters, isLongerThan, MAX_TEXT_LENGTH } from '../../shared/text.ts'
+import { defineForm, type RawFormValues } from '../../shared/form-schema.ts'
+import { hasMoreCodePointsThan, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 /**
  * The form of the reorder buttons. It moves `name` within `shop`, or among the shops if `shop` is empty, to just before
  * `before` or to the `end`.
  */
-export const reorderForm = defineForm(Type.Object({}), { hidden: ['shop', 'name', 'before', 'end'] })
-export const shopLearningForm = defineForm(Type.Object({}), { hidden: ['learns'] })
-export const removeFromOrderForm = defineForm(Type.Object({}), { hidden: ['shop', 'name'] })
+export const shopReorderForm = defineForm(Type.Object({}), { hidden: ['shop', 'name', 'before', 'end'] })
+export const shopOrderLearningToggleForm = defineForm(Type.Object({}), { hidden: ['learns'] })
+export const removeFromShopOrderForm = defineForm(Type.Object({}), { hidden: ['shop', 'name'] })
 
 const isName = (value: unknown): value is string =>
-  typeof value === 'string' && hasVisibleCharacters(value) && !isLongerThan(value, MAX_TEXT_LENGTH)
+  typeof value === 'string' && hasVisibleCharacters(value) && !hasMoreCodePointsThan(value, MAX_TEXT_FIELD_LENGTH)
 /** Accepts a shop name, or the empty string for "anywhere". */
 const isShop = (value: unknown): value is string => value === '' || isName(value)
 
@@ -25,7 +25,7 @@ interface ReorderRequest {
 }
 
 /** Parses the reorder form. Returns undefined for input that none of our pages sends. */
-export function parseReorderForm({ shop = '', name, before, end }: RawForm): ReorderRequest | undefined {
+export function parseShopReorderForm({ shop = '', name, before, end }: RawFormValues): ReorderRequest | undefined {
   if (!isShop(shop)) return undefined
   // `name` and `before` are shop names if `shop` is empty, and item names otherwise.
   const isValidName = shop === '' ? isShop : isName

@@ -1,20 +1,31 @@
-import { foldText } from '../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { createChangeRequest, isStale, type Precondition, toPreconditionDigestInput } from '../changes/change-log.ts'
-import type { ListStore } from '../store.ts'
-import { buildShopOrdering, groupByShop, SHOP_LIST_KEY, type ShopOrdering, serializeShopOrder } from './groups.ts'
-import { canAddShopOrder, createShopOrderLearner } from './learning.ts'
 import {
-  createShopOrderUpdater,
-  dedupeNames,
-  parseOrderNames,
-  parseOrderRequests,
-  removeNameFromOrder
+  createChangeRequest,
+  failsVersionPrecondition,
+  type Precondition,
+  toPreconditionDigestInput
+} from '../changes/change-log.ts'
+import type { ListStore } from '../store.ts'
+import {
+  buildShopAndItemOrdering,
+  groupItemsByShop,
+  ORDER_OF_SHOPS_ROW_KEY,
+  type ShopAndItemOrdering,
+  serializeShopSortOrder
+} from './groups.ts'
+import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
+import {
+  createShopSortOrderUpdater,
+  dedupeNamesByFoldedText,
+  parseAppliedReorderRequests,
+  parseShopSortOrderNames,
+  removeNamesFromShopOrder
 } from './order-rows.ts'
-import type { ShopOrderRow } from './queries.ts'
+import type { ShopSortOrderRow } from './queries.ts'
 import type { ReorderTarget } from './schema.ts'
-import { splitShops } from './shop-names.ts'
-import { MAX_ORDERED_NAMES } from './shop-order.ts'
+import { splitShopNames } from './shop-names.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './shop-order.ts'
 
 /** How many recent requests an order stores to recognise retries. */
 const MAX_REQUESTS = 5
@@ -37,7 +48,7 @@ interface ShopView {
 
 /**
  * The result of setting an order. `stale`: the order is not at the required version. `tooManyShops`: the account has
- * reached MAX_SHOPS.
+ * reached MAX_SHOPS_WITH_SORT_ORDER.
  */
 type SetOrderResult =
   | { status: 'done' | 'already'; version: number }
@@ -45,7 +56,7 @@ type SetOrderResult =
   | { status: 'stale' }
   | { status: 'tooManyShops' }
 
-export { MAX_SHOPS } from './learning.ts'
+export { MAX_SHOPS_WITH_SORT_ORDER } from './learning.ts'
 
 export type ShopService = ReturnType<typeof createShopService>
 
@@ -55,40 +66,43 @@ export type ShopService = ReturnType<typeof createShopService>
  */
 export function createShopService(store: ListStore, onError: (error: unknown) => void = () => {}) {
   const { shopOrders, changes } = store
-  const updateOrder = createShopOrderUpdater(store)
+  const updateOrder = createShopSortOrderUpdater(store)
 
-  const toOrdering = (rows: readonly Pick<ShopOrderRow, 'ordered'>[]): ShopOrdering =>
-    buildShopOrdering(rows.map(({ ordered }) => ordered))
+  const toOrdering = (rows: readonly Pick<ShopSortOrderRow, 'ordered'>[]): ShopAndItemOrdering =>
+    buildShopAndItemOrdering(rows.map(({ ordered }) => ordered))
 
   /** Loads an account's shop orders and groups the items of all its lists by shop. */
   const loadShopData = async (db: DbSession, accountId: number) => {
     const rows = await shopOrders.findAll(db, accountId)
     const onLists = await shopOrders.findItemShops(db, accountId)
     const ordering = toOrdering(rows)
-    const withOrder = rows.filter(({ shop }) => shop !== SHOP_LIST_KEY).map(({ name }) => name)
+    const withOrder = rows.filter(({ shop }) => shop !== ORDER_OF_SHOPS_ROW_KEY).map(({ name }) => name)
     // A shop keeps its position in the order even while it has no items.
     const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ name: '', shop }))
-    const groups = groupByShop([...onLists, ...orderedShops], ordering)
+    const groups = groupItemsByShop([...onLists, ...orderedShops], ordering)
     return { rows, ordering, groups }
   }
 
-  const getOrderVersion = (rows: readonly Pick<ShopOrderRow, 'shop' | 'version'>[], shopKey: string): number =>
+  const getOrderVersion = (rows: readonly Pick<ShopSortOrderRow, 'shop' | 'version'>[], shopKey: string): number =>
     rows.find(({ shop }) => shop === shopKey)?.version ?? 0
 
   const toShopView = (
     { groups, ordering, rows }: Awaited<ReturnType<typeof loadShopData>>,
     shop: string
   ): ShopView | undefined => {
-    const key = foldText(shop)
-    const group = groups.find(candidate => foldText(candidate.shop) === key)
+    const key = foldCaseAndAccents(shop)
+    const group = groups.find(candidate => foldCaseAndAccents(candidate.shop) === key)
     if (key === '' || !group) return undefined
     const orderedNames = ordering.names.get(key) ?? []
-    const orderedKeys = new Set(orderedNames.map(foldText))
-    const unorderedNames = dedupeNames(group.items.map(({ name }) => name)).filter(
-      type => type !== '' && !orderedKeys.has(foldText(type))
+    const orderedKeys = new Set(orderedNames.map(foldCaseAndAccents))
+    const unorderedNames = dedupeNamesByFoldedText(group.items.map(({ name }) => name)).filter(
+      type => type !== '' && !orderedKeys.has(foldCaseAndAccents(type))
     )
     // Sorted by name, so that a row does not jump when others are added or removed.
-    const names = [...dedupeNames(orderedNames), ...unorderedNames.sort((a, b) => (foldText(a) < foldText(b) ? -1 : 1))]
+    const names = [
+      ...dedupeNamesByFoldedText(orderedNames),
+      ...unorderedNames.sort((a, b) => (foldCaseAndAccents(a) < foldCaseAndAccents(b) ? -1 : 1))
+    ]
     return { shop: group.shop, names, version: getOrderVersion(rows, key) }
   }
 
@@ -102,13 +116,16 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     name: string,
     target: ReorderTarget
   ): string[] => {
-    const key = foldText(name)
-    const spelled = shown.find(other => foldText(other) === key) ?? name
-    const rest = shown.filter(other => foldText(other) !== key)
-    const index = target === 'end' ? -1 : rest.findIndex(other => foldText(other) === foldText(target.before))
+    const key = foldCaseAndAccents(name)
+    const spelled = shown.find(other => foldCaseAndAccents(other) === key) ?? name
+    const rest = shown.filter(other => foldCaseAndAccents(other) !== key)
+    const index =
+      target === 'end' ? -1 : rest.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(target.before))
     rest.splice(index < 0 ? rest.length : index, 0, spelled)
-    const placed = new Set([...ordered.map(foldText), key])
-    return rest.slice(0, rest.findLastIndex(other => placed.has(foldText(other))) + 1).slice(0, MAX_ORDERED_NAMES)
+    const placed = new Set([...ordered.map(foldCaseAndAccents), key])
+    return rest
+      .slice(0, rest.findLastIndex(other => placed.has(foldCaseAndAccents(other))) + 1)
+      .slice(0, MAX_ITEM_NAMES_PER_SHOP_ORDER)
   }
 
   return {
@@ -117,15 +134,15 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     /** Returns the account's shops: those with an order and those on its lists. */
     async getOverview(db: DbSession, accountId: number): Promise<ShopsView> {
       const { rows, groups } = await loadShopData(db, accountId)
-      const learns = rows.every(row => row.shop !== SHOP_LIST_KEY || row.learns !== 0)
-      return { shops: groups.map(({ shop }) => shop), learns, version: getOrderVersion(rows, SHOP_LIST_KEY) }
+      const learns = rows.every(row => row.shop !== ORDER_OF_SHOPS_ROW_KEY || row.learns !== 0)
+      return { shops: groups.map(({ shop }) => shop), learns, version: getOrderVersion(rows, ORDER_OF_SHOPS_ROW_KEY) }
     },
 
     /** Returns the names of all shops in the account's orders, items and earlier purchases. */
     async findKnownNames(db: DbSession, accountId: number): Promise<string[]> {
       const ordered = await shopOrders.findAll(db, accountId)
       const fields = await shopOrders.findShopFields(db, accountId)
-      return [...ordered.map(({ name }) => name), ...toOrdering(ordered).shops, ...fields.flatMap(splitShops)]
+      return [...ordered.map(({ name }) => name), ...toOrdering(ordered).shops, ...fields.flatMap(splitShopNames)]
     },
 
     /** Returns a shop's item names in order, or undefined if the account has no such shop. */
@@ -139,9 +156,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     async moveShop(db: DbSession, accountId: number, shop: string, target: ReorderTarget): Promise<string[]> {
       const { groups } = await loadShopData(db, accountId)
       let order: string[] = []
-      await updateOrder(db, accountId, SHOP_LIST_KEY, row => {
-        const ordering = { shops: parseOrderNames(row.ordered), names: new Map<string, string[]>() }
-        const shown = groupByShop(
+      await updateOrder(db, accountId, ORDER_OF_SHOPS_ROW_KEY, row => {
+        const ordering = { shops: parseShopSortOrderNames(row.ordered), names: new Map<string, string[]>() }
+        const shown = groupItemsByShop(
           groups.map(group => ({ name: '', shop: group.shop })),
           ordering
         )
@@ -151,14 +168,14 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           shop,
           target
         )
-        return { ...row, ordered: serializeShopOrder(row.shop, order) }
+        return { ...row, ordered: serializeShopSortOrder(row.shop, order) }
       })
       return order
     },
 
     /**
      * Moves an item name within a shop, like `moveShop`. Returns `notThere` for an unknown shop, and `tooManyShops` if
-     * the account has reached MAX_SHOPS.
+     * the account has reached MAX_SHOPS_WITH_SORT_ORDER.
      */
     async moveName(
       db: DbSession,
@@ -170,9 +187,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       const shopData = await loadShopData(db, accountId)
       const found = toShopView(shopData, shop)
       if (!found) return 'notThere'
-      const key = foldText(shop)
+      const key = foldCaseAndAccents(shop)
       if (
-        !canAddShopOrder(
+        !canStoreShopSortOrder(
           key,
           shopData.rows.map(row => row.shop)
         )
@@ -180,11 +197,11 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         return 'tooManyShops'
       let order: string[] = []
       await updateOrder(db, accountId, key, row => {
-        const names = new Map([[key, parseOrderNames(row.ordered)]])
+        const names = new Map([[key, parseShopSortOrderNames(row.ordered)]])
         const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
         order = moveInOrder(shown, names.get(key) ?? [], name, target)
         // The user has corrected the order learned so far, so learning restarts.
-        return { ...row, name: found.shop, ordered: serializeShopOrder(row.shop, order), byHand: 1, trips: '[]' }
+        return { ...row, name: found.shop, ordered: serializeShopSortOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
       return order
     },
@@ -201,7 +218,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       key?: string,
       precondition: Precondition = {}
     ): Promise<SetOrderResult> {
-      const shopKey = foldText(shop)
+      const shopKey = foldCaseAndAccents(shop)
       const changeRequest = createChangeRequest(
         accountId,
         key,
@@ -214,10 +231,10 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       if (await changes.findEarlierOutcome(db, changeRequest, () => '')) return { status: 'reused' }
       const rows = await shopOrders.findAll(db, accountId)
       const isKeyUsedElsewhere = ({ shop, ordered }: (typeof rows)[number]) =>
-        shop !== shopKey && parseOrderRequests(ordered).some(({ key }) => key === changeRequest.key)
+        shop !== shopKey && parseAppliedReorderRequests(ordered).some(({ key }) => key === changeRequest.key)
       if (rows.some(isKeyUsedElsewhere)) return { status: 'reused' }
       if (
-        !canAddShopOrder(
+        !canStoreShopSortOrder(
           shopKey,
           rows.map(row => row.shop)
         )
@@ -225,7 +242,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         return { status: 'tooManyShops' }
       let outcome: SetOrderResult = { status: 'stale' }
       await updateOrder(db, accountId, shopKey, (row, maybeDone) => {
-        const requests = parseOrderRequests(row.ordered)
+        const requests = parseAppliedReorderRequests(row.ordered)
         const earlier = requests.find(request => request.key === changeRequest.key)
         if (earlier) {
           const { digest, version } = earlier
@@ -233,7 +250,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
             digest === changeRequest.digest ? { status: maybeDone ? 'done' : 'already', version } : { status: 'reused' }
           return undefined
         }
-        if (isStale(precondition, row.version)) {
+        if (failsVersionPrecondition(precondition, row.version)) {
           outcome = { status: 'stale' }
           return undefined
         }
@@ -243,8 +260,8 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           0,
           MAX_REQUESTS
         )
-        const ordered = serializeShopOrder(shopKey, names, latest)
-        if (shopKey === SHOP_LIST_KEY) return { ...row, ordered }
+        const ordered = serializeShopSortOrder(shopKey, names, latest)
+        if (shopKey === ORDER_OF_SHOPS_ROW_KEY) return { ...row, ordered }
         // The user has corrected the order learned so far, so learning restarts.
         return {
           ...row,
@@ -260,28 +277,28 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
 
     /** Turns the learning of orders on or off for an account. */
     setLearning: (db: DbSession, accountId: number, learns: boolean): Promise<void> =>
-      updateOrder(db, accountId, SHOP_LIST_KEY, row => ({ ...row, learns: Number(learns) })),
+      updateOrder(db, accountId, ORDER_OF_SHOPS_ROW_KEY, row => ({ ...row, learns: Number(learns) })),
 
     /**
      * Removes an item name from a shop's order or, without `name`, deletes the whole order. Returns whether it existed.
      */
     async removeOrder(db: DbSession, accountId: number, shop: string, name?: string): Promise<boolean> {
-      const key = foldText(shop)
-      if (key === SHOP_LIST_KEY) return false
+      const key = foldCaseAndAccents(shop)
+      if (key === ORDER_OF_SHOPS_ROW_KEY) return false
       if (name === undefined) {
-        await updateOrder(db, accountId, SHOP_LIST_KEY, row => {
-          const names = parseOrderNames(row.ordered)
-          const remaining = names.filter(other => foldText(other) !== key)
+        await updateOrder(db, accountId, ORDER_OF_SHOPS_ROW_KEY, row => {
+          const names = parseShopSortOrderNames(row.ordered)
+          const remaining = names.filter(other => foldCaseAndAccents(other) !== key)
           return remaining.length < names.length
-            ? { ...row, ordered: serializeShopOrder(row.shop, remaining) }
+            ? { ...row, ordered: serializeShopSortOrder(row.shop, remaining) }
             : undefined
         })
         return db.withRetry(async maybeDone => (await shopOrders.remove(db, accountId, key)) || maybeDone)
       }
-      const foldedName = foldText(name)
+      const foldedName = foldCaseAndAccents(name)
       let wasFound = false
       await updateOrder(db, accountId, key, row => {
-        const updated = removeNameFromOrder(row, other => foldText(other) === foldedName)
+        const updated = removeNamesFromShopOrder(row, other => foldCaseAndAccents(other) === foldedName)
         wasFound ||= updated !== undefined
         return updated
       })
@@ -296,8 +313,8 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     ): Promise<void> {
       // Update one row at a time, because the trips of all shops together can be large.
       for (const { shop } of await shopOrders.findAll(db, accountId)) {
-        if (shop !== SHOP_LIST_KEY)
-          await updateOrder(db, accountId, shop, found => removeNameFromOrder(found, shouldRemove))
+        if (shop !== ORDER_OF_SHOPS_ROW_KEY)
+          await updateOrder(db, accountId, shop, found => removeNamesFromShopOrder(found, shouldRemove))
       }
     }
   }

@@ -1,21 +1,22 @@
-import { foldText, stripInvisible } from '../../shared/text.ts'
+import { foldCaseAndAccents, stripInvisible } from '../../shared/text.ts'
 
 /** Splits an item's shop field, such as `Lidl, Pingo Doce`, into distinct shop names. */
-export function splitShops(field: string): string[] {
+export function splitShopNames(field: string): string[] {
   const shops = new Map<string, string>()
   for (const part of field.split(',')) {
     const shop = stripInvisible(part).trim()
-    const folded = foldText(shop)
+    const folded = foldCaseAndAccents(shop)
     if (folded && !shops.has(folded)) shops.set(folded, shop)
   }
   return Array.from(shops.values())
 }
 
 /** Builds a key that is equal for all spellings and orders of the same shops. */
-export const shopsKey = (field: string): string => splitShops(field).map(foldText).sort().join()
+export const toShopsComparisonKey = (field: string): string =>
+  splitShopNames(field).map(foldCaseAndAccents).sort().join()
 
 /** Picks one of two spellings of a shop: the first, unless only the second has a capital letter. */
 export const pickShopSpelling = (first: string, second: string): string =>
   first === first.toLowerCase() && second !== second.toLowerCase() ? second : first
 
-export const joinShops = (shops: readonly string[]): string => splitShops(shops.join(',')).join(', ')
+export const joinShopNames = (shops: readonly string[]): string => splitShopNames(shops.join(',')).join(', ')

@@ -19,19 +19,19 @@ export interface ShoppingTrip {
 }
 
 const HOUR_MS = 3_600_000
-/** A gap between ticks that is longer than this starts a new trip. */
+/** The longest gap between two ticks of one trip. A longer gap starts a new trip. */
 const TRIP_GAP_MS = 3 * HOUR_MS
-/** An item with several shops is assigned to the shop of another tick within this time. */
+/** The maximum time between two ticks for an item with several shops to be assigned to the other tick's shop. */
 const NEARBY_TICK_MS = HOUR_MS / 2
-/** A trip's weight halves after this time. */
+/** The time after which a trip's weight has halved. */
 const TRIP_HALF_LIFE_MS = 60 * 24 * HOUR_MS
 /**
  * The evidence needed to swap two items in a shop's order: about two trips if the user set the order, a fraction of one
  * if it was learned.
  */
-export const REORDER_THRESHOLDS = { byHand: 1.5, learned: 0.25 } as const
+export const ITEM_SWAP_EVIDENCE_THRESHOLDS = { byHand: 1.5, learned: 0.25 } as const
 /** The maximum number of item names in a shop's order. */
-export const MAX_ORDERED_NAMES = 300
+export const MAX_ITEM_NAMES_PER_SHOP_ORDER = 300
 /** The tolerance for comparing scores. */
 const EPSILON = 1e-9
 const MAX_SWEEPS = 8
@@ -131,7 +131,7 @@ function weighEvidence(known: readonly string[], trips: readonly ShoppingTrip[],
  * both items favour that by more than `threshold`; names on no trip keep their position. A new name goes after the
  * names that it followed on trips, or else before those that followed it.
  */
-export function learnItemOrder(
+export function learnItemOrderFromTrips(
   known: readonly string[],
   trips: readonly ShoppingTrip[],
   now: number,
@@ -200,10 +200,10 @@ function findBestPosition(others: readonly number[], name: number, score: Score,
   return { nearest, forNew, gain: best - (values[from] ?? 0) }
 }
 
-/** Truncates an order to MAX_ORDERED_NAMES, first dropping names that were not bought recently, from the end. */
+/** Truncates an order to MAX_ITEM_NAMES_PER_SHOP_ORDER, first dropping names that were not bought recently, from the end. */
 function truncateOrder(order: readonly number[], recent: ReadonlySet<number>): number[] {
-  let excess = order.length - MAX_ORDERED_NAMES
+  let excess = order.length - MAX_ITEM_NAMES_PER_SHOP_ORDER
   if (excess <= 0) return [...order]
   const remaining = [...order].reverse().filter(name => recent.has(name) || excess-- <= 0)
-  return remaining.reverse().slice(0, MAX_ORDERED_NAMES)
+  return remaining.reverse().slice(0, MAX_ITEM_NAMES_PER_SHOP_ORDER)
 }

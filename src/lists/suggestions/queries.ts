@@ -1,16 +1,18 @@
 import { and, desc, eq, gte, inArray, lt, lte, not, or, type SQL, sql } from 'drizzle-orm'
-import { type Db, padToPowerOfTwo } from '../../store/db.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { rememberedItems } from '../../store/tables.ts'
 
 const HALF_LIFE_MS = 30 * 24 * 60 * 60_000
-/** Scores are relative to this date. They fit a double for a thousand half-lives: until 2108. */
+/**
+ * The reference date of scores, in milliseconds since 1970. Scores fit a double for a thousand half-lives: until 2108.
+ */
 const EPOCH = Date.UTC(2026, 0, 1)
 
 /**
  * Returns the score that a purchase at time `at` adds to a name. The score doubles every 30 days, which has the effect
  * of halving all older ones: stored sums stay comparable without ever being updated.
  */
-export const getPurchaseScore = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
+export const getPurchaseRecencyScore = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
 
 type SuggestionRecord = typeof rememberedItems.$inferSelect
 export type SuggestionRow = Omit<SuggestionRecord, 'accountId'>
@@ -60,7 +62,7 @@ export const suggestionQueries = {
       : db
           .select(columns)
           .from(rememberedItems)
-          .where(and(matchesAccount(accountId), inArray(folded, padToPowerOfTwo(names)))),
+          .where(and(matchesAccount(accountId), inArray(folded, padSqlParamsToPowerOfTwo(names)))),
 
   /** Returns the names with a word that begins with `prefix`. Matches on the first word come first. */
   async findByWordPrefix(db: Db, accountId: number, prefix: string, limit: number): Promise<SuggestionRow[]> {
@@ -108,7 +110,7 @@ export const suggestionQueries = {
   async subtractLatest(db: Db, accountId: number, name: string): Promise<void> {
     const [existing] = await db.select({ score, boughtAt }).from(rememberedItems).where(matchesName(accountId, name))
     if (!existing) return
-    const remainingScore = existing.score - getPurchaseScore(existing.boughtAt)
+    const remainingScore = existing.score - getPurchaseRecencyScore(existing.boughtAt)
     // Leaves the row alone if another server has counted a purchase meanwhile.
     const isUnchanged = and(matchesName(accountId, name), eq(boughtAt, existing.boughtAt))
     if (remainingScore > 0) await db.update(rememberedItems).set({ score: remainingScore }).where(isUnchanged)

@@ -1,19 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DbSession } from '../../store/db-session.ts'
-import type { ChangeKind } from '../../store/tables.ts'
+import type { ListChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../items/known-names.ts'
 import { inflectUnit } from '../items/quantity.ts'
 import type { ListStore } from '../store.ts'
-import { getPurchaseScore, type SuggestionRow } from './queries.ts'
+import { getPurchaseRecencyScore, type SuggestionRow } from './queries.ts'
 
 /** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
 const MAX_NAMES_PER_ACCOUNT = 10_000
 const DEFAULT_SUGGESTION_COUNT = 8
-/** A search text shorter than this matches only the beginning of a name, as it would match too many other words. */
+/**
+ * The minimum length of a search text that also matches later words of a name. A shorter one matches only the beginning
+ * of a name, as it would match too many other words.
+ */
 const MIN_WORD_PREFIX_LENGTH = 3
-/** An account's names are trimmed at random, on average once in this many additions. */
+/** The average number of additions between two trims of an account's names. Trimming happens at random. */
 const TRIM_EVERY = 100
 /** The limit of queued score updates. Further ones are dropped, as they are while the database is unavailable. */
 const MAX_QUEUE_LENGTH = 500
@@ -29,7 +32,7 @@ export interface PurchasedItem {
   thousandths: number
 }
 
-export interface Suggestion extends PurchasedItem {
+export interface ItemSuggestion extends PurchasedItem {
   /** When the item was last bought, in milliseconds since 1970. */
   boughtAt: number
 }
@@ -38,7 +41,7 @@ export interface Suggestion extends PurchasedItem {
  * The kinds of change that may remove single items. An addition does so when it replaces them with an alternative
  * parse.
  */
-const REMOVING_KINDS: readonly ChangeKind[] = ['add', 'remove', 'clear', 'undo']
+const REMOVING_KINDS: readonly ListChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
 /**
  * An event that changes a name's score. `deleted` means removed without being bought, and subtracts its last addition
@@ -48,9 +51,9 @@ type ItemEvent = 'added' | 'bought' | 'deleted'
 
 export type SuggestionService = ReturnType<typeof createSuggestionService>
 
-export const isSameFoldedName = (a: string, b: string): boolean => foldItemName(a) === foldItemName(b)
+export const isSameFoldedItemName = (a: string, b: string): boolean => foldItemName(a) === foldItemName(b)
 
-const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: SuggestionRow): Suggestion => ({
+const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: SuggestionRow): ItemSuggestion => ({
   name,
   shop,
   // The quantity may have been changed since, with the − and + buttons.
@@ -90,7 +93,7 @@ export function createSuggestionService(
       await db.withRetry(() => suggestions.subtractLatest(db, accountId, folded))
       return
     }
-    const row = { accountId, folded, name, shop, unit, thousandths, score: getPurchaseScore(at), boughtAt: at }
+    const row = { accountId, folded, name, shop, unit, thousandths, score: getPurchaseRecencyScore(at), boughtAt: at }
     if (event === 'bought') {
       await db.withRetry(() => suggestions.addIfExists(db, row))
       return
@@ -136,7 +139,7 @@ export function createSuggestionService(
       accountId: number,
       text: string,
       limit = DEFAULT_SUGGESTION_COUNT
-    ): Promise<Suggestion[]> {
+    ): Promise<ItemSuggestion[]> {
       const prefix = foldItemName(text)
       const rows =
         prefix === ''

@@ -1,12 +1,12 @@
-import { isValidLoginKeyLength, toLoginKey } from '../../shared/normalize-email.ts'
-import type { Dialect, RawQueryRunner } from '../dialect.ts'
+import { isValidEmailLookupKeyLength, toEmailLookupKey } from '../../shared/normalize-email.ts'
+import type { DatabaseDialect, RawSqlRunnerFn } from '../dialect.ts'
 
 const READ_PAGE_SIZE = 5000
 const UPDATE_BATCH_SIZE = 200
-/** Imported rows may have ids below 1. */
+/** The lowest 32-bit integer, at which paging through the accounts starts. Imported rows may have ids below 1. */
 const BELOW_ANY_ID = -2_147_483_648
 
-export interface AdoptionReport {
+export interface AccountAdoptionReport {
   /**
    * The number of accounts that got their first login key, and so can now log in. Their rows were inserted by other
    * means, such as the legacy application.
@@ -35,10 +35,10 @@ interface KeyUpdate {
  * `lower` and collations have their own rules. If several accounts map to one key, its current holder keeps it;
  * otherwise the oldest gets it, as in the legacy application, where the first row with that address logs in.
  */
-export async function assignEmailKeys(
-  { engine, classifyError }: Dialect,
-  run: RawQueryRunner
-): Promise<AdoptionReport> {
+export async function assignEmailLoginKeys(
+  { engine, classifyError }: DatabaseDialect,
+  run: RawSqlRunnerFn
+): Promise<AccountAdoptionReport> {
   const placeholder = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
   const placeholders = (count: number) => Array.from({ length: count }, (_, i) => placeholder(i + 1)).join(', ')
   const writeKeys = (batch: KeyUpdate[]) =>
@@ -50,7 +50,7 @@ export async function assignEmailKeys(
     )
 
   const { updates, idsWithoutKey } = await findKeyUpdates(run)
-  const report: AdoptionReport = { adopted: 0, rekeyed: 0, idsWithoutKey }
+  const report: AccountAdoptionReport = { adopted: 0, rekeyed: 0, idsWithoutKey }
   // Blocks concurrent sign-ups: on PostgreSQL a duplicate key would abort the whole migration.
   if (engine === 'postgres' && updates.length > 0) await run('lock table clientes in share row exclusive mode')
   const usedKeys = new Set<string>()
@@ -91,7 +91,7 @@ export async function assignEmailKeys(
  * Finds the accounts whose login key does not match their e-mail address, oldest first, and those without a usable
  * address.
  */
-async function findKeyUpdates(run: RawQueryRunner): Promise<{ updates: KeyUpdate[]; idsWithoutKey: number[] }> {
+async function findKeyUpdates(run: RawSqlRunnerFn): Promise<{ updates: KeyUpdate[]; idsWithoutKey: number[] }> {
   const updates: KeyUpdate[] = []
   const idsWithoutKey: number[] = []
   let lastId = BELOW_ANY_ID
@@ -102,9 +102,9 @@ async function findKeyUpdates(run: RawQueryRunner): Promise<{ updates: KeyUpdate
     for (const [rawId, email, rawKey] of rows) {
       const id = Number(rawId)
       const currentKey = rawKey === null ? null : String(rawKey)
-      const newKey = toLoginKey(String(email ?? ''))
+      const newKey = toEmailLookupKey(String(email ?? ''))
       if (newKey === currentKey) continue
-      if (isValidLoginKeyLength(newKey)) updates.push({ id, currentKey, newKey })
+      if (isValidEmailLookupKeyLength(newKey)) updates.push({ id, currentKey, newKey })
       else if (currentKey === null) idsWithoutKey.push(id)
     }
     if (rows.length < READ_PAGE_SIZE) return { updates, idsWithoutKey }

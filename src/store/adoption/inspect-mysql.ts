@@ -1,17 +1,17 @@
-import type { RawQueryRunner } from '../dialect.ts'
+import type { RawSqlRunnerFn } from '../dialect.ts'
 import {
-  type ColumnInfo,
-  findColumn,
-  findIdBlockers,
-  inspectCommonSchema,
+  findIdMigrationBlockers,
+  findTableColumn,
+  type InspectedDbColumn,
+  type InspectedDbTable,
+  inspectSchemaForAnyEngine,
   isIntegerColumn,
   type SchemaInspection,
-  type SchemaRepair,
-  type TableInfo
+  type SchemaRepair
 } from './inspection.ts'
-import { planNullRepairs, planUniqueIndexDrops } from './repairs.ts'
+import { planNullValueRepairs, planUniqueIndexDrops } from './repairs.ts'
 
-interface MysqlTableInfo extends TableInfo {
+interface MysqlTableInfo extends InspectedDbTable {
   engine: string
   rowFormat: string
   nextId: number
@@ -26,9 +26,9 @@ const quote = (name: string) => `\`${name.replaceAll('`', '``')}\``
 /**
  * Inspects an existing MariaDB schema for problems that `migrate` can repair and for those that block it. Read-only.
  */
-export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaInspection> {
+export async function inspectMysqlSchema(run: RawSqlRunnerFn): Promise<SchemaInspection> {
   const tables = await readTables(run)
-  const { blockers, soundTables } = inspectCommonSchema(tables, quote)
+  const { blockers, soundTables } = inspectSchemaForAnyEngine(tables, quote)
   const repairs: SchemaRepair[] = []
   for (const { table, legacy } of soundTables) {
     const addRepair = (note: string, change: string) =>
@@ -56,8 +56,8 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
       )
     )[0] as unknown[]
     const ids = { rows: Number(rows), distinct: Number(distinct), max: Number(max) }
-    blockers.push(...findIdBlockers(legacy.name, legacy.idColumn, ids, hasPrimaryKey, table.nextId))
-    const id = findColumn(table, legacy.idColumn) as ColumnInfo
+    blockers.push(...findIdMigrationBlockers(legacy.name, legacy.idColumn, ids, hasPrimaryKey, table.nextId))
+    const id = findTableColumn(table, legacy.idColumn) as InspectedDbColumn
     const isNarrow = /^(tiny|small|medium)int/.test(id.type)
     if (!id.isAutoIncrement || isNarrow || !hasPrimaryKey) {
       const type = isNarrow ? 'int' : id.type
@@ -68,8 +68,8 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
     }
 
     for (const name of legacy.textColumns) {
-      const column = findColumn(table, name) as ColumnInfo
-      repairs.push(...(await planNullRepairs(run, legacy.name, name, "''")))
+      const column = findTableColumn(table, name) as InspectedDbColumn
+      repairs.push(...(await planNullValueRepairs(run, legacy.name, name, "''")))
       if (/binary|blob/.test(column.type)) {
         blockers.push(
           `${legacy.name}.${name} holds bytes (${column.type}), expects text: alter table ${legacy.name} modify column ${name} varchar(255) character set utf8mb4 not null, or latin1 if that is what was stored`
@@ -107,14 +107,14 @@ export async function inspectMysqlSchema(run: RawQueryRunner): Promise<SchemaIns
 }
 
 async function inspectIntegerColumn(
-  run: RawQueryRunner,
+  run: RawSqlRunnerFn,
   table: MysqlTableInfo,
   name: string,
   repairs: SchemaRepair[],
   blockers: string[]
 ): Promise<void> {
-  const column = findColumn(table, name) as ColumnInfo
-  if (name === 'quantidade') repairs.push(...(await planNullRepairs(run, 'compras', name, '1')))
+  const column = findTableColumn(table, name) as InspectedDbColumn
+  if (name === 'quantidade') repairs.push(...(await planNullValueRepairs(run, 'compras', name, '1')))
   if (isIntegerColumn(column) && !/^(tiny|small|medium)int/.test(column.type)) return
   const invalidCount = isIntegerColumn(column)
     ? 0
@@ -140,9 +140,9 @@ function isWideEnough(type: string): boolean {
   return varchar ? Number(varchar[1]) >= 255 : /^(medium|long)?text/.test(type)
 }
 
-const queryCount = async (run: RawQueryRunner, statement: string) => Number((await run(statement))[0]?.[0] ?? 0)
+const queryCount = async (run: RawSqlRunnerFn, statement: string) => Number((await run(statement))[0]?.[0] ?? 0)
 
-async function readTables(run: RawQueryRunner): Promise<MysqlTableInfo[]> {
+async function readTables(run: RawSqlRunnerFn): Promise<MysqlTableInfo[]> {
   const tables = await run(
     `select table_name, table_type, coalesce(engine, ''), coalesce(row_format, ''), coalesce(auto_increment, 0)
      from information_schema.tables where table_schema = database()`

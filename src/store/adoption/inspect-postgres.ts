@@ -1,21 +1,21 @@
 import { getTableName } from 'drizzle-orm'
-import type { RawQueryRunner } from '../dialect.ts'
-import { APP_TABLES } from '../tables.ts'
+import type { RawSqlRunnerFn } from '../dialect.ts'
+import { NON_LEGACY_TABLES } from '../tables.ts'
 import {
-  type ColumnInfo,
-  findColumn,
-  findIdBlockers,
-  inspectCommonSchema,
+  findIdMigrationBlockers,
+  findTableColumn,
+  type InspectedDbColumn,
+  type InspectedDbTable,
+  inspectSchemaForAnyEngine,
   isIntegerColumn,
-  LEGACY_TABLES,
+  LEGACY_TABLE_SPECS,
   MAX_ROW_ID,
   type SchemaInspection,
-  type SchemaRepair,
-  type TableInfo
+  type SchemaRepair
 } from './inspection.ts'
-import { planNullRepairs, planUniqueIndexDrops } from './repairs.ts'
+import { planNullValueRepairs, planUniqueIndexDrops } from './repairs.ts'
 
-interface PostgresTableInfo extends TableInfo {
+interface PostgresTableInfo extends InspectedDbTable {
   oid: number
   owner: string
   isOwnedByUser: boolean
@@ -27,13 +27,13 @@ const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 /**
  * Inspects an existing PostgreSQL schema for problems that `migrate` can repair and for those that block it. Read-only.
  */
-export async function inspectPostgresSchema(run: RawQueryRunner): Promise<SchemaInspection> {
+export async function inspectPostgresSchema(run: RawSqlRunnerFn): Promise<SchemaInspection> {
   const { blockers: databaseBlockers, missingPrivileges } = await inspectDatabase(run)
   if (databaseBlockers.length > 0) return { blockers: databaseBlockers, missingPrivileges, repairs: [] }
   const tables = await readTables(run)
-  const { blockers, soundTables } = inspectCommonSchema(tables, quote)
+  const { blockers, soundTables } = inspectSchemaForAnyEngine(tables, quote)
   const repairs: SchemaRepair[] = []
-  const names = [...LEGACY_TABLES.map(({ name }) => name as string), ...APP_TABLES.map(getTableName)]
+  const names = [...LEGACY_TABLE_SPECS.map(({ name }) => name as string), ...NON_LEGACY_TABLES.map(getTableName)]
   for (const { name, isOwnedByUser, owner } of tables) {
     if (isOwnedByUser || !names.includes(name)) continue
     missingPrivileges.push(
@@ -52,8 +52,8 @@ export async function inspectPostgresSchema(run: RawQueryRunner): Promise<Schema
     }
     await inspectIdColumn(run, table, legacy.idColumn, repairs, blockers, missingPrivileges)
     for (const name of legacy.textColumns) {
-      const column = findColumn(table, name) as ColumnInfo
-      repairs.push(...(await planNullRepairs(run, legacy.name, name, "''")))
+      const column = findTableColumn(table, name) as InspectedDbColumn
+      repairs.push(...(await planNullValueRepairs(run, legacy.name, name, "''")))
       const length = /^character varying\((\d+)\)/.exec(column.type)
       if (column.type === 'bytea') {
         blockers.push(
@@ -67,8 +67,8 @@ export async function inspectPostgresSchema(run: RawQueryRunner): Promise<Schema
       }
     }
     for (const name of legacy.integerColumns) {
-      const column = findColumn(table, name) as ColumnInfo
-      if (name === 'quantidade') repairs.push(...(await planNullRepairs(run, 'compras', name, '1')))
+      const column = findTableColumn(table, name) as InspectedDbColumn
+      if (name === 'quantidade') repairs.push(...(await planNullValueRepairs(run, 'compras', name, '1')))
       if (isIntegerColumn(column) && column.type !== 'smallint') continue
       const isIntegerSql = `${name}::text ~ '^\\s*[+-]?[0-9]{1,9}([.]0*)?\\s*$'`
       const [invalidCount] = await run(`select count(*) from compras where not (${isIntegerSql})`)
@@ -92,7 +92,7 @@ export async function inspectPostgresSchema(run: RawQueryRunner): Promise<Schema
  * Checks that the database's encoding can store any text, and that the search path leads to a schema for carrinho's
  * tables.
  */
-async function inspectDatabase(run: RawQueryRunner): Promise<{ blockers: string[]; missingPrivileges: string[] }> {
+async function inspectDatabase(run: RawSqlRunnerFn): Promise<{ blockers: string[]; missingPrivileges: string[] }> {
   const [settings] = await run(
     `select current_setting('server_encoding'), current_database(), current_user, coalesce(current_schema(), ''),
        coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),
@@ -130,7 +130,7 @@ async function inspectDatabase(run: RawQueryRunner): Promise<{ blockers: string[
 
 /** Checks the primary key and its sequence. Rows imported with their ids leave the sequence at 1. */
 async function inspectIdColumn(
-  run: RawQueryRunner,
+  run: RawSqlRunnerFn,
   table: PostgresTableInfo,
   id: string,
   repairs: SchemaRepair[],
@@ -144,7 +144,7 @@ async function inspectIdColumn(
     `select count(*), ${hasPrimaryKey ? 'count(*)' : `count(distinct ${id})`}, coalesce(max(${id}), 0) from ${name}`
   )
   const [rows = 0, distinct = 0, max = 0] = (row ?? []).map(Number)
-  const column = findColumn(table, id) as ColumnInfo
+  const column = findTableColumn(table, id) as InspectedDbColumn
   const [sequence] = await run(
     `select s.oid::regclass::text, has_sequence_privilege(s.oid, 'USAGE, UPDATE'), has_sequence_privilege(s.oid, 'SELECT'), has_sequence_privilege(s.oid, 'UPDATE'), q.seqincrement, q.seqmax
      from pg_class s join pg_sequence q on q.seqrelid = s.oid join pg_depend d
@@ -177,7 +177,7 @@ async function inspectIdColumn(
       })
     }
   }
-  blockers.push(...findIdBlockers(name, id, { rows, distinct, max }, hasPrimaryKey, nextId))
+  blockers.push(...findIdMigrationBlockers(name, id, { rows, distinct, max }, hasPrimaryKey, nextId))
   if (!hasPrimaryKey) {
     repairs.push({ statement: `${alter} add primary key (${id})`, note: `${name} had no primary key` })
   }
@@ -202,7 +202,7 @@ async function inspectIdColumn(
   }
 }
 
-async function readTables(run: RawQueryRunner): Promise<PostgresTableInfo[]> {
+async function readTables(run: RawSqlRunnerFn): Promise<PostgresTableInfo[]> {
   const tables = await run(
     `select c.oid, c.relname, c.relkind, pg_get_userbyid(c.relowner), pg_has_role(c.relowner, 'USAGE')
      from pg_class c join pg_namespace n on n.oid = c.relnamespace

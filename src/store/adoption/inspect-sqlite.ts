@@ -1,23 +1,23 @@
-import type { RawQueryRunner } from '../dialect.ts'
+import type { RawSqlRunnerFn } from '../dialect.ts'
 import {
-  findColumn,
-  findIdBlockers,
-  inspectCommonSchema,
+  findIdMigrationBlockers,
+  findTableColumn,
+  type InspectedDbTable,
+  inspectSchemaForAnyEngine,
   type SchemaInspection,
-  type SchemaRepair,
-  type TableInfo
+  type SchemaRepair
 } from './inspection.ts'
-import { planNullRepairs, planUniqueIndexDrops } from './repairs.ts'
+import { planNullValueRepairs, planUniqueIndexDrops } from './repairs.ts'
 
 const quote = (name: string) => `"${name.replaceAll('"', '""')}"`
 
 /** Inspects an existing SQLite schema for problems that `migrate` can repair and for those that block it. Read-only. */
-export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaInspection> {
+export async function inspectSqliteSchema(run: RawSqlRunnerFn): Promise<SchemaInspection> {
   const tables = await readTables(run)
-  const { blockers, soundTables } = inspectCommonSchema(tables, quote)
+  const { blockers, soundTables } = inspectSchemaForAnyEngine(tables, quote)
   const repairs: SchemaRepair[] = []
   for (const { table, legacy } of soundTables) {
-    const id = findColumn(table, legacy.idColumn)
+    const id = findTableColumn(table, legacy.idColumn)
     // Only the exact type INTEGER makes the primary key an alias of the rowid, which SQLite generates.
     if (id?.type !== 'integer' || table.primaryKey.join() !== legacy.idColumn) {
       blockers.push(
@@ -27,13 +27,13 @@ export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaIn
     }
     const [row] = await run(`select count(*), count(*), coalesce(max(${legacy.idColumn}), 0) from ${legacy.name}`)
     const [rows = 0, distinct = 0, max = 0] = (row ?? []).map(Number)
-    blockers.push(...findIdBlockers(legacy.name, legacy.idColumn, { rows, distinct, max }, true))
+    blockers.push(...findIdMigrationBlockers(legacy.name, legacy.idColumn, { rows, distinct, max }, true))
     repairs.push(...planUniqueIndexDrops(table, legacy))
     for (const name of [...legacy.textColumns, 'quantidade']) {
-      if (!findColumn(table, name)?.nullable) continue
-      repairs.push(...(await planNullRepairs(run, legacy.name, name, name === 'quantidade' ? '1' : "''")))
+      if (!findTableColumn(table, name)?.nullable) continue
+      repairs.push(...(await planNullValueRepairs(run, legacy.name, name, name === 'quantidade' ? '1' : "''")))
     }
-    if (legacy.name === 'clientes' && !findColumn(table, 'email_key')) {
+    if (legacy.name === 'clientes' && !findTableColumn(table, 'email_key')) {
       repairs.push(
         { statement: 'alter table clientes add column email_key text', note: 'clientes had no email_key' },
         { statement: 'create unique index clientes_email_key on clientes (email_key)' }
@@ -43,7 +43,7 @@ export async function inspectSqliteSchema(run: RawQueryRunner): Promise<SchemaIn
   return { blockers, missingPrivileges: [], repairs }
 }
 
-async function readTables(run: RawQueryRunner): Promise<TableInfo[]> {
+async function readTables(run: RawSqlRunnerFn): Promise<InspectedDbTable[]> {
   const tables = await run(
     `select name, type from sqlite_master where type in ('table', 'view') and name not like 'sqlite!_%' escape '!'`
   )

@@ -1,5 +1,5 @@
 import { getTableColumns, getTableName } from 'drizzle-orm'
-import { APP_TABLES } from '../tables.ts'
+import { NON_LEGACY_TABLES } from '../tables.ts'
 
 /**
  * The result of checking the tables that a database already has, whether from the legacy application, a framework or an
@@ -23,7 +23,7 @@ export interface SchemaRepair {
   note?: string
 }
 
-export interface ColumnInfo {
+export interface InspectedDbColumn {
   name: string
   /** The type as the database reports it, in lower case: `varchar(80)`, `int(11) unsigned`. */
   type: string
@@ -33,10 +33,10 @@ export interface ColumnInfo {
   isAutoIncrement: boolean
 }
 
-export interface TableInfo {
+export interface InspectedDbTable {
   name: string
   kind: 'table' | 'other'
-  columns: ColumnInfo[]
+  columns: InspectedDbColumn[]
   primaryKey: string[]
   uniqueIndexes: UniqueIndexInfo[]
 }
@@ -48,14 +48,14 @@ interface UniqueIndexInfo {
   dropStatement: string | undefined
 }
 
-export interface LegacyTable {
+export interface LegacyTableSpec {
   name: 'clientes' | 'compras'
   idColumn: string
   textColumns: string[]
   integerColumns: string[]
 }
 
-export const LEGACY_TABLES: LegacyTable[] = [
+export const LEGACY_TABLE_SPECS: LegacyTableSpec[] = [
   { name: 'clientes', idColumn: 'id_cliente', textColumns: ['nome', 'email', 'password'], integerColumns: [] },
   {
     name: 'compras',
@@ -67,24 +67,25 @@ export const LEGACY_TABLES: LegacyTable[] = [
 
 /** The largest usable row id: sessions and forms hold ids of 32 bits. */
 export const MAX_ROW_ID = 2_147_483_647
-export const MIN_FREE_IDS = 1000
+export const MIN_UNUSED_ROW_IDS = 1000
 
-export const findColumn = (table: TableInfo, name: string): ColumnInfo | undefined =>
+export const findTableColumn = (table: InspectedDbTable, name: string): InspectedDbColumn | undefined =>
   table.columns.find(column => column.name === name)
 
-export const isIntegerColumn = ({ type }: ColumnInfo): boolean => /^(tiny|small|medium|big)?int(eger)?\b/.test(type)
+export const isIntegerColumn = ({ type }: InspectedDbColumn): boolean =>
+  /^(tiny|small|medium|big)?int(eger)?\b/.test(type)
 
 /**
  * Finds the problems that block a migration on any engine. `soundTables` are the legacy tables that exist and have no
  * such problem; only those can be queried for further problems. `quote` quotes a SQL identifier.
  */
-export function inspectCommonSchema<Table extends TableInfo>(
+export function inspectSchemaForAnyEngine<Table extends InspectedDbTable>(
   tables: Table[],
   quote: (name: string) => string
-): { blockers: string[]; soundTables: { table: Table; legacy: LegacyTable }[] } {
+): { blockers: string[]; soundTables: { table: Table; legacy: LegacyTableSpec }[] } {
   const blockers: string[] = []
-  const soundTables: { table: Table; legacy: LegacyTable }[] = []
-  for (const legacy of LEGACY_TABLES) {
+  const soundTables: { table: Table; legacy: LegacyTableSpec }[] = []
+  for (const legacy of LEGACY_TABLE_SPECS) {
     const table = tables.find(({ name }) => name === legacy.name)
     const caseVariant = table ? undefined : tables.find(({ name }) => name.toLowerCase() === legacy.name)
     if (caseVariant) {
@@ -97,27 +98,31 @@ export function inspectCommonSchema<Table extends TableInfo>(
     blockers.push(...tableBlockers)
     if (tableBlockers.length === 0) soundTables.push({ table, legacy })
   }
-  for (const appTable of APP_TABLES) {
+  for (const appTable of NON_LEGACY_TABLES) {
     const name = getTableName(appTable)
     const firstColumns = Object.values(getTableColumns(appTable))
       .slice(0, 2)
       .map(column => column.name)
     const table = tables.find(other => other.name === name)
-    if (!table || firstColumns.every(column => findColumn(table, column))) continue
+    if (!table || firstColumns.every(column => findTableColumn(table, column))) continue
     blockers.push(
-      `the table ${name} belongs to another application (without the column ${firstColumns.find(column => !findColumn(table, column))}), but carrinho needs that name: alter table ${quote(name)} rename to ${quote(`${name}_old`)}, or give carrinho a database of its own`
+      `the table ${name} belongs to another application (without the column ${firstColumns.find(column => !findTableColumn(table, column))}), but carrinho needs that name: alter table ${quote(name)} rename to ${quote(`${name}_old`)}, or give carrinho a database of its own`
     )
   }
   return { blockers, soundTables }
 }
 
-function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (name: string) => string): string[] {
+function findLegacyTableBlockers(
+  table: InspectedDbTable,
+  legacy: LegacyTableSpec,
+  quote: (name: string) => string
+): string[] {
   const alter = `alter table ${quote(table.name)}`
   if (table.kind !== 'table') return [`${table.name} is not an ordinary table (a view?), expects a writable table`]
   const blockers: string[] = []
   const requiredColumns = [legacy.idColumn, ...legacy.textColumns, ...legacy.integerColumns]
   for (const name of requiredColumns) {
-    const column = findColumn(table, name)
+    const column = findTableColumn(table, name)
     const caseVariant = table.columns.find(other => other.name.toLowerCase() === name)
     if (!column && caseVariant) {
       blockers.push(
@@ -132,7 +137,7 @@ function findLegacyTableBlockers(table: TableInfo, legacy: LegacyTable, quote: (
       )
     }
   }
-  const id = findColumn(table, legacy.idColumn)
+  const id = findTableColumn(table, legacy.idColumn)
   if (id && !isIntegerColumn(id)) {
     blockers.push(
       `${table.name}.${legacy.idColumn} has the type ${id.type}, expects integers: replace it with an integer column of that name, numbered from 1`
@@ -179,14 +184,20 @@ interface IdStats {
  * Reports missing or duplicate ids, and a nearly exhausted id range. `nextId` is the next generated id, if the database
  * reveals it.
  */
-export function findIdBlockers(table: string, id: string, ids: IdStats, hasPrimaryKey: boolean, nextId = 0): string[] {
+export function findIdMigrationBlockers(
+  table: string,
+  id: string,
+  ids: IdStats,
+  hasPrimaryKey: boolean,
+  nextId = 0
+): string[] {
   const blockers: string[] = []
   if (!hasPrimaryKey && ids.distinct < ids.rows) {
     blockers.push(
       `${table}.${id} has ${ids.rows - ids.distinct} row(s) with a missing or duplicate id: give each a unique id (select ${id}, count(*) from ${table} group by ${id} having count(*) > 1 or ${id} is null)`
     )
   }
-  if (Math.max(ids.max, nextId - 1) > MAX_ROW_ID - MIN_FREE_IDS) {
+  if (Math.max(ids.max, nextId - 1) > MAX_ROW_ID - MIN_UNUSED_ROW_IDS) {
     blockers.push(
       `${table} has used up its ids: the highest is ${ids.max}${nextId - 1 > ids.max ? `, the next ${nextId}` : ''}, and none above ${MAX_ROW_ID} can be issued. Move the rows with the highest ids to free lower ids (in compras.id_cliente, too), then reset the counter to follow the highest remaining id`
     )

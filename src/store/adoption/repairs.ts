@@ -1,12 +1,12 @@
-import type { RawQueryRunner } from '../dialect.ts'
-import type { LegacyTable, SchemaRepair, TableInfo } from './inspection.ts'
+import type { RawSqlRunnerFn } from '../dialect.ts'
+import type { InspectedDbTable, LegacyTableSpec, SchemaRepair } from './inspection.ts'
 
 /** Schema repairs that `migrate` applies in the same way on every engine. */
 
 /** Returns the repairs that drop unique indexes on legacy columns, which would reject rows that carrinho allows. */
 export const planUniqueIndexDrops = (
-  { uniqueIndexes }: TableInfo,
-  { name: table, idColumn }: LegacyTable
+  { uniqueIndexes }: InspectedDbTable,
+  { name: table, idColumn }: LegacyTableSpec
 ): SchemaRepair[] =>
   uniqueIndexes.flatMap(({ name, columns, dropStatement }) =>
     columns.includes(idColumn) || dropStatement === undefined
@@ -15,8 +15,8 @@ export const planUniqueIndexDrops = (
   )
 
 /** Returns the repair that replaces the column's nulls with `value`, a SQL literal, or nothing if it has no nulls. */
-export async function planNullRepairs(
-  run: RawQueryRunner,
+export async function planNullValueRepairs(
+  run: RawSqlRunnerFn,
   table: string,
   column: string,
   value: string

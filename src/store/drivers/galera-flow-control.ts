@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DbConnection } from '../connection.ts'
 
-/** A node's counters are cumulative since its start, so they are read twice, this far apart. */
+/** The time between the two readings of a node's counters, which are cumulative since its start. */
 const SAMPLE_INTERVAL_MS = 1000
 /**
  * The fraction of the sample interval for which writes must have been paused. Healthy nodes cause shorter pauses in a
  * burst of writes.
  */
 const MIN_PAUSED_FRACTION = 0.1
-/** Generous, because a slow node is also slow to respond. */
+/** The timeout of each query to a node. It is generous, because a slow node is also slow to respond. */
 const QUERY_TIMEOUT_MS = 3000
 
 const FLOW_CONTROL_QUERY = `show global status where variable_name in

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { CliError } from '../../shared/errors.ts'
-import type { RawQueryRunner } from '../dialect.ts'
-import type { ErrorClass } from '../errors.ts'
+import type { RawSqlRunnerFn } from '../dialect.ts'
+import type { DbErrorCategory } from '../errors.ts'
 import { type Clock, realClock } from '../pool/clock.ts'
 
 const LEASE_MS = 15_000
@@ -18,8 +18,8 @@ const ACQUIRE_TIMEOUT_MS = 10 * 60_000
  * @throws `CliError` when the lock was not free within ten minutes
  */
 export async function withLeaseLock<R>(
-  run: RawQueryRunner,
-  classifyError: (error: unknown) => ErrorClass,
+  run: RawSqlRunnerFn,
+  classifyError: (error: unknown) => DbErrorCategory,
   report: (line: string) => void,
   work: () => Promise<R>,
   clock: Clock = realClock
@@ -50,8 +50,8 @@ export async function withLeaseLock<R>(
  * own clock, as the holder's clock may be wrong.
  */
 async function acquireLease(
-  run: RawQueryRunner,
-  classifyError: (error: unknown) => ErrorClass,
+  run: RawSqlRunnerFn,
+  classifyError: (error: unknown) => DbErrorCategory,
   report: (line: string) => void,
   holder: string,
   clock: Clock

@@ -1,18 +1,18 @@
 import type { PrepareStatementInfo } from 'mysql2'
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
-import type { DbConnection, DbNodeInfo, QueryResult, StatementOptions } from '../connection.ts'
+import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { isPreparedStatementLimitError } from './mysql-errors.ts'
 import {
-  awaitDriverResult,
-  type MysqlLink,
-  openMysqlLink,
-  RETURNS_ROWS_PATTERN,
-  runTextQuery,
-  SESSION_SETUP_SQL
+  awaitMysqlResultWithTimeout,
+  MYSQL_SESSION_SETUP_SQL,
+  type MysqlConnectionWithSocket,
+  openMysqlConnectionWithSocket,
+  ROW_RETURNING_SQL_PATTERN,
+  runUnpreparedMysqlQuery
 } from './mysql-link.ts'
-import { IDLE_TRANSACTION_TIMEOUT_SECONDS, PING_QUERY, ServerConnection } from './server-connection.ts'
+import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './server-connection.ts'
 
 /**
  * Opens a MariaDB connection and configures its session.
@@ -21,19 +21,19 @@ import { IDLE_TRANSACTION_TIMEOUT_SECONDS, PING_QUERY, ServerConnection } from '
  */
 export async function connectMysql(
   database: ServerDatabaseConfig,
-  limits: DatabaseLimits,
+  limits: DatabasePoolAndTimeouts,
   causalReads: boolean
 ): Promise<DbConnection> {
-  const link = await openMysqlLink(database, limits)
+  const link = await openMysqlConnectionWithSocket(database, limits)
   const seconds = Math.max(1, Math.ceil(limits.statementMs / 1000))
   try {
     // SIMULTANEOUS_ASSIGNMENT: every assignment of an UPDATE sees the old row, as in the other databases.
     // max_statement_time: the server, too, ends a statement at its deadline.
     // query_cache_type: a cached SELECT would not report that its transaction was rolled back.
     // optimizer_scan_setup_cost: small tables would be scanned in full, so a change would lock all users' items.
-    await runTextQuery(
+    await runUnpreparedMysqlQuery(
       link,
-      `${SESSION_SETUP_SQL}, innodb_lock_wait_timeout = ${seconds}, max_statement_time = ${seconds},
+      `${MYSQL_SESSION_SETUP_SQL}, innodb_lock_wait_timeout = ${seconds}, max_statement_time = ${seconds},
        sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,SIMULTANEOUS_ASSIGNMENT',
        idle_transaction_timeout = ${IDLE_TRANSACTION_TIMEOUT_SECONDS}, query_cache_type = off, wsrep_sync_wait = ${causalReads ? 7 : 0}
        /*M!110100 , optimizer_scan_setup_cost = 100000 */`,
@@ -50,7 +50,10 @@ export async function connectMysql(
   }
 }
 
-/** An executable comment, so that RETURNS_ROWS_PATTERN still matches the statement after it. */
+/**
+ * The prefix that turns off the wait for a causal read for one statement. It is an executable comment, so that
+ * ROW_RETURNING_SQL_PATTERN still matches the statement after it.
+ */
 const NO_SYNC_WAIT_PREFIX = '/*M! set statement wsrep_sync_wait = 0 for */ '
 
 const CHARSET_VARIABLES = `'character_set_client', 'character_set_connection', 'character_set_results'`
@@ -60,15 +63,15 @@ interface PreparedStatement {
   isSelect: boolean
 }
 
-class MysqlConnection extends ServerConnection {
+class MysqlConnection extends BaseDbServerConnection {
   hasCausalReads = false
-  readonly #link: MysqlLink
+  readonly #link: MysqlConnectionWithSocket
   readonly #usesSyncWait: boolean
   readonly #prepared = new Map<string, PreparedStatement>()
   readonly #destroy = () => this.destroy()
 
   /** @param usesSyncWait the session has wsrep_sync_wait set, which only has an effect on a Galera node */
-  constructor(link: MysqlLink, host: string, usesSyncWait: boolean) {
+  constructor(link: MysqlConnectionWithSocket, host: string, usesSyncWait: boolean) {
     super(host, link.connection)
     this.#link = link
     this.#usesSyncWait = usesSyncWait
@@ -78,7 +81,7 @@ class MysqlConnection extends ServerConnection {
     text: string,
     params: unknown[],
     timeoutMs: number,
-    { isCaughtUp = false, inTransaction = false }: StatementOptions = {}
+    { isCaughtUp = false, inTransaction = false }: StatementConnectionState = {}
   ): Promise<QueryResult> {
     const statement = isCaughtUp && this.hasCausalReads ? NO_SYNC_WAIT_PREFIX + text : text
     // If a Galera node aborts a transaction for another node's write while it prepares a SELECT in it, it reports
@@ -86,11 +89,11 @@ class MysqlConnection extends ServerConnection {
     const prepared = inTransaction ? undefined : await this.#prepare(statement, timeoutMs)
     return prepared
       ? this.#execute(prepared, params, timeoutMs)
-      : runTextQuery(this.#link, statement, params, timeoutMs, this.#destroy)
+      : runUnpreparedMysqlQuery(this.#link, statement, params, timeoutMs, this.#destroy)
   }
 
   #execute({ info, isSelect }: PreparedStatement, params: unknown[], timeoutMs: number): Promise<QueryResult> {
-    return awaitDriverResult(timeoutMs, this.#destroy, done => info.execute(params, done), isSelect)
+    return awaitMysqlResultWithTimeout(timeoutMs, this.#destroy, done => info.execute(params, done), isSelect)
   }
 
   /**
@@ -101,7 +104,7 @@ class MysqlConnection extends ServerConnection {
     const cached = this.#prepared.get(statement)
     if (cached) return cached
     const info = await new Promise<PrepareStatementInfo>((resolve, reject) => {
-      awaitDriverResult(timeoutMs, this.#destroy, done => {
+      awaitMysqlResultWithTimeout(timeoutMs, this.#destroy, done => {
         this.#link.connection.prepare(statement, (error, info) => {
           if (info) resolve(info)
           done(error, [])
@@ -112,18 +115,18 @@ class MysqlConnection extends ServerConnection {
       throw error
     })
     if (!info) return undefined
-    const prepared = { info, isSelect: RETURNS_ROWS_PATTERN.test(statement) }
+    const prepared = { info, isSelect: ROW_RETURNING_SQL_PATTERN.test(statement) }
     this.#prepared.set(statement, prepared)
     return prepared
   }
 
   async check(timeoutMs: number): Promise<void> {
-    await runTextQuery(this.#link, NO_SYNC_WAIT_PREFIX + PING_QUERY, [], timeoutMs, this.#destroy)
+    await runUnpreparedMysqlQuery(this.#link, NO_SYNC_WAIT_PREFIX + DB_PING_SQL, [], timeoutMs, this.#destroy)
   }
 
   /** SHOW never waits for causal consistency here, because bit 8 of wsrep_sync_wait is not set. */
   async fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo> {
-    const { rows } = await runTextQuery(
+    const { rows } = await runUnpreparedMysqlQuery(
       this.#link,
       `show variables where variable_name in ('hostname', 'version', 'read_only', 'wsrep_on', 'wsrep_node_name', ${CHARSET_VARIABLES})`,
       [],
@@ -144,7 +147,7 @@ class MysqlConnection extends ServerConnection {
     this.hasCausalReads = inGalera && this.#usesSyncWait
     let clusterSize = 1
     if (inGalera) {
-      const status = await runTextQuery(
+      const status = await runUnpreparedMysqlQuery(
         this.#link,
         `show global status like 'wsrep_cluster_size'`,
         [],

@@ -1,19 +1,22 @@
-import type { UniqueKey } from '../dialect.ts'
+import type { UniqueConstraintKind } from '../dialect.ts'
 import {
-  classifyConnectionError,
-  type ErrorClass,
-  findDriverCode,
+  classifyDbConnectionError,
+  type DbErrorCategory,
+  findDbDriverErrorCode,
   getRootCause,
-  readDriverErrorField,
+  readDbDriverErrorField,
   UnsupportedAuthError
 } from '../errors.ts'
 
-/** In a plain SELECT, which takes no locks, this code means that the wait for a causal read timed out. */
+/**
+ * MariaDB's error code for a lock wait timeout. In a plain SELECT, which takes no locks, it means that the wait for a
+ * causal read timed out.
+ */
 const LOCK_WAIT_TIMEOUT = 1205
 
 /**
- * A prepared statement no longer exists, or no longer matches the tables. It did not run, and will work on a new
- * connection.
+ * The error codes for a prepared statement that no longer exists, or no longer matches the tables. It did not run, and
+ * will work on a new connection.
  */
 const STALE_PLAN_CODES = [
   1243, // no such prepared statement
@@ -47,7 +50,10 @@ const UNKNOWN_OUTCOME_CODES = new Set([
   1927, // connection killed
   1969 // max_statement_time exceeded
 ])
-/** Codes below 1000 come from the server's file functions, and are sent unchanged. */
+/**
+ * The error codes for a full table or disk. Codes below 1000 come from the server's file functions, and are sent
+ * unchanged.
+ */
 const STORAGE_FULL_CODES = new Set([
   1114, // the table is full
   1021, // disk full
@@ -58,7 +64,10 @@ const STORAGE_FULL_CODES = new Set([
 const FILE_ERROR_CODES = new Set([1030, 1026, 1005, 1004, 3, 1])
 /** Matches ENOSPC, EDQUOT and EFBIG, and InnoDB's and MyISAM's own numbers for a file that cannot grow. */
 const NO_SPACE_PATTERN = /\b(?:error|errno|errcode):? "?(?:28|122|27|135|136)\b/i
-/** The node is a standby, an administrator made it read-only, or InnoDB was started read-only. */
+/**
+ * The error codes of a read-only node: it is a standby, an administrator made it read-only, or InnoDB was started
+ * read-only.
+ */
 const READ_ONLY_CODES = new Set([1290, 1792, 1836, 1036, 1874])
 const DUPLICATE_ENTRY = 1062
 /**
@@ -68,7 +77,7 @@ const DUPLICATE_ENTRY = 1062
 const DISCARD_CONNECTION_CODES = new Set([...READ_ONLY_CODES, 1047, ...STALE_PLAN_CODES, ...UNKNOWN_OUTCOME_CODES])
 
 const isStorageFull = (error: unknown): boolean => {
-  const code = Number(findDriverCode(error))
+  const code = Number(findDbDriverErrorCode(error))
   const cause = getRootCause(error)
   return (
     STORAGE_FULL_CODES.has(code) ||
@@ -76,10 +85,10 @@ const isStorageFull = (error: unknown): boolean => {
   )
 }
 
-export function classifyMysqlError(error: unknown): ErrorClass {
-  const connectionClass = classifyConnectionError(error)
+export function classifyMysqlError(error: unknown): DbErrorCategory {
+  const connectionClass = classifyDbConnectionError(error)
   if (connectionClass) return connectionClass
-  const code = Number(findDriverCode(error))
+  const code = Number(findDbDriverErrorCode(error))
   if (code === DUPLICATE_ENTRY) return 'duplicate'
   if (RETRYABLE_CODES.has(code)) return 'retryable'
   if (READ_ONLY_CODES.has(code)) return 'readOnly'
@@ -87,33 +96,34 @@ export function classifyMysqlError(error: unknown): ErrorClass {
   return UNKNOWN_OUTCOME_CODES.has(code) ? 'unknown' : 'permanent'
 }
 
-const UNIQUE_INDEX_NAMES: Record<UniqueKey, string> = { email: 'clientes_email_key', change: 'changes_key' }
+const UNIQUE_INDEX_NAMES: Record<UniqueConstraintKind, string> = { email: 'clientes_email_key', change: 'changes_key' }
 
 /**
  * Whether a MariaDB duplicate-entry error concerns this key. The key's name is read from the end of the message,
  * because the entry before it may contain anything.
  */
-export function violatesMysqlKey(error: unknown, key: UniqueKey): boolean {
-  const name = /'([^']*)'$/.exec(readDriverErrorField(error, 'message').trim())?.[1]
+export function violatesMysqlUniqueKey(error: unknown, key: UniqueConstraintKind): boolean {
+  const name = /'([^']*)'$/.exec(readDbDriverErrorField(error, 'message').trim())?.[1]
   return name === UNIQUE_INDEX_NAMES[key]
 }
 
-export const isConnectionReusableAfter = (error: unknown): boolean => {
-  if (classifyConnectionError(error)) return false
-  const code = Number(findDriverCode(error))
+export const keepsMysqlConnectionUsable = (error: unknown): boolean => {
+  if (classifyDbConnectionError(error)) return false
+  const code = Number(findDbDriverErrorCode(error))
   return code >= 1000 && !DISCARD_CONNECTION_CODES.has(code) && !isStorageFull(error)
 }
 
 /** Whether the error means that the server has reached `max_prepared_stmt_count`, which all its users share. */
-export const isPreparedStatementLimitError = (error: unknown): boolean => Number(findDriverCode(error)) === 1461
+export const isPreparedStatementLimitError = (error: unknown): boolean => Number(findDbDriverErrorCode(error)) === 1461
 
-export const isLockWaitTimeout = (error: unknown): boolean => Number(findDriverCode(error)) === LOCK_WAIT_TIMEOUT
+export const isMysqlLockWaitTimeout = (error: unknown): boolean =>
+  Number(findDbDriverErrorCode(error)) === LOCK_WAIT_TIMEOUT
 
 /**
  * Returns an error with instructions if a login failed because the driver lacks the authentication plugin; otherwise
  * undefined.
  */
-export function explainUnsupportedAuth(error: unknown): Error | undefined {
+export function toUnsupportedMysqlAuthError(error: unknown): Error | undefined {
   const { message = '', code = undefined } = error instanceof Error ? (error as NodeJS.ErrnoException) : {}
   const plugin =
     /authentication using unknown plugin ([\w-]+)/.exec(message)?.[1] ??

@@ -1,27 +1,27 @@
 import { connect as connectTcp, isIP, type Socket } from 'node:net'
 import mysql, { type Connection, type ConnectionOptions, type QueryError, type ResultSetHeader } from 'mysql2'
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import type { QueryResult } from '../connection.ts'
 import { ConnectionLost, NoConnection, StatementTimeout } from '../pool/errors.ts'
-import { explainUnsupportedAuth } from './mysql-errors.ts'
-import { assertSupportedServerVersion } from './server-version.ts'
+import { toUnsupportedMysqlAuthError } from './mysql-errors.ts'
+import { assertSupportedDbVersion } from './server-version.ts'
 import { withStatementTimeout } from './statement-timeout.ts'
-import { buildTlsOptions, withOptionalTls } from './tls.ts'
+import { buildDatabaseTlsOptions, connectDbWithPlaintextFallback } from './tls.ts'
 
 /**
  * The settings of every MariaDB session, which override the server's own and its `init_connect`. The character set is
  * repeated because a server may ignore the handshake's (`skip-character-set-client-handshake`). Messages are in English
  * because a key's name is parsed from one.
  */
-export const SESSION_SETUP_SQL = `set session time_zone = '+00:00', autocommit = 1, sql_safe_updates = 0, lc_messages = 'en_US',
+export const MYSQL_SESSION_SETUP_SQL = `set session time_zone = '+00:00', autocommit = 1, sql_safe_updates = 0, lc_messages = 'en_US',
   character_set_client = utf8mb4, character_set_results = utf8mb4, collation_connection = utf8mb4_unicode_ci`
 
 /**
  * A mysql2 connection together with its socket. Destroying the socket ends the connection at once and fails its
  * statement; the driver's destroy() waits for the peer to close, and leaves the statement pending.
  */
-export interface MysqlLink {
+export interface MysqlConnectionWithSocket {
   connection: Connection
   socket: Socket
 }
@@ -30,17 +30,20 @@ export interface MysqlLink {
  * Connects to a MariaDB server and checks its version.
  * @throws NoConnection, also if the server is not MariaDB or is too old
  */
-export async function openMysqlLink(database: ServerDatabaseConfig, limits: DatabaseLimits): Promise<MysqlLink> {
-  const link = await withOptionalTls(database, settings => open(settings, limits))
+export async function openMysqlConnectionWithSocket(
+  database: ServerDatabaseConfig,
+  limits: DatabasePoolAndTimeouts
+): Promise<MysqlConnectionWithSocket> {
+  const link = await connectDbWithPlaintextFallback(database, settings => open(settings, limits))
   try {
     // Checked first, as an old server would reject the session settings. The version in the greeting may be a proxy's.
-    const { rows } = await runTextQuery(link, "show variables like 'version'", [], limits.connectMs)
+    const { rows } = await runUnpreparedMysqlQuery(link, "show variables like 'version'", [], limits.connectMs)
     const version = String(rows[0]?.[1])
     // The session settings and `add column if not exists`, which migrations use, exist only in MariaDB.
     if (!version.includes('MariaDB')) {
       throw new NoConnection('connect', `the server is MySQL or another variant (${version}), expects MariaDB`)
     }
-    assertSupportedServerVersion('MariaDB', version)
+    assertSupportedDbVersion('MariaDB', version)
     return link
   } catch (error) {
     link.socket.destroy()
@@ -48,8 +51,11 @@ export async function openMysqlLink(database: ServerDatabaseConfig, limits: Data
   }
 }
 
-async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Promise<MysqlLink> {
-  const ssl = database.tls && buildTlsOptions(database.tls)
+async function open(
+  database: ServerDatabaseConfig,
+  limits: DatabasePoolAndTimeouts
+): Promise<MysqlConnectionWithSocket> {
+  const ssl = database.tls && buildDatabaseTlsOptions(database.tls)
   // A peer that vanishes without FIN is noticed while the connection is idle.
   const keepAlive = { keepAlive: true, keepAliveInitialDelay: 1000 }
   const socket = connectTcp({ host: database.host, port: database.port, noDelay: true, ...keepAlive })
@@ -79,7 +85,9 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Pro
       clearTimeout(timer)
       socket.destroy()
       reject(
-        new NoConnection('connect', 'cannot connect to the database', { cause: explainUnsupportedAuth(error) ?? error })
+        new NoConnection('connect', 'cannot connect to the database', {
+          cause: toUnsupportedMysqlAuthError(error) ?? error
+        })
       )
     }
     // connectTimeout covers TCP only; a frozen node accepts the connection and then hangs.
@@ -94,17 +102,22 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits): Pro
 }
 
 /** Matches a statement that returns rows, with or without a comment before it. */
-export const RETURNS_ROWS_PATTERN = /^\s*(?:\/\*.*?\*\/\s*)?(?:select|show)\b/i
+export const ROW_RETURNING_SQL_PATTERN = /^\s*(?:\/\*.*?\*\/\s*)?(?:select|show)\b/i
 
 /** Runs one MariaDB statement over the text protocol, without preparing it. */
-export const runTextQuery = (
-  { connection, socket }: MysqlLink,
+export const runUnpreparedMysqlQuery = (
+  { connection, socket }: MysqlConnectionWithSocket,
   sql: string,
   values: unknown[],
   timeoutMs: number,
   destroy: () => void = () => socket.destroy()
 ): Promise<QueryResult> =>
-  awaitDriverResult(timeoutMs, destroy, done => connection.query({ sql, values }, done), RETURNS_ROWS_PATTERN.test(sql))
+  awaitMysqlResultWithTimeout(
+    timeoutMs,
+    destroy,
+    done => connection.query({ sql, values }, done),
+    ROW_RETURNING_SQL_PATTERN.test(sql)
+  )
 
 type DriverCallback = (error: QueryError | null, result: unknown) => void
 
@@ -114,7 +127,7 @@ type DriverCallback = (error: QueryError | null, result: unknown) => void
  * out
  * @throws StatementTimeout, ConnectionLost or the server's error
  */
-export const awaitDriverResult = (
+export const awaitMysqlResultWithTimeout = (
   timeoutMs: number,
   destroy: () => void,
   start: (done: DriverCallback) => void,

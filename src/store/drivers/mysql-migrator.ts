@@ -1,24 +1,33 @@
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { CliError } from '../../shared/errors.ts'
 import { inspectMysqlSchema } from '../adoption/inspect-mysql.ts'
-import type { Migrator, RawQueryRunner } from '../dialect.ts'
+import type { EngineMigrationAdapter, RawSqlRunnerFn } from '../dialect.ts'
 import { withLeaseLock } from './lease-lock.ts'
-import { classifyMysqlError, isLockWaitTimeout } from './mysql-errors.ts'
-import { type MysqlLink, openMysqlLink, runTextQuery, SESSION_SETUP_SQL } from './mysql-link.ts'
+import { classifyMysqlError, isMysqlLockWaitTimeout } from './mysql-errors.ts'
+import {
+  MYSQL_SESSION_SETUP_SQL,
+  type MysqlConnectionWithSocket,
+  openMysqlConnectionWithSocket,
+  runUnpreparedMysqlQuery
+} from './mysql-link.ts'
 
-/** Altering a large table is slow. */
+/** The timeout of one migration statement. Altering a large table is slow. */
 const STATEMENT_TIMEOUT_MS = 30 * 60_000
 /** The longest wait for a lock that another client holds. */
 const LOCK_TIMEOUT_SECONDS = 60
 
 /**
- * Strict mode prevents truncation, a row with the id 0 keeps it, and foreign keys do not block changes to column types.
+ * The statement that configures a migration's session. Strict mode prevents truncation, a row with the id 0 keeps it,
+ * and foreign keys do not block changes to column types.
  */
-const MIGRATION_SESSION_SQL = `${SESSION_SETUP_SQL}, foreign_key_checks = 0, lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS}, innodb_lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS},
+const MIGRATION_SESSION_SQL = `${MYSQL_SESSION_SETUP_SQL}, foreign_key_checks = 0, lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS}, innodb_lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS},
   sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,NO_AUTO_VALUE_ON_ZERO', max_statement_time = 0`
 
-export const createMysqlMigrator = (database: ServerDatabaseConfig, limits: DatabaseLimits): Migrator => ({
+export const createMysqlMigrator = (
+  database: ServerDatabaseConfig,
+  limits: DatabasePoolAndTimeouts
+): EngineMigrationAdapter => ({
   folder: 'mysql',
   inspectSchema: inspectMysqlSchema,
   listColumns: async (run, table) => {
@@ -28,34 +37,35 @@ export const createMysqlMigrator = (database: ServerDatabaseConfig, limits: Data
     )
     return rows.map(([name]) => String(name))
   },
-  withConnection: work => withConnections(database, limits, 1, ([run]) => work(run as RawQueryRunner)),
+  withConnection: work => withConnections(database, limits, 1, ([run]) => work(run as RawSqlRunnerFn)),
   // One connection runs the migration, however long it takes, while the other renews the lease.
   withMigrationLock: (report, work) =>
     withConnections(database, limits, 2, ([runMigration, runLease]) =>
-      withLeaseLock(runLease as RawQueryRunner, classifyMysqlError, report, () => work(runMigration as RawQueryRunner))
+      withLeaseLock(runLease as RawSqlRunnerFn, classifyMysqlError, report, () => work(runMigration as RawSqlRunnerFn))
     )
 })
 
 async function withConnections<R>(
   database: ServerDatabaseConfig,
-  limits: DatabaseLimits,
+  limits: DatabasePoolAndTimeouts,
   count: number,
-  work: (runners: RawQueryRunner[]) => Promise<R>
+  work: (runners: RawSqlRunnerFn[]) => Promise<R>
 ): Promise<R> {
-  const opened: MysqlLink[] = []
+  const opened: MysqlConnectionWithSocket[] = []
   try {
-    const runners: RawQueryRunner[] = []
+    const runners: RawSqlRunnerFn[] = []
     for (let i = 0; i < count; i++) {
-      const link = await openMysqlLink(database, limits)
+      const link = await openMysqlConnectionWithSocket(database, limits)
       opened.push(link)
       runners.push(
-        async (statement, params = []) => (await runTextQuery(link, statement, params, STATEMENT_TIMEOUT_MS)).rows
+        async (statement, params = []) =>
+          (await runUnpreparedMysqlQuery(link, statement, params, STATEMENT_TIMEOUT_MS)).rows
       )
-      await runTextQuery(link, MIGRATION_SESSION_SQL, [], limits.connectMs)
+      await runUnpreparedMysqlQuery(link, MIGRATION_SESSION_SQL, [], limits.connectMs)
     }
     return await work(runners)
   } catch (error) {
-    if (!isLockWaitTimeout(error)) throw error
+    if (!isMysqlLockWaitTimeout(error)) throw error
     throw new CliError(
       `another client has held a table or row lock for ${LOCK_TIMEOUT_SECONDS} s (see show processlist): try again when it is released`
     )

@@ -1,31 +1,36 @@
 import { sql } from 'drizzle-orm'
 import { MySqlDialect, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/mysql-core'
 import { drizzle, type MySqlRemoteDatabase } from 'drizzle-orm/mysql-proxy'
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
-import { disableDrizzleErrorWrapping, type SqlFlavor } from '../db.ts'
-import type { Dialect } from '../dialect.ts'
-import type { StoreEvents } from '../events.ts'
+import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
+import type { DatabaseDialect } from '../dialect.ts'
+import type { StoreEventListener } from '../events.ts'
 import { findSlowGaleraNodes } from './galera-flow-control.ts'
 import { connectMysql } from './mysql-connection.ts'
-import { classifyMysqlError, isConnectionReusableAfter, isLockWaitTimeout, violatesMysqlKey } from './mysql-errors.ts'
+import {
+  classifyMysqlError,
+  isMysqlLockWaitTimeout,
+  keepsMysqlConnectionUsable,
+  violatesMysqlUniqueKey
+} from './mysql-errors.ts'
 import { createMysqlMigrator } from './mysql-migrator.ts'
-import { PooledDriver, SLOW_NODE_CONNECT_TIMEOUT_MS } from './pooled-driver.ts'
+import { PooledDbDriver, SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS } from './pooled-driver.ts'
 
 interface MysqlOptions {
   database: ServerDatabaseConfig
-  limits: DatabaseLimits
+  limits: DatabasePoolAndTimeouts
   /** Makes reads on any Galera node wait for writes that were already acknowledged (wsrep_sync_wait). */
   causalReads: boolean
-  events: StoreEvents
+  events: StoreEventListener
 }
 
-export function createMysqlDialect(options: MysqlOptions): Dialect {
+export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
   const { database, limits } = options
-  const driver = new PooledDriver({
+  const driver = new PooledDbDriver({
     connect: () => connectMysql(database, limits, options.causalReads),
-    isCausalTimeout: isLockWaitTimeout,
-    isConnectionReusableAfter,
+    isCausalTimeout: isMysqlLockWaitTimeout,
+    isConnectionReusableAfter: keepsMysqlConnectionUsable,
     limits,
     events: options.events
   })
@@ -40,10 +45,12 @@ export function createMysqlDialect(options: MysqlOptions): Dialect {
     awaitDurability: async () => {},
 
     classifyError: classifyMysqlError,
-    violatesKey: violatesMysqlKey,
+    violatesKey: violatesMysqlUniqueKey,
 
     findSlowNodes: () =>
-      findSlowGaleraNodes(() => connectMysql(database, { ...limits, connectMs: SLOW_NODE_CONNECT_TIMEOUT_MS }, false)),
+      findSlowGaleraNodes(() =>
+        connectMysql(database, { ...limits, connectMs: SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS }, false)
+      ),
     migrator: createMysqlMigrator(database, limits)
   }
 }
@@ -51,7 +58,7 @@ export function createMysqlDialect(options: MysqlOptions): Dialect {
 disableDrizzleErrorWrapping(MySqlPreparedQuery)
 const dialect = new MySqlDialect()
 
-const flavor: SqlFlavor<MySqlRemoteDatabase> = {
+const flavor: EngineSpecificSql<MySqlRemoteDatabase> = {
   createBuilder: run =>
     drizzle(async (sql, params, method) => {
       const result = await run(sql, params, method === 'all')

@@ -7,14 +7,14 @@ import { existsSync, readFileSync, statSync } from 'node:fs'
 const NETWORK_FILE_SYSTEMS =
   /^(?:nfs\d?|cifs|smb\w*|afs|ceph|lustre|gpfs|beegfs|fuse\.(?:sshfs|glusterfs|ceph|ceph-fuse|rclone|s3fs|juicefs))$/
 
-/** Exists on Linux, except in a chroot without /proc. */
+/** The file that lists this process's mounts. It exists on Linux, except in a chroot without /proc. */
 const MOUNT_INFO_PATH = '/proc/self/mountinfo'
 
 /**
  * Returns the type of the network file system that a folder is on, such as `nfs4`; undefined for a local disk, or if
  * the mount is unknown.
  */
-export function findNetworkFileSystem(folder: string): string | undefined {
+export function detectNetworkFileSystemType(folder: string): string | undefined {
   if (!existsSync(MOUNT_INFO_PATH)) return undefined
   const { dev } = statSync(folder)
   const device = `${(dev >> 8) & 0xfff}:${(dev & 0xff) | ((dev >>> 12) & 0xfff00)}`

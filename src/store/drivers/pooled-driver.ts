@@ -1,17 +1,17 @@
-import type { DatabaseLimits } from '../../config/config.ts'
-import type { DbConnection, DbNodeInfo, QueryResult, StatementOptions } from '../connection.ts'
-import type { QueryRunner } from '../db.ts'
-import type { CausalReadStats, Dialect } from '../dialect.ts'
-import { getErrorLabel, Rollback } from '../errors.ts'
-import type { EventOrigin, StoreEvents } from '../events.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
+import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
+import type { SqlRunnerFn } from '../db.ts'
+import type { CausalReadStats, DatabaseDialect } from '../dialect.ts'
+import { getErrorCodeOrName, Rollback } from '../errors.ts'
+import type { DbEventOrigin, StoreEventListener } from '../events.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { ConnectionPool } from '../pool/pool.ts'
-import type { QueryContext } from '../query-context.ts'
+import type { DbDeadlineAndStats } from '../query-context.ts'
 
 /**
  * The connect timeout while searching for slow nodes. It is long because the connection may reach the slow node itself.
  */
-export const SLOW_NODE_CONNECT_TIMEOUT_MS = 3000
+export const SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS = 3000
 
 interface PooledDriverOptions {
   connect(): Promise<DbConnection>
@@ -19,11 +19,11 @@ interface PooledDriverOptions {
   isCausalTimeout(error: unknown): boolean
   /** Whether the server rejected only the statement, so that the connection is still usable. */
   isConnectionReusableAfter(error: unknown): boolean
-  limits: DatabaseLimits
-  events: StoreEvents
+  limits: DatabasePoolAndTimeouts
+  events: StoreEventListener
 }
 
-const tryRollback = (run: QueryRunner): Promise<boolean> =>
+const tryRollback = (run: SqlRunnerFn): Promise<boolean> =>
   run('rollback', [], false).then(
     () => true,
     () => false
@@ -33,7 +33,7 @@ const tryRollback = (run: QueryRunner): Promise<boolean> =>
  * The driver logic that MariaDB and PostgreSQL share: runs statements on a connection pool, with timeouts, and records
  * their cost.
  */
-export class PooledDriver {
+export class PooledDbDriver {
   readonly pool: ConnectionPool<DbConnection>
   /**
    * The count of causal reads outside transactions, and their time on the connection, including the wait for the node
@@ -60,7 +60,7 @@ export class PooledDriver {
   }
 
   /** Runs one statement on a pooled connection, without retries. */
-  async run(context: QueryContext, sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult> {
+  async run(context: DbDeadlineAndStats, sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult> {
     const start = performance.now()
     let causalSince: number | undefined
     try {
@@ -76,7 +76,7 @@ export class PooledDriver {
       } catch (error) {
         if (error instanceof NoConnection || this.#options.isConnectionReusableAfter(error))
           this.pool.release(connection)
-        else this.pool.discard(connection, getErrorLabel(error), context)
+        else this.pool.discard(connection, getErrorCodeOrName(error), context)
         if (causalSince !== undefined && this.#options.isCausalTimeout(error)) {
           this.#options.events.causalReadTimedOut(connection.node, context)
         }
@@ -97,10 +97,10 @@ export class PooledDriver {
    * Runs `operation` in a transaction. After an error that may concern the connection, it is destroyed, which also
    * rolls back.
    */
-  async transaction<R>(context: QueryContext, operation: (run: QueryRunner) => Promise<R>): Promise<R> {
+  async transaction<R>(context: DbDeadlineAndStats, operation: (run: SqlRunnerFn) => Promise<R>): Promise<R> {
     const start = performance.now()
     const connection = await this.pool.acquire(context.deadline, context)
-    const run: QueryRunner = (sql, params) => this.#runOn(connection, context, sql, params, { inTransaction: true })
+    const run: SqlRunnerFn = (sql, params) => this.#runOn(connection, context, sql, params, { inTransaction: true })
     try {
       await run('begin', [], false)
       const result = await operation(run)
@@ -110,7 +110,7 @@ export class PooledDriver {
     } catch (error) {
       const isReusable = error instanceof Rollback || this.#options.isConnectionReusableAfter(error)
       if (isReusable && (await tryRollback(run))) this.pool.release(connection)
-      else this.pool.discard(connection, getErrorLabel(error), context)
+      else this.pool.discard(connection, getErrorCodeOrName(error), context)
       throw error
     } finally {
       context.caughtUpNode = undefined
@@ -118,7 +118,7 @@ export class PooledDriver {
     }
   }
 
-  async ping(context: QueryContext, timeoutMs: number): Promise<{ node: string; role: string }> {
+  async ping(context: DbDeadlineAndStats, timeoutMs: number): Promise<{ node: string; role: string }> {
     const start = performance.now()
     context.roundTrips++
     try {
@@ -152,14 +152,14 @@ export class PooledDriver {
       msSinceLastResponse: () => this.pool.msSinceLastResponse(),
       causalReads: this.causalReads,
       close: (waitMs: number) => this.pool.close(waitMs)
-    } satisfies Partial<Dialect>
+    } satisfies Partial<DatabaseDialect>
   }
 
   /** Runs a probe with its own deadline and without retries, to learn whether the database responds right now. */
   async #probe<R>(
     timeoutMs: number,
     probe: (connection: DbConnection, timeoutMs: number) => Promise<R>,
-    origin?: EventOrigin
+    origin?: DbEventOrigin
   ): Promise<R> {
     const deadline = performance.now() + timeoutMs
     const connection = await this.pool.acquire(deadline, origin)
@@ -168,17 +168,17 @@ export class PooledDriver {
       this.pool.release(connection)
       return result
     } catch (error) {
-      this.pool.discard(connection, getErrorLabel(error), origin)
+      this.pool.discard(connection, getErrorCodeOrName(error), origin)
       throw error
     }
   }
 
   #runOn(
     connection: DbConnection,
-    context: QueryContext,
+    context: DbDeadlineAndStats,
     sql: string,
     params: unknown[],
-    options: StatementOptions
+    options: StatementConnectionState
   ): Promise<QueryResult> {
     const remainingMs = context.deadline - performance.now()
     // Nothing was sent, so the connection stays usable; and the deadline has passed, so there is no retry.

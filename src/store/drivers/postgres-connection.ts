@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto'
 import pg from 'pg'
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import type { DbConnection, DbNodeInfo, QueryResult } from '../connection.ts'
 import { ConnectionLost, NoConnection } from '../pool/errors.ts'
-import { explainUnsupportedAuth, isSqlState } from './postgres-errors.ts'
-import { IDLE_TRANSACTION_TIMEOUT_SECONDS, PING_QUERY, ServerConnection } from './server-connection.ts'
-import { assertSupportedServerVersion } from './server-version.ts'
+import { isSqlStateCode, toUnsupportedPostgresAuthError } from './postgres-errors.ts'
+import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './server-connection.ts'
+import { assertSupportedDbVersion } from './server-version.ts'
 import { withStatementTimeout } from './statement-timeout.ts'
-import { buildTlsOptions, withOptionalTls } from './tls.ts'
+import { buildDatabaseTlsOptions, connectDbWithPlaintextFallback } from './tls.ts'
 
 /** A SQL comment that makes pgpool send the statement after it to the primary. PostgreSQL itself ignores it. */
 export const PGPOOL_PRIMARY_HINT = '/*NO LOAD BALANCE*/ '
@@ -18,7 +18,7 @@ export const PGPOOL_PRIMARY_HINT = '/*NO LOAD BALANCE*/ '
  * that long (a half-received statement does not count as idle). It avoids `set`, which pgpool also sends to the
  * standby: every transaction is idle there, and ending that session would end the client's.
  */
-export function buildIdleTimeoutSql(ms: number, scope: 'session' | 'transaction'): string {
+export function buildIdleTransactionTimeoutSql(ms: number, scope: 'session' | 'transaction'): string {
   const settings = {
     idle_in_transaction_session_timeout: ms,
     tcp_user_timeout: ms,
@@ -39,18 +39,22 @@ const SELECT_PATTERN = /^\s*select\b/i
  */
 export const connectPostgres = (
   database: ServerDatabaseConfig,
-  limits: DatabaseLimits,
+  limits: DatabasePoolAndTimeouts,
   onPrimary: boolean
-): Promise<DbConnection> => withOptionalTls(database, settings => open(settings, limits, onPrimary))
+): Promise<DbConnection> => connectDbWithPlaintextFallback(database, settings => open(settings, limits, onPrimary))
 
-async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPrimary: boolean): Promise<DbConnection> {
+async function open(
+  database: ServerDatabaseConfig,
+  limits: DatabasePoolAndTimeouts,
+  onPrimary: boolean
+): Promise<DbConnection> {
   const client = new pg.Client({
     host: database.host,
     port: database.port,
     user: database.user,
     password: database.password,
     database: database.name,
-    ssl: database.tls ? buildTlsOptions(database.tls) : false,
+    ssl: database.tls ? buildDatabaseTlsOptions(database.tls) : false,
     connectionTimeoutMillis: limits.connectMs,
     keepAlive: true,
     keepAliveInitialDelayMillis: 1000,
@@ -70,7 +74,7 @@ async function open(database: ServerDatabaseConfig, limits: DatabaseLimits, onPr
   } catch (error) {
     connection.destroy()
     throw new NoConnection('connect', 'cannot connect to the database', {
-      cause: explainUnsupportedAuth(error) ?? error
+      cause: toUnsupportedPostgresAuthError(error) ?? error
     })
   }
 }
@@ -124,7 +128,7 @@ function getStatementName(text: string): string {
   return name
 }
 
-class PostgresConnection extends ServerConnection {
+class PostgresConnection extends BaseDbServerConnection {
   readonly hasCausalReads: boolean
   readonly #client: pg.Client
   readonly #prefix: string
@@ -144,13 +148,17 @@ class PostgresConnection extends ServerConnection {
    * Sets the timeouts of the session. A pooler may run each transaction in another session, so behind one every transaction sets
    * them again. It is recognised by the process id that it sends at login, which is not the backend's.
    */
-  async setTimeouts({ statementMs, connectMs }: DatabaseLimits): Promise<void> {
+  async setTimeouts({ statementMs, connectMs }: DatabasePoolAndTimeouts): Promise<void> {
     const idleMs = IDLE_TRANSACTION_TIMEOUT_SECONDS * 1000
     await this.run(`set statement_timeout = ${statementMs}`, [], connectMs)
-    const { rows } = await this.run(`${buildIdleTimeoutSql(idleMs, 'session')}, pg_backend_pid()`, [], connectMs)
+    const { rows } = await this.run(
+      `${buildIdleTransactionTimeoutSql(idleMs, 'session')}, pg_backend_pid()`,
+      [],
+      connectMs
+    )
     const { processID } = this.#client as pg.Client & { processID: number }
     if (rows[0]?.at(-1) === processID) return
-    this.#transactionSetup = `${buildIdleTimeoutSql(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
+    this.#transactionSetup = `${buildIdleTransactionTimeoutSql(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
   }
 
   run(text: string, params: unknown[], timeoutMs: number): Promise<QueryResult> {
@@ -178,7 +186,7 @@ class PostgresConnection extends ServerConnection {
             const isBehindPooler = this.#transactionSetup !== undefined
             if (code === DUPLICATE_PREPARED_STATEMENT || (code === NO_SUCH_STATEMENT && isBehindPooler))
               areSessionsShared = true
-            reject(isSqlState(code) ? error : new ConnectionLost(error))
+            reject(isSqlStateCode(code) ? error : new ConnectionLost(error))
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT_PATTERN.test(text)) {
             // This is the result of some other statement. Taking it for an empty result would sign users out.
             reject(new ConnectionLost(new Error('a SELECT returned no result set')))
@@ -202,7 +210,7 @@ class PostgresConnection extends ServerConnection {
   }
 
   async check(timeoutMs: number): Promise<void> {
-    await this.run(PING_QUERY, [], timeoutMs)
+    await this.run(DB_PING_SQL, [], timeoutMs)
   }
 
   /**
@@ -219,7 +227,7 @@ class PostgresConnection extends ServerConnection {
     if (encoding !== 'UTF8') {
       throw new NoConnection('connect', `the connection does not use UTF8, which would garble text: ${encoding}`)
     }
-    assertSupportedServerVersion('PostgreSQL', String(version))
+    assertSupportedDbVersion('PostgreSQL', String(version))
     this.node = String(name || address || this.node)
     this.role = inRecovery === 'on' ? 'standby' : 'primary'
     return { node: this.node, role: this.role, version: String(version), clusterSize: 1 }

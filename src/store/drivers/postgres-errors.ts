@@ -1,23 +1,26 @@
-import type { UniqueKey } from '../dialect.ts'
+import type { UniqueConstraintKind } from '../dialect.ts'
 import {
-  classifyConnectionError,
-  type ErrorClass,
-  findDriverCode,
-  readDriverErrorField,
+  classifyDbConnectionError,
+  type DbErrorCategory,
+  findDbDriverErrorCode,
+  readDbDriverErrorField,
   UnsupportedAuthError
 } from '../errors.ts'
 
 // The SQLSTATE codes are listed in appendix A of PostgreSQL's documentation.
 /**
- * A prepared statement no longer exists, or no longer matches the tables, as after a migration. It did not run, and
- * will work on a new connection.
+ * The error codes for a prepared statement that no longer exists, already exists, or no longer matches the tables, as
+ * after a migration. It did not run, and will work on a new connection.
  */
 const STALE_PLAN_CODES = [
   '26000', // no such prepared statement
   '42P05', // duplicate prepared statement
   '0A000' // "cached plan must not change result type"
 ]
-/** The server ended the session before it read the statement, and rolled back any open transaction. */
+/**
+ * The error codes of an idle timeout: the server ended the session before it read the statement, and rolled back any
+ * open transaction.
+ */
 const IDLE_TIMEOUT_CODES = [
   '25P03', // idle in transaction: this process stalled in the middle of one
   '57P05' // idle session timeout
@@ -48,11 +51,17 @@ const UNKNOWN_OUTCOME_CODES = new Set([
   'XX000' // pgpool's code for its own errors, such as "unable to read data from DB node 1" when the primary dies
 ])
 const DISK_FULL = '53100'
-/** PostgreSQL has no code for an exceeded quota or file size limit, and reports them in the server's language. */
+/**
+ * Matches the English message for an exceeded quota or file size limit. PostgreSQL has no code for these, and reports
+ * them in the server's language.
+ */
 const NO_SPACE_PATTERN = /(?:Disk quota exceeded|File too large)$/
 /** The routines in PostgreSQL that extend a table's file. */
 const FILE_EXTEND_ROUTINES = /^md(?:zero)?extend$/
-/** The node is a standby or a demoted primary, or the session began while the database was read-only. */
+/**
+ * The error code for a write in a read-only transaction: the node is a standby or a demoted primary, or the session
+ * began while the database was read-only.
+ */
 const READ_ONLY_TRANSACTION = '25006'
 const UNIQUE_VIOLATION = '23505'
 const DISCARD_CONNECTION_CODES = new Set([
@@ -67,13 +76,13 @@ const DISCARD_CONNECTION_CODES = new Set([
 const isStorageFull = (error: unknown, code: string): boolean =>
   code === DISK_FULL ||
   (code === 'XX000' &&
-    (FILE_EXTEND_ROUTINES.test(readDriverErrorField(error, 'routine')) ||
-      NO_SPACE_PATTERN.test(readDriverErrorField(error, 'message').trim())))
+    (FILE_EXTEND_ROUTINES.test(readDbDriverErrorField(error, 'routine')) ||
+      NO_SPACE_PATTERN.test(readDbDriverErrorField(error, 'message').trim())))
 
-export function classifyPostgresError(error: unknown): ErrorClass {
-  const connectionClass = classifyConnectionError(error)
+export function classifyPostgresError(error: unknown): DbErrorCategory {
+  const connectionClass = classifyDbConnectionError(error)
   if (connectionClass) return connectionClass
-  const code = String(findDriverCode(error))
+  const code = String(findDbDriverErrorCode(error))
   if (code === UNIQUE_VIOLATION) return 'duplicate'
   if (RETRYABLE_CODES.has(code)) return 'retryable'
   if (isStorageFull(error, code)) return 'full'
@@ -81,27 +90,27 @@ export function classifyPostgresError(error: unknown): ErrorClass {
   return UNKNOWN_OUTCOME_CODES.has(code) ? 'unknown' : 'permanent'
 }
 
-const CONSTRAINT_PATTERNS: Record<UniqueKey, RegExp> = {
+const CONSTRAINT_PATTERNS: Record<UniqueConstraintKind, RegExp> = {
   email: /^clientes_email_key/,
   change: /^changes_key/
 }
 
 /** Whether a PostgreSQL unique violation concerns this key. */
-export const violatesPostgresKey = (error: unknown, key: UniqueKey): boolean =>
-  CONSTRAINT_PATTERNS[key].test(readDriverErrorField(error, 'constraint'))
+export const violatesPostgresUniqueKey = (error: unknown, key: UniqueConstraintKind): boolean =>
+  CONSTRAINT_PATTERNS[key].test(readDbDriverErrorField(error, 'constraint'))
 
-export const isSqlState = (code: unknown): code is string => typeof code === 'string' && /^[0-9A-Z]{5}$/.test(code)
+export const isSqlStateCode = (code: unknown): code is string => typeof code === 'string' && /^[0-9A-Z]{5}$/.test(code)
 
-export const isConnectionReusableAfter = (error: unknown): boolean => {
-  const code = findDriverCode(error)
-  return !classifyConnectionError(error) && isSqlState(code) && !DISCARD_CONNECTION_CODES.has(code)
+export const keepsPostgresConnectionUsable = (error: unknown): boolean => {
+  const code = findDbDriverErrorCode(error)
+  return !classifyDbConnectionError(error) && isSqlStateCode(code) && !DISCARD_CONNECTION_CODES.has(code)
 }
 
-export const isLockTimeout = (error: unknown): boolean => findDriverCode(error) === '55P03'
+export const isPostgresLockTimeout = (error: unknown): boolean => findDbDriverErrorCode(error) === '55P03'
 
 /**
- * Keyed by the number in the server's authentication request:
- * https://www.postgresql.org/docs/current/protocol-message-formats.html
+ * The names of the authentication methods that the driver lacks, keyed by the number in the server's authentication
+ * request: https://www.postgresql.org/docs/current/protocol-message-formats.html
  */
 const UNSUPPORTED_AUTH_METHODS: Record<string, string> = { 2: 'Kerberos', 6: 'SCM credentials', 7: 'GSSAPI', 9: 'SSPI' }
 
@@ -109,8 +118,8 @@ const UNSUPPORTED_AUTH_METHODS: Record<string, string> = { 2: 'Kerberos', 6: 'SC
  * Returns an error with instructions if a login failed because the driver lacks the authentication method; otherwise
  * undefined.
  */
-export function explainUnsupportedAuth(error: unknown): Error | undefined {
-  const kind = /Unknown authenticationOk message type (\d+)/.exec(readDriverErrorField(error, 'message'))?.[1]
+export function toUnsupportedPostgresAuthError(error: unknown): Error | undefined {
+  const kind = /Unknown authenticationOk message type (\d+)/.exec(readDbDriverErrorField(error, 'message'))?.[1]
   if (kind === undefined) return undefined
   return new UnsupportedAuthError(
     `the server requires a login with ${UNSUPPORTED_AUTH_METHODS[kind] ?? `number ${kind}`}, which carrinho does not support. In its pg_hba.conf, for this account: scram-sha-256`

@@ -1,10 +1,10 @@
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { CliError } from '../../shared/errors.ts'
 import { inspectPostgresSchema } from '../adoption/inspect-postgres.ts'
-import type { Migrator, RawQueryRunner } from '../dialect.ts'
-import { buildIdleTimeoutSql, connectPostgres, PGPOOL_PRIMARY_HINT } from './postgres-connection.ts'
-import { isLockTimeout } from './postgres-errors.ts'
+import type { EngineMigrationAdapter, RawSqlRunnerFn } from '../dialect.ts'
+import { buildIdleTransactionTimeoutSql, connectPostgres, PGPOOL_PRIMARY_HINT } from './postgres-connection.ts'
+import { isPostgresLockTimeout } from './postgres-errors.ts'
 
 const STATEMENT_TIMEOUT_MS = 30 * 60_000
 /** The longest waits for another migration to finish, and for other clients to release a table. */
@@ -13,7 +13,10 @@ const TABLE_LOCK_TIMEOUT_MS = 60_000
 /** An arbitrary advisory lock id that no other application should use: "carrinho" on a telephone keypad. */
 const MIGRATION_LOCK_ID = 22_777_446
 
-export const createPostgresMigrator = (database: ServerDatabaseConfig, limits: DatabaseLimits): Migrator => ({
+export const createPostgresMigrator = (
+  database: ServerDatabaseConfig,
+  limits: DatabasePoolAndTimeouts
+): EngineMigrationAdapter => ({
   folder: 'postgres',
   inspectSchema: inspectPostgresSchema,
   listColumns: async (run, table) => {
@@ -44,10 +47,10 @@ export const createPostgresMigrator = (database: ServerDatabaseConfig, limits: D
 })
 
 /** Sets the timeouts for this transaction only: behind a pooler, a session's settings would apply to other clients instead. */
-async function inTransaction<R>(run: RawQueryRunner, work: () => Promise<R>): Promise<R> {
+async function inTransaction<R>(run: RawSqlRunnerFn, work: () => Promise<R>): Promise<R> {
   await run('begin')
   // A longer idle timeout than a web server's, so that a short stall does not undo minutes of work.
-  await run(buildIdleTimeoutSql(TABLE_LOCK_TIMEOUT_MS, 'transaction'))
+  await run(buildIdleTransactionTimeoutSql(TABLE_LOCK_TIMEOUT_MS, 'transaction'))
   // Even inspecting a large table is slow.
   await run('set local statement_timeout = 0')
   const result = await work()
@@ -57,15 +60,15 @@ async function inTransaction<R>(run: RawQueryRunner, work: () => Promise<R>): Pr
 
 async function withConnection<R>(
   database: ServerDatabaseConfig,
-  limits: DatabaseLimits,
+  limits: DatabasePoolAndTimeouts,
   onPrimary: boolean,
-  work: (run: RawQueryRunner) => Promise<R>
+  work: (run: RawSqlRunnerFn) => Promise<R>
 ): Promise<R> {
   const connection = await connectPostgres(database, limits, onPrimary)
   try {
     return await work(async (text, params = []) => (await connection.run(text, params, STATEMENT_TIMEOUT_MS)).rows)
   } catch (error) {
-    if (!isLockTimeout(error)) throw error
+    if (!isPostgresLockTimeout(error)) throw error
     throw new CliError(
       'another client has held a table lock for a minute, or another migration has run for ten (see pg_stat_activity): try again when the lock is released'
     )

@@ -5,7 +5,10 @@ const SAMPLE_COUNT = 10
 const SAMPLE_INTERVAL_MS = 100
 const QUERY_TIMEOUT_MS = 3000
 
-/** Without pg_monitor a user sees only its own waiting commits, and not which standbys they wait for. */
+/**
+ * The query for the number of commits that are waiting for a standby, and the names of the synchronous standbys.
+ * Without pg_monitor a user sees only its own waiting commits, and not which standbys they wait for.
+ */
 const WAITING_COMMITS_QUERY = `select
   (select count(*) from pg_stat_activity
     where wait_event = 'SyncRep' and clock_timestamp() - query_start > interval '50 ms'),
@@ -15,7 +18,7 @@ const WAITING_COMMITS_QUERY = `select
  * Returns the names of the PostgreSQL standbys that delay commits, judged by a majority of ten samples within a second.
  * `?` stands for a standby that has disconnected, or that this user may not see.
  */
-export async function findSlowStandbys(connect: () => Promise<DbConnection>): Promise<string[]> {
+export async function findSlowPostgresStandbys(connect: () => Promise<DbConnection>): Promise<string[]> {
   const connection = await connect()
   try {
     let samplesWithWaits = 0

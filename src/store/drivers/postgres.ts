@@ -1,31 +1,31 @@
 import { sql } from 'drizzle-orm'
 import { PgDialect, PgPreparedQuery, type PgSelect } from 'drizzle-orm/pg-core'
 import { drizzle, type PgRemoteDatabase } from 'drizzle-orm/pg-proxy'
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
-import { disableDrizzleErrorWrapping, type SqlFlavor } from '../db.ts'
-import type { Dialect } from '../dialect.ts'
-import type { StoreEvents } from '../events.ts'
-import { PooledDriver, SLOW_NODE_CONNECT_TIMEOUT_MS } from './pooled-driver.ts'
+import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
+import type { DatabaseDialect } from '../dialect.ts'
+import type { StoreEventListener } from '../events.ts'
+import { PooledDbDriver, SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS } from './pooled-driver.ts'
 import { connectPostgres } from './postgres-connection.ts'
-import { classifyPostgresError, isConnectionReusableAfter, violatesPostgresKey } from './postgres-errors.ts'
+import { classifyPostgresError, keepsPostgresConnectionUsable, violatesPostgresUniqueKey } from './postgres-errors.ts'
 import { createPostgresMigrator } from './postgres-migrator.ts'
-import { findSlowStandbys } from './postgres-standbys.ts'
+import { findSlowPostgresStandbys } from './postgres-standbys.ts'
 
 interface PostgresOptions {
   database: ServerDatabaseConfig
-  limits: DatabaseLimits
+  limits: DatabasePoolAndTimeouts
   /** Keeps pgpool from sending reads to a standby that may lag. */
   causalReads: boolean
-  events: StoreEvents
+  events: StoreEventListener
 }
 
-export function createPostgresDialect(options: PostgresOptions): Dialect {
+export function createPostgresDialect(options: PostgresOptions): DatabaseDialect {
   const { database, limits } = options
-  const driver = new PooledDriver({
+  const driver = new PooledDbDriver({
     connect: () => connectPostgres(database, limits, options.causalReads),
     isCausalTimeout: () => false, // reads on the primary never wait to catch up
-    isConnectionReusableAfter,
+    isConnectionReusableAfter: keepsPostgresConnectionUsable,
     limits,
     events: options.events
   })
@@ -39,25 +39,27 @@ export function createPostgresDialect(options: PostgresOptions): Dialect {
     awaitDurability: async context => void (await driver.run(context, DURABILITY_BARRIER_SQL, [], false)),
 
     classifyError: classifyPostgresError,
-    violatesKey: violatesPostgresKey,
+    violatesKey: violatesPostgresUniqueKey,
 
     findSlowNodes: () =>
-      findSlowStandbys(() => connectPostgres(database, { ...limits, connectMs: SLOW_NODE_CONNECT_TIMEOUT_MS }, true)),
+      findSlowPostgresStandbys(() =>
+        connectPostgres(database, { ...limits, connectMs: SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS }, true)
+      ),
     migrator: createPostgresMigrator(database, limits)
   }
 }
 
 /**
- * Commits without changing a row, and so waits for the standbys. An earlier commit whose own wait was interrupted is
- * visible, but may not be replicated yet. This one follows it in the write-ahead log, so a standby that confirms it has
- * both.
+ * A statement that commits without changing a row, and so waits for the standbys. An earlier commit whose own wait was
+ * interrupted is visible, but may not be replicated yet. This one follows it in the write-ahead log, so a standby that
+ * confirms it has both.
  */
 const DURABILITY_BARRIER_SQL = `select pg_logical_emit_message(true, 'carrinho', '')`
 
 disableDrizzleErrorWrapping(PgPreparedQuery)
 const dialect = new PgDialect()
 
-const flavor: SqlFlavor<PgRemoteDatabase> = {
+const flavor: EngineSpecificSql<PgRemoteDatabase> = {
   createBuilder: run =>
     drizzle(async (sql, params, method) => {
       const result = await run(sql, params, method === 'all')

@@ -1,8 +1,8 @@
 import type { EventEmitter } from 'node:events'
-import type { DbConnection, DbNodeInfo, QueryResult, StatementOptions } from '../connection.ts'
+import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 
 /**
- * The database ends a transaction that has been idle this long. A web server that hangs between two statements
+ * How long a transaction may be idle before the database ends it. A web server that hangs between two statements
  * (SIGSTOP, a frozen virtual machine) would otherwise keep its locks, and block all other changes to that list, until
  * it resumes.
  */
@@ -12,10 +12,10 @@ export const IDLE_TRANSACTION_TIMEOUT_SECONDS = 2
  * The query that checks a connection. Both the query and its response fill a packet: with a misconfigured MTU a short
  * one would succeed while real queries hang.
  */
-export const PING_QUERY = `select '${'.'.repeat(2000)}'`
+export const DB_PING_SQL = `select '${'.'.repeat(2000)}'`
 
 /** The base class of MariaDB and PostgreSQL connections. It notifies the pool once when the connection closes. */
-export abstract class ServerConnection implements DbConnection {
+export abstract class BaseDbServerConnection implements DbConnection {
   node: string
   role = 'primary'
   #closed = false
@@ -34,7 +34,12 @@ export abstract class ServerConnection implements DbConnection {
   }
 
   abstract readonly hasCausalReads: boolean
-  abstract run(text: string, params: unknown[], timeoutMs: number, options?: StatementOptions): Promise<QueryResult>
+  abstract run(
+    text: string,
+    params: unknown[],
+    timeoutMs: number,
+    options?: StatementConnectionState
+  ): Promise<QueryResult>
   abstract check(timeoutMs: number): Promise<void>
   abstract fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
   /** Closes the socket at once: the driver's graceful close would wait for a frozen peer. */

@@ -3,8 +3,9 @@ import { isReleaseAtLeast } from '../../shared/release.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /**
- * MariaDB 10.5 is the first with `insert … returning`, which web servers of release 0.2.0 use on the same database.
- * PostgreSQL 14 is the first with a setting that distinguishes a standby from a primary.
+ * The oldest supported version of each database server. MariaDB 10.5 is the first with `insert … returning`, which web
+ * servers of release 0.2.0 use on the same database. PostgreSQL 14 is the first with a setting that distinguishes a
+ * standby from a primary.
  */
 const MIN_VERSIONS = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }
 
@@ -12,7 +13,7 @@ const MIN_VERSIONS = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }
  * Throws NoConnection if the database server is too old. `version` is the string that the server reports, with any
  * suffix.
  */
-export function assertSupportedServerVersion(product: keyof typeof MIN_VERSIONS, version: string): void {
+export function assertSupportedDbVersion(product: keyof typeof MIN_VERSIONS, version: string): void {
   const minVersion = MIN_VERSIONS[product]
   if (isReleaseAtLeast(String(coerce(version)), minVersion)) return
   throw new NoConnection(

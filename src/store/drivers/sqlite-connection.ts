@@ -3,9 +3,9 @@ import { dirname } from 'node:path'
 import { DatabaseSync, type StatementSyncInstance } from '@photostructure/sqlite'
 import { ConfigError } from '../../shared/errors.ts'
 import type { QueryResult } from '../connection.ts'
-import type { QueryContext } from '../query-context.ts'
-import { findNetworkFileSystem } from './network-drive.ts'
-import { attachSqliteErrorCode, isStorageFullError } from './sqlite-errors.ts'
+import type { DbDeadlineAndStats } from '../query-context.ts'
+import { detectNetworkFileSystemType } from './network-drive.ts'
+import { attachSqliteErrorCode, isSqliteStorageFullError } from './sqlite-errors.ts'
 import { areDatabaseFilesReadOnly, assertDatabaseFilesWritable, ensurePrivateDatabaseFile } from './sqlite-file.ts'
 
 /** The database node name that headers and pages show for SQLite, which has no nodes. */
@@ -34,7 +34,7 @@ export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
   }
 
   return {
-    run(context: QueryContext | undefined, text: string, params: unknown[], isSelect: boolean): QueryResult {
+    run(context: DbDeadlineAndStats | undefined, text: string, params: unknown[], isSelect: boolean): QueryResult {
       const start = performance.now()
       try {
         const statement = prepareCached(text)
@@ -69,7 +69,7 @@ export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
       try {
         this.exec('pragma wal_checkpoint(truncate)')
       } catch (error) {
-        if (!isStorageFullError(error) && !areDatabaseFilesReadOnly(file)) throw error
+        if (!isSqliteStorageFullError(error) && !areDatabaseFilesReadOnly(file)) throw error
       }
     },
     close: () => database.close()
@@ -97,7 +97,7 @@ function open(file: string, busyMs: number) {
   const folder = dirname(file)
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
-    const networkFileSystem = findNetworkFileSystem(folder)
+    const networkFileSystem = detectNetworkFileSystemType(folder)
     if (networkFileSystem !== undefined) {
       throw new ConfigError([
         `DATA_DIR: ${folder} is on a network drive (${networkFileSystem}), where SQLite loses writes, expects a folder on a disk of this machine`

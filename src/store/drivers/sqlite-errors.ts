@@ -1,7 +1,10 @@
-import type { UniqueKey } from '../dialect.ts'
-import { type ErrorClass, findDriverCode, readDriverErrorField } from '../errors.ts'
+import type { UniqueConstraintKind } from '../dialect.ts'
+import { type DbErrorCategory, findDbDriverErrorCode, readDbDriverErrorField } from '../errors.ts'
 
-/** From https://sqlite.org/rescode.html. An extended code that is not listed gets the name of its primary code. */
+/**
+ * SQLite's names for its result codes, from https://sqlite.org/rescode.html. An extended code that is not listed gets
+ * the name of its primary code.
+ */
 const RESULT_CODE_NAMES: Record<number, string> = {
   1: 'SQLITE_ERROR',
   3: 'SQLITE_PERM',
@@ -33,26 +36,33 @@ export function attachSqliteErrorCode(error: unknown): unknown {
   return error
 }
 
-/** SQLite reports a quota or a limit on file size as an I/O error, not as SQLITE_FULL. */
+/**
+ * The error codes that mean that storage is full. SQLite reports a quota or a limit on file size as an I/O error, not
+ * as SQLITE_FULL.
+ */
 const STORAGE_FULL_CODES = new Set(['SQLITE_FULL', 'SQLITE_IOERR_WRITE', 'SQLITE_IOERR_SHMSIZE'])
-export const isStorageFullError = (error: unknown): boolean => STORAGE_FULL_CODES.has(String(findDriverCode(error)))
-/** These codes have many causes, so the file system is checked to see whether the files are read-only. */
+export const isSqliteStorageFullError = (error: unknown): boolean =>
+  STORAGE_FULL_CODES.has(String(findDbDriverErrorCode(error)))
+/**
+ * Matches the codes of file access errors. They have many causes, so the file system is checked to see whether the
+ * files are read-only.
+ */
 const FILE_ERROR_PATTERN = /^SQLITE_(?:IOERR|CANTOPEN|PERM)/
 
 /** Classifies a SQLite error for the retry logic. `isWritable` checks whether the database's files can be written. */
-export function classifySqliteError(error: unknown, isWritable: () => boolean = () => true): ErrorClass {
-  const code = String(findDriverCode(error))
+export function classifySqliteError(error: unknown, isWritable: () => boolean = () => true): DbErrorCategory {
+  const code = String(findDbDriverErrorCode(error))
   if (code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')) return 'retryable'
   if (code.startsWith('SQLITE_READONLY') || (FILE_ERROR_PATTERN.test(code) && !isWritable())) return 'readOnly'
-  if (isStorageFullError(error)) return 'full'
+  if (isSqliteStorageFullError(error)) return 'full'
   return code === 'SQLITE_CONSTRAINT_PRIMARYKEY' || code === 'SQLITE_CONSTRAINT_UNIQUE' ? 'duplicate' : 'permanent'
 }
 
-const CONSTRAINT_PATTERNS: Record<UniqueKey, RegExp> = {
+const CONSTRAINT_PATTERNS: Record<UniqueConstraintKind, RegExp> = {
   // An adopted table may also have a unique index on `email`.
   email: /: clientes\.email(_key)?$/,
   change: /: changes\.account_id, changes\.change_key/
 }
 
-export const violatesSqliteKey = (error: unknown, key: UniqueKey): boolean =>
-  CONSTRAINT_PATTERNS[key].test(readDriverErrorField(error, 'message'))
+export const violatesSqliteUniqueKey = (error: unknown, key: UniqueConstraintKind): boolean =>
+  CONSTRAINT_PATTERNS[key].test(readDbDriverErrorField(error, 'message'))

@@ -1,21 +1,21 @@
 import { sql } from 'drizzle-orm'
 import { SQLiteAsyncDialect, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core'
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
-import type { DatabaseLimits } from '../../config/config.ts'
+import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { EmbeddedDatabaseConfig } from '../../config/database-url.ts'
 import { inspectSqliteSchema } from '../adoption/inspect-sqlite.ts'
-import { disableDrizzleErrorWrapping, type QueryRunner, type SqlFlavor } from '../db.ts'
-import type { Dialect, RawQueryRunner } from '../dialect.ts'
-import type { StoreEvents } from '../events.ts'
-import type { QueryContext } from '../query-context.ts'
+import { disableDrizzleErrorWrapping, type EngineSpecificSql, type SqlRunnerFn } from '../db.ts'
+import type { DatabaseDialect, RawSqlRunnerFn } from '../dialect.ts'
+import type { StoreEventListener } from '../events.ts'
+import type { DbDeadlineAndStats } from '../query-context.ts'
 import { connectSqlite, SQLITE_NODE_NAME, type SqliteConnection } from './sqlite-connection.ts'
-import { classifySqliteError, violatesSqliteKey } from './sqlite-errors.ts'
+import { classifySqliteError, violatesSqliteUniqueKey } from './sqlite-errors.ts'
 import { areDatabaseFilesReadOnly } from './sqlite-file.ts'
 
 interface SqliteOptions {
   database: EmbeddedDatabaseConfig
-  limits: DatabaseLimits
-  events: StoreEvents
+  limits: DatabasePoolAndTimeouts
+  events: StoreEventListener
 }
 
 /**
@@ -24,13 +24,13 @@ interface SqliteOptions {
  * time.
  * @throws ConfigError when the folder or file cannot be used
  */
-export function createSqliteDialect(options: SqliteOptions): Dialect {
+export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
   const { file } = options.database
   const reader = connectSqlite(file)
   const writer = connectSqlite(file)
   const enqueueWrite = createSerialQueue()
 
-  const transaction = <R>(context: QueryContext, operation: (run: QueryRunner) => Promise<R>): Promise<R> =>
+  const transaction = <R>(context: DbDeadlineAndStats, operation: (run: SqlRunnerFn) => Promise<R>): Promise<R> =>
     enqueueWrite(async () => {
       writer.exec('begin immediate')
       try {
@@ -60,7 +60,7 @@ export function createSqliteDialect(options: SqliteOptions): Dialect {
     awaitDurability: async () => {},
 
     classifyError: error => classifySqliteError(error, () => !areDatabaseFilesReadOnly(file)),
-    violatesKey: violatesSqliteKey,
+    violatesKey: violatesSqliteUniqueKey,
 
     async ping(context) {
       reader.run(context, 'select 1', [], true)
@@ -112,14 +112,14 @@ async function withConnection<R>(file: string, work: (connection: SqliteConnecti
 }
 
 const createRawRunner =
-  (connection: SqliteConnection): RawQueryRunner =>
+  (connection: SqliteConnection): RawSqlRunnerFn =>
   async (statement, params = []) =>
     connection.run(undefined, statement, params, /^\s*select\b/i.test(statement)).rows
 
 disableDrizzleErrorWrapping(SQLitePreparedQuery)
 const dialect = new SQLiteAsyncDialect()
 
-const flavor: SqlFlavor<SqliteRemoteDatabase> = {
+const flavor: EngineSpecificSql<SqliteRemoteDatabase> = {
   createBuilder: run => drizzle((sql, params, method) => run(sql, params, method !== 'run')),
   insertIfAbsent: (db, table, row) => db.insert(table).values(row).onConflictDoNothing(),
   insertReturningId: async (db, table, row) => {

@@ -1,5 +1,5 @@
 import { checkServerIdentity } from 'node:tls'
-import { type DatabaseTlsConfig, readTlsFiles } from '../../config/database-tls.ts'
+import { type DatabaseTlsConfig, readDatabaseTlsFiles } from '../../config/database-tls.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { getRootCause } from '../errors.ts'
 import { NoConnection } from '../pool/errors.ts'
@@ -8,10 +8,10 @@ import { NoConnection } from '../pool/errors.ts'
  * Builds the TLS options for mysql2 or pg. The files are read for each connection, because certificates get renewed.
  * @throws NoConnection if a file cannot be read
  */
-export function buildTlsOptions(tls: DatabaseTlsConfig) {
+export function buildDatabaseTlsOptions(tls: DatabaseTlsConfig) {
   try {
     return {
-      ...readTlsFiles(tls),
+      ...readDatabaseTlsFiles(tls),
       rejectUnauthorized: tls.verify,
       // `verifyIdentity` is for mysql2; `checkServerIdentity` is for Node, to which pg passes it.
       verifyIdentity: tls.verifyHost,
@@ -22,11 +22,11 @@ export function buildTlsOptions(tls: DatabaseTlsConfig) {
   }
 }
 
-/** Matches the message, because neither driver has an error code for a server without TLS. */
+/** Matches the error message for a server without TLS, because neither driver has an error code for it. */
 const NO_TLS_PATTERN = /server does not support (?:SSL|secure) connection/i
 
 /** Connects with `open`. If TLS is optional and the server does not support it, connects again without TLS. */
-export async function withOptionalTls<C>(
+export async function connectDbWithPlaintextFallback<C>(
   database: ServerDatabaseConfig,
   open: (database: ServerDatabaseConfig) => Promise<C>
 ): Promise<C> {

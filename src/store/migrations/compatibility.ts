@@ -1,9 +1,9 @@
 import { isReleaseAtLeast, RELEASE_VERSION } from '../../shared/release.ts'
 import type { Db } from '../db-session.ts'
-import type { Dialect } from '../dialect.ts'
-import { isMissingSchemaObject } from '../errors.ts'
+import type { DatabaseDialect } from '../dialect.ts'
+import { isMissingTableOrColumnError } from '../errors.ts'
 import { migrations } from '../tables.ts'
-import { loadMigrations, type Migration } from './files.ts'
+import { loadMigrationFiles, type Migration } from './files.ts'
 
 export type AppliedMigration = Pick<Migration, 'version' | 'name' | 'serves'>
 
@@ -11,7 +11,7 @@ export type AppliedMigration = Pick<Migration, 'version' | 'name' | 'serves'>
  * The compatibility of the database schema with one release. Several releases can share a schema; each migration states
  * which.
  */
-export interface SchemaStatus {
+export interface SchemaCompatibility {
   /** The version of the latest applied migration; 0 if the database was never migrated. */
   found: number
   known: number
@@ -21,11 +21,11 @@ export interface SchemaStatus {
   pendingContracts: string[]
 }
 
-export function evaluateSchemaStatus(
+export function evaluateSchemaCompatibility(
   known: readonly Migration[],
   applied: readonly AppliedMigration[],
   ownRelease = RELEASE_VERSION
-): SchemaStatus {
+): SchemaCompatibility {
   const pending = known.filter(({ version }) => applied.every(other => other.version !== version))
   const missing = pending.filter(({ kind }) => kind === 'expand').map(({ name }) => name)
   const found = getLatestVersion(applied)
@@ -67,19 +67,19 @@ const getLatestVersion = (migrationList: readonly AppliedMigration[]) =>
   Math.max(0, ...migrationList.map(({ version }) => version))
 
 /** Creates a function that reads the applied migrations and evaluates them for this release. */
-export function createSchemaStatusReader(dialect: Dialect): (db: Db) => Promise<SchemaStatus> {
-  const known = loadMigrations(dialect.migrator.folder)
+export function createSchemaCompatibilityReader(dialect: DatabaseDialect): (db: Db) => Promise<SchemaCompatibility> {
+  const known = loadMigrationFiles(dialect.migrator.folder)
   const { version, name, serves } = migrations
   /** @throws the database's error, unless it is about a missing table or column */
   const readApplied = async (db: Db): Promise<AppliedMigration[]> => {
     try {
       return await db.select({ version, name, serves }).from(migrations)
     } catch (error) {
-      if (isMissingSchemaObject('table', error)) return []
-      if (!isMissingSchemaObject('column', error)) throw error
+      if (isMissingTableOrColumnError('table', error)) return []
+      if (!isMissingTableOrColumnError('column', error)) throw error
     }
     // The oldest schemas have no column `serves`.
     return (await db.select({ version, name }).from(migrations)).map(row => ({ ...row, serves: null }))
   }
-  return async db => evaluateSchemaStatus(known, await readApplied(db))
+  return async db => evaluateSchemaCompatibility(known, await readApplied(db))
 }

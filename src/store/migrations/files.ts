@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isValidReleaseVersion, resolveReleasePath } from '../../shared/release.ts'
+import { isValidReleaseVersion, resolveFromPackageRoot } from '../../shared/release.ts'
 
-const MIGRATIONS_DIR = resolveReleasePath('migrations')
+const MIGRATIONS_DIR = resolveFromPackageRoot('migrations')
 
 export interface Migration {
   version: number
@@ -22,14 +22,14 @@ export interface Migration {
  * first comment may contain the lines `-- contract` and `-- serves: 0.2.0`.
  * @throws Error for a file with an invalid header
  */
-export function loadMigrations(folder: string): Migration[] {
+export function loadMigrationFiles(folder: string): Migration[] {
   return readdirSync(join(MIGRATIONS_DIR, folder))
     .filter(file => file.endsWith('.sql'))
     .sort()
-    .map(file => parseMigration(file, readFileSync(join(MIGRATIONS_DIR, folder, file), 'utf8')))
+    .map(file => parseMigrationFile(file, readFileSync(join(MIGRATIONS_DIR, folder, file), 'utf8')))
 }
 
-export function parseMigration(file: string, text: string): Migration {
+export function parseMigrationFile(file: string, text: string): Migration {
   const header = /^(?:--.*\r?\n)*/.exec(text)?.[0] ?? ''
   const kind = /^-- (expand|contract)[ \t]*$/m.exec(header)?.[1] === 'contract' ? 'contract' : 'expand'
   const serves = /^-- serves: (\S+)[ \t]*$/m.exec(header)?.[1] ?? null

@@ -1,17 +1,17 @@
-import { getHeartbeatTimeoutMs } from '../../config/heartbeat-intervals.ts'
+import { getServerHeartbeatTimeoutMs } from '../../config/heartbeat-intervals.ts'
 import { CliError } from '../../shared/errors.ts'
 import { isReleaseAtLeast, RELEASE_VERSION } from '../../shared/release.ts'
-import { type AdoptionReport, assignEmailKeys } from '../adoption/adopt.ts'
+import { type AccountAdoptionReport, assignEmailLoginKeys } from '../adoption/adopt.ts'
 import type { SchemaInspection, SchemaRepair } from '../adoption/inspection.ts'
-import type { Dialect, RawQueryRunner } from '../dialect.ts'
+import type { DatabaseDialect, RawSqlRunnerFn } from '../dialect.ts'
 import {
   type AppliedMigration,
-  evaluateSchemaStatus,
+  evaluateSchemaCompatibility,
   explainSchemaTooNew,
   findUnknownMigrations
 } from './compatibility.ts'
-import { loadMigrations, type Migration } from './files.ts'
-import { repairStuckLists } from './stuck-lists.ts'
+import { loadMigrationFiles, type Migration } from './files.ts'
+import { repairStuckListVersions } from './stuck-lists.ts'
 
 interface DeferredMigration {
   name: string
@@ -20,7 +20,7 @@ interface DeferredMigration {
   servers: string[]
 }
 
-interface MigrationReport extends AdoptionReport {
+interface MigrationReport extends AccountAdoptionReport {
   /** Descriptions of the schema problems that were repaired, before or after the migrations. */
   repaired: string[]
   applied: string[]
@@ -41,9 +41,12 @@ interface MigrationReport extends AdoptionReport {
  * @throws the database's error; `CliError`, with nothing changed, when the schema is too new for this release or needs a
  * manual fix first
  */
-export async function migrate(dialect: Dialect, report: (line: string) => void = () => {}): Promise<MigrationReport> {
+export async function migrate(
+  dialect: DatabaseDialect,
+  report: (line: string) => void = () => {}
+): Promise<MigrationReport> {
   const { migrator } = dialect
-  const known = loadMigrations(migrator.folder)
+  const known = loadMigrationFiles(migrator.folder)
   // Checked before locking, because the lock creates a table on some engines.
   await migrator.withConnection(run => assertNoBlockers(dialect, run))
   return migrator.withMigrationLock(report, async run => {
@@ -58,10 +61,10 @@ export async function migrate(dialect: Dialect, report: (line: string) => void =
     // Rerunning an interrupted migration may have altered what its first run created.
     if (isNewestRelease && applied.length > 0) repaired.push(...(await applyRepairs(dialect, run)))
     const adoption = isNewestRelease
-      ? await assignEmailKeys(dialect, run)
+      ? await assignEmailLoginKeys(dialect, run)
       : { adopted: 0, rekeyed: 0, idsWithoutKey: [] }
-    const repairedLists = isNewestRelease ? await repairStuckLists(dialect, run) : 0
-    const { found: version } = evaluateSchemaStatus(known, await readApplied(dialect, run))
+    const repairedLists = isNewestRelease ? await repairStuckListVersions(dialect, run) : 0
+    const { found: version } = evaluateSchemaCompatibility(known, await readApplied(dialect, run))
     return { repaired, applied, repairedLists, deferred, newer, version, ...adoption }
   })
 }
@@ -70,14 +73,14 @@ export async function migrate(dialect: Dialect, report: (line: string) => void =
  * Creates the tables of an embedded database that has none yet. This is safe, as no server of another release can be
  * using it.
  */
-export async function migrateIfEmptySqlite(dialect: Dialect): Promise<void> {
+export async function migrateIfEmptySqlite(dialect: DatabaseDialect): Promise<void> {
   if (dialect.engine !== 'sqlite') return
   const tables = await dialect.migrator.withConnection(run => run('select name from sqlite_master limit 1'))
   if (tables.length === 0) await migrate(dialect)
 }
 
 /** Returns the migrations applied so far, by any release. Creates or upgrades their table first. */
-async function readApplied({ migrator }: Dialect, run: RawQueryRunner): Promise<AppliedMigration[]> {
+async function readApplied({ migrator }: DatabaseDialect, run: RawSqlRunnerFn): Promise<AppliedMigration[]> {
   await run(
     'create table if not exists schema_migrations (version integer not null primary key, name varchar(100) not null, applied_at bigint not null, serves varchar(64) null)'
   )
@@ -97,8 +100,8 @@ async function readApplied({ migrator }: Dialect, run: RawQueryRunner): Promise<
  * those, as its release also serves without them.
  */
 async function applyMigrations(
-  dialect: Dialect,
-  run: RawQueryRunner,
+  dialect: DatabaseDialect,
+  run: RawSqlRunnerFn,
   known: readonly Migration[],
   alreadyApplied: readonly AppliedMigration[],
   report: (line: string) => void
@@ -136,14 +139,14 @@ async function applyMigrations(
 
 /** Lists the recently seen servers that are older than `minRelease`, as in `web01 (0.1.0)`. */
 async function findOlderServers(
-  { engine, migrator }: Dialect,
-  run: RawQueryRunner,
+  { engine, migrator }: DatabaseDialect,
+  run: RawSqlRunnerFn,
   minRelease: string
 ): Promise<string[]> {
   // The first migrations run before the `servers` table exists.
   if ((await migrator.listColumns(run, 'servers')).length === 0) return []
   const rows = await run(
-    `select name, release_version from servers where seen_at >= ${Date.now() - getHeartbeatTimeoutMs(engine)} order by name, id`
+    `select name, release_version from servers where seen_at >= ${Date.now() - getServerHeartbeatTimeoutMs(engine)} order by name, id`
   )
   return rows
     .filter(([, serverRelease]) => !isReleaseAtLeast(String(serverRelease), minRelease))
@@ -151,17 +154,17 @@ async function findOlderServers(
 }
 
 /** Reports the schema problems that block using this database, and those that `migrate` would repair. Read-only. */
-export const inspectSchema = (dialect: Dialect): Promise<SchemaInspection> =>
+export const inspectSchema = (dialect: DatabaseDialect): Promise<SchemaInspection> =>
   dialect.migrator.withConnection(run => dialect.migrator.inspectSchema(run))
 
-async function assertNoBlockers({ migrator }: Dialect, run: RawQueryRunner): Promise<SchemaRepair[]> {
+async function assertNoBlockers({ migrator }: DatabaseDialect, run: RawSqlRunnerFn): Promise<SchemaRepair[]> {
   const { blockers, missingPrivileges, repairs } = await migrator.inspectSchema(run)
   const lines = [...blockers, ...missingPrivileges]
   if (lines.length > 0) throw new CliError([...lines, 'nothing was changed'].join('\n'))
   return repairs
 }
 
-async function applyRepairs(dialect: Dialect, run: RawQueryRunner): Promise<string[]> {
+async function applyRepairs(dialect: DatabaseDialect, run: RawSqlRunnerFn): Promise<string[]> {
   const repairs = await assertNoBlockers(dialect, run)
   for (const { statement } of repairs) await run(statement)
   return repairs.flatMap(({ note }) => note ?? [])

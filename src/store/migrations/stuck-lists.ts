@@ -1,4 +1,4 @@
-import type { Dialect, RawQueryRunner } from '../dialect.ts'
+import type { DatabaseDialect, RawSqlRunnerFn } from '../dialect.ts'
 
 const IS_STUCK_SQL =
   'exists (select 1 from changes where changes.list_id = lists.id and changes.version = lists.version + 1)'
@@ -8,7 +8,7 @@ const IS_STUCK_SQL =
  * causes this when it silently rolls a transaction back and then commits the transaction's last statement alone. This
  * release prevents both; older ones did not.
  */
-export async function countStuckLists(run: RawQueryRunner): Promise<number> {
+export async function countListsWithStuckVersion(run: RawSqlRunnerFn): Promise<number> {
   const [row] = await run(`select count(*) from lists where ${IS_STUCK_SQL}`)
   return Number(row?.[0])
 }
@@ -18,7 +18,10 @@ export async function countStuckLists(run: RawQueryRunner): Promise<number> {
  * searched for them would lock every list, and Galera would abort it for any concurrent change.
  * @returns the number of stuck lists
  */
-export async function repairStuckLists({ classifyError }: Dialect, run: RawQueryRunner): Promise<number> {
+export async function repairStuckListVersions(
+  { classifyError }: DatabaseDialect,
+  run: RawSqlRunnerFn
+): Promise<number> {
   const stuck = await run(`select id from lists where ${IS_STUCK_SQL}`)
   for (const [id] of stuck) {
     const [last] = await run(`select max(version) from changes where list_id = ${Number(id)}`)

@@ -2,20 +2,20 @@
 export interface Clock {
   /** Returns monotonic milliseconds since an arbitrary origin. */
   now(): number
-  after(ms: number, callback: () => void): Timer
+  after(ms: number, callback: () => void): TimerHandle
 }
 
-export interface Timer {
+export interface TimerHandle {
   cancel(): void
   /** Lets the process exit while the timer is pending. */
-  unref(): Timer
+  unref(): TimerHandle
 }
 
 export const realClock: Clock = {
   now: () => performance.now(),
   after(ms, callback) {
     const timeout = setTimeout(callback, ms)
-    const timer: Timer = {
+    const timer: TimerHandle = {
       cancel: () => clearTimeout(timeout),
       unref() {
         timeout.unref()

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from './clock.ts'
+import type { Clock, TimerHandle } from './clock.ts'
 import { StatementTimeout } from './errors.ts'
 import type { PoolConnection } from './types.ts'
 
@@ -23,11 +23,11 @@ interface NodeMonitorOptions<C extends PoolConnection> {
  * behind a load balancer a new connection may reach any node, and a busy connection cannot be pinged. A node is
  * unresponsive when a ping times out and no other connection to it has had a recent response.
  */
-export class NodeMonitor<C extends PoolConnection> {
+export class DbNodePingMonitor<C extends PoolConnection> {
   readonly #options: NodeMonitorOptions<C>
   readonly #connections = new Map<string, C>()
   readonly #pendingPings = new Set<string>()
-  #timer: Timer | undefined
+  #timer: TimerHandle | undefined
 
   constructor(options: NodeMonitorOptions<C>) {
     this.#options = options
@@ -42,7 +42,7 @@ export class NodeMonitor<C extends PoolConnection> {
     this.#timer ??= this.#schedule()
   }
 
-  #schedule(): Timer {
+  #schedule(): TimerHandle {
     const { clock, intervalMs } = this.#options
     return clock
       .after(intervalMs, () => {

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from './clock.ts'
+import type { Clock, TimerHandle } from './clock.ts'
 import type { PoolConnection } from './types.ts'
 
 interface ConnectionOpenerOptions<C extends PoolConnection> {
@@ -29,14 +29,14 @@ const INITIAL_LATE_FACTOR = 4
  * minimum. While attempts are late or failing it opens one at a time, and only for callers. After failures it also
  * backs off, so as not to overload a database that is starting, or a pgpool that forks for each connection.
  */
-export class ConnectionOpener<C extends PoolConnection> {
+export class PoolConnectionOpener<C extends PoolConnection> {
   readonly #options: ConnectionOpenerOptions<C>
   /** How many connections are being opened. A late one moves from this count to `#late`. */
   #opening = 0
   readonly #late = new Set<object>()
   /** The number of failed attempts in a row, which determines the backoff. */
   #consecutiveFailures = 0
-  #backoffTimer: Timer | undefined
+  #backoffTimer: TimerHandle | undefined
   /** The moving average of the time needed to open a connection. */
   #averageConnectMs: number | undefined
   #stopped = false

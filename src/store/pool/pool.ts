@@ -1,12 +1,12 @@
-import { type Clock, realClock, type Timer } from './clock.ts'
+import { type Clock, realClock, type TimerHandle } from './clock.ts'
 import { NoConnection, StatementTimeout } from './errors.ts'
-import { NodeMonitor } from './node-monitor.ts'
-import { ConnectionOpener } from './opener.ts'
-import type { AcquireOrigin, PoolConnection, PoolEvents, PoolGauges } from './types.ts'
+import { DbNodePingMonitor } from './node-monitor.ts'
+import { PoolConnectionOpener } from './opener.ts'
+import type { DbConnectionRequester, DbPoolEventListener, DbPoolGauges, PoolConnection } from './types.ts'
 
 export interface ConnectionPoolOptions<C extends PoolConnection = PoolConnection> {
   connect(): Promise<C>
-  events: PoolEvents
+  events: DbPoolEventListener
   /** The maximum number of connections. */
   maxSize: number
   /**
@@ -51,13 +51,13 @@ interface Slot<C extends PoolConnection> {
 }
 
 const WAIT_GRANULARITY_MS = 50
-/** With less time left than this, a connection is not pinged: a timeout would prove nothing about it. */
+/** The least time that must be left for a connection to be pinged: a shorter timeout would prove nothing about it. */
 const MIN_CHECK_MS = 50
 
 interface Waiter<C extends PoolConnection> {
   resolve(slot: Slot<C>): void
   reject(error: NoConnection): void
-  timer: Timer
+  timer: TimerHandle
 }
 
 /**
@@ -74,8 +74,8 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   readonly #idle: Slot<C>[] = []
   readonly #waiters: Waiter<C>[] = []
   readonly #busy = new Map<C, Slot<C>>()
-  readonly #monitor: NodeMonitor<C>
-  readonly #opener: ConnectionOpener<C>
+  readonly #monitor: DbNodePingMonitor<C>
+  readonly #opener: PoolConnectionOpener<C>
   #failureCount = 0
   /** The clock time of the last successful response from any node. */
   #lastResponseAt = Number.NEGATIVE_INFINITY
@@ -88,7 +88,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     this.#options = options
     const clock = options.clock ?? realClock
     this.#clock = clock
-    this.#monitor = new NodeMonitor({
+    this.#monitor = new DbNodePingMonitor({
       clock,
       intervalMs: options.heartbeatIntervalMs,
       timeoutMs: options.unresponsiveAfterMs,
@@ -103,7 +103,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
       },
       onUnresponsive: node => this.#dropNode(node)
     })
-    this.#opener = new ConnectionOpener({
+    this.#opener = new PoolConnectionOpener({
       clock,
       connect: options.connect,
       lateAfterMs: options.lateAfterMs,
@@ -115,7 +115,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     })
   }
 
-  get gauges(): PoolGauges {
+  get gauges(): DbPoolGauges {
     return {
       open: this.#total(),
       idle: this.#idle.length,
@@ -147,7 +147,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
    * @param deadline the clock time (`performance.now()`) at which to stop waiting
    * @throws NoConnection if none is available by then
    */
-  async acquire(deadline: number, origin?: AcquireOrigin): Promise<C> {
+  async acquire(deadline: number, origin?: DbConnectionRequester): Promise<C> {
     let hadCheckTimeout = false
     for (;;) {
       if (this.#closed) throw new NoConnection('closed', 'the pool is closed')
@@ -188,7 +188,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
    * Destroys a connection that is suspect or too old. Unless the reason is `age`, all idle connections are pinged
    * before their next use.
    */
-  discard(connection: C, reason: string, origin?: AcquireOrigin): void {
+  discard(connection: C, reason: string, origin?: DbConnectionRequester): void {
     const slot = this.#busy.get(connection)
     if (!slot) return
     this.#busy.delete(connection)
@@ -241,7 +241,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   async #check(
     slot: Slot<C>,
     remainingMs: number,
-    origin: AcquireOrigin | undefined
+    origin: DbConnectionRequester | undefined
   ): Promise<'sound' | 'lost' | 'silent'> {
     if (slot.connection.isClosed()) {
       this.discard(slot.connection, 'gone', origin)

@@ -16,22 +16,22 @@ export interface PoolConnection {
 }
 
 /** The request or job that is acquiring a connection. The pool only passes it on to its events. */
-export interface AcquireOrigin {
+export interface DbConnectionRequester {
   readonly requestId: string | undefined
   readonly job: string | undefined
 }
 
-export interface PoolEvents {
+export interface DbPoolEventListener {
   connectionOpened(node: string): void
   /** `origin` is undefined if the pool discarded the connection on its own. */
-  connectionDiscarded(reason: string, node: string, origin: AcquireOrigin | undefined): void
+  connectionDiscarded(reason: string, node: string, origin: DbConnectionRequester | undefined): void
   /** A connection was pinged before it was handed out. */
   connectionChecked(result: 'ok' | 'failed'): void
   /** A node stopped responding, and all connections to it were destroyed. */
   nodeUnresponsive(node: string): void
 }
 
-export interface PoolGauges {
+export interface DbPoolGauges {
   open: number
   idle: number
   waiting: number

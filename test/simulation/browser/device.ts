@@ -1,40 +1,40 @@
 import type { VirtualClock } from '../clock.ts'
-import { createRequest, type HttpRequest } from '../http.ts'
-import type { Random } from '../random.ts'
-import { FakeLockManager } from './locks.ts'
-import { Network, type NetworkMode, type SimulatedServer } from './network.ts'
-import { Page, type PageHost } from './page.ts'
-import type { Realm } from './realm.ts'
-import { DeviceStorage } from './storage.ts'
-import { ServiceWorkerHost } from './worker.ts'
+import { createSimulatedRequest, type SimulatedRequest } from '../http.ts'
+import type { SeededRandomGenerator } from '../random.ts'
+import { FakeWebLockManager } from './locks.ts'
+import { SimulatedNetwork, type SimulatedNetworkMode, type SimulatedServer } from './network.ts'
+import { SimulatedPage, type SimulatedPageHost } from './page.ts'
+import type { SimulatedGlobalScope } from './realm.ts'
+import { SimulatedBrowserStorage } from './storage.ts'
+import { SimulatedServiceWorker } from './worker.ts'
 
-export interface DeviceOptions {
+export interface SimulatedDeviceOptions {
   name: string
   /** Without HTTPS there is no service worker, cache or lock. */
   hasHttps: boolean
   clock: VirtualClock
   server: SimulatedServer
-  random(): Random
+  random(): SeededRandomGenerator
   writeCount(): number
   reportError(error: unknown): void
   /** Called with a page that was closed, killed or replaced by the URL `next`. */
-  onPageEnd(page: Page, next: string | undefined): void
+  onPageEnd(page: SimulatedPage, next: string | undefined): void
 }
 
-export class Tab {
+export class SimulatedTab {
   /** The current page; undefined while the tab is empty or shows the browser's own error page. */
-  page?: Page
+  page?: SimulatedPage
   /** The URL that the tab is loading. */
   target?: string
   private navigation?: object
-  private readonly device: Device
+  private readonly device: SimulatedDevice
 
-  constructor(device: Device) {
+  constructor(device: SimulatedDevice) {
     this.device = device
   }
 
   /** Loads a URL. The current page keeps running until the response arrives. */
-  async navigate(request: HttpRequest): Promise<void> {
+  async navigate(request: SimulatedRequest): Promise<void> {
     const { device } = this
     const { worker, network } = device
     const navigation = { requestedAt: device.clock.now }
@@ -46,11 +46,11 @@ export class Tab {
       .fetch({ ...request, headers, mode: 'navigate' })
       .catch(() => undefined)
     if (this.navigation !== navigation) return
-    if (response?.location) return this.navigate(createRequest(response.location))
+    if (response?.location) return this.navigate(createSimulatedRequest(response.location))
     this.page?.realm.kill()
     this.target = undefined
     if (!response) return
-    const page: Page = new Page(device, {
+    const page: SimulatedPage = new SimulatedPage(device, {
       url: request.url,
       html: response.content,
       requestedAt: navigation.requestedAt,
@@ -72,37 +72,37 @@ export class Tab {
 }
 
 /** A simulated phone with a browser that has two tabs, one of which is visible. */
-export class Device implements PageHost {
-  readonly options: DeviceOptions
+export class SimulatedDevice implements SimulatedPageHost {
+  readonly options: SimulatedDeviceOptions
   readonly clock: VirtualClock
-  readonly network: Network
-  readonly storage = new DeviceStorage()
-  readonly locks: FakeLockManager | undefined
-  readonly worker: ServiceWorkerHost | undefined
-  readonly realms = new Set<Realm>()
-  readonly tabs: [Tab, Tab] = [new Tab(this), new Tab(this)]
-  activeTab: Tab = this.tabs[0]
-  readonly random: () => Random
+  readonly network: SimulatedNetwork
+  readonly storage = new SimulatedBrowserStorage()
+  readonly locks: FakeWebLockManager | undefined
+  readonly worker: SimulatedServiceWorker | undefined
+  readonly realms = new Set<SimulatedGlobalScope>()
+  readonly tabs: [SimulatedTab, SimulatedTab] = [new SimulatedTab(this), new SimulatedTab(this)]
+  activeTab: SimulatedTab = this.tabs[0]
+  readonly random: () => SeededRandomGenerator
   readonly writeCount: () => number
   readonly reportError: (error: unknown) => void
 
-  constructor(options: DeviceOptions) {
+  constructor(options: SimulatedDeviceOptions) {
     this.options = options
     this.clock = options.clock
     this.random = options.random
     this.writeCount = options.writeCount
     this.reportError = options.reportError
-    this.network = new Network(options.clock, options.random, options.server)
+    this.network = new SimulatedNetwork(options.clock, options.random, options.server)
     this.network.onClearSiteData = () => this.storage.clear()
     if (!options.hasHttps) return
-    this.locks = new FakeLockManager()
-    this.worker = new ServiceWorkerHost(this, this.network)
+    this.locks = new FakeWebLockManager()
+    this.worker = new SimulatedServiceWorker(this, this.network)
     this.worker.onClaim = () => {
       for (const page of this.pages) page.claim()
     }
   }
 
-  get pages(): Page[] {
+  get pages(): SimulatedPage[] {
     return this.tabs.flatMap(({ page }) => page ?? [])
   }
 
@@ -110,7 +110,7 @@ export class Device implements PageHost {
     return this.network.mode !== 'offline'
   }
 
-  setNetwork(mode: NetworkMode): void {
+  setNetwork(mode: SimulatedNetworkMode): void {
     const wasOnline = this.isOnline()
     this.network.mode = mode
     if (wasOnline === this.isOnline()) return
@@ -118,7 +118,7 @@ export class Device implements PageHost {
     if (!wasOnline) this.worker?.sync()
   }
 
-  activate(tab: Tab): void {
+  activate(tab: SimulatedTab): void {
     if (tab === this.activeTab) return
     this.activeTab = tab
     for (const page of this.pages) page.dispatch('visibilitychange')

@@ -1,8 +1,8 @@
-import { createRequest, type HttpResponse } from '../http.ts'
-import type { Network } from './network.ts'
-import type { Realm } from './realm.ts'
+import { createSimulatedRequest, type SimulatedResponse } from '../http.ts'
+import type { SimulatedNetwork } from './network.ts'
+import type { SimulatedGlobalScope } from './realm.ts'
 
-/** The real stream sends a heartbeat this often. */
+/** The interval between heartbeats, as in the real stream. */
 const HEARTBEAT_INTERVAL_MS = 3_000
 export const EVENT_SOURCE_CLOSED = 2
 
@@ -14,11 +14,11 @@ export class FakeEventSource extends EventTarget {
   readyState = 0
   private versions?: Map<number, number>
   private lastWriteCount = -1
-  private readonly realm: Realm
-  private readonly network: Network
+  private readonly realm: SimulatedGlobalScope
+  private readonly network: SimulatedNetwork
   private readonly writeCount: () => number
 
-  constructor(realm: Realm, network: Network, writeCount: () => number) {
+  constructor(realm: SimulatedGlobalScope, network: SimulatedNetwork, writeCount: () => number) {
     super()
     this.realm = realm
     this.network = network
@@ -35,7 +35,7 @@ export class FakeEventSource extends EventTarget {
     if (this.versions && this.network.mode === 'online' && this.lastWriteCount === this.writeCount())
       return this.keepAlive()
     this.lastWriteCount = this.writeCount()
-    const request = createRequest('/eventos', { headers: new Headers({ accept: 'application/json' }) })
+    const request = createSimulatedRequest('/eventos', { headers: new Headers({ accept: 'application/json' }) })
     const response = await this.network.fetch(request).catch(() => undefined)
     if (this.readyState === EVENT_SOURCE_CLOSED || !this.realm.isAlive) return
     if (response?.ok && response.content.startsWith('{"lists"')) return this.emitChanges(response)
@@ -46,7 +46,7 @@ export class FakeEventSource extends EventTarget {
     this.realm.setTimeout(() => void this.poll(), HEARTBEAT_INTERVAL_MS)
   }
 
-  private emitChanges({ content }: HttpResponse): void {
+  private emitChanges({ content }: SimulatedResponse): void {
     const lists: { list: number; version: number }[] = JSON.parse(content).lists
     const before = this.versions
     this.versions = new Map(lists.map(({ list, version }) => [list, version]))

@@ -4,7 +4,7 @@ interface LockRequest {
 }
 
 /** Implements Web Locks for a single exclusive lock. The first request in the queue holds it. */
-export class FakeLockManager {
+export class FakeWebLockManager {
   private queue: LockRequest[] = []
 
   request(owner: object, signal: AbortSignal | undefined, work: () => Promise<unknown>): Promise<unknown> {

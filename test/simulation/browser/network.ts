@@ -1,6 +1,6 @@
 import type { VirtualClock } from '../clock.ts'
-import { CookieJar, createRequest, type HttpRequest, HttpResponse } from '../http.ts'
-import type { Random } from '../random.ts'
+import { createSimulatedRequest, SimulatedCookieJar, type SimulatedRequest, SimulatedResponse } from '../http.ts'
+import type { SeededRandomGenerator } from '../random.ts'
 
 const html = { 'content-type': 'text/html' }
 const json = { 'content-type': 'application/json' }
@@ -9,62 +9,64 @@ const LOGIN_PAGE = '<!doctype html><title>Single sign-on</title><body><form><inp
 
 /** The responses that a proxy returns in place of the application. */
 const PROXY_RESPONSES = {
-  'proxy 404': () => new HttpResponse('404 page not found', { status: 404 }),
-  'proxy 502': () => new HttpResponse('<h1>Bad Gateway</h1>', { status: 502, headers: html }),
-  'proxy login page': () => new HttpResponse(LOGIN_PAGE, { headers: html }),
-  'proxy 401': () => new HttpResponse('{"error":"Unauthorized"}', { status: 401, headers: json }),
-  'CDN 404': () => new HttpResponse('<h1>Unknown domain</h1>', { status: 404, headers: { ...html, ...cdn } }),
-  'CDN 200': () => new HttpResponse('{"status":"ok"}', { headers: { ...json, ...cdn } })
+  'proxy 404': () => new SimulatedResponse('404 page not found', { status: 404 }),
+  'proxy 502': () => new SimulatedResponse('<h1>Bad Gateway</h1>', { status: 502, headers: html }),
+  'proxy login page': () => new SimulatedResponse(LOGIN_PAGE, { headers: html }),
+  'proxy 401': () => new SimulatedResponse('{"error":"Unauthorized"}', { status: 401, headers: json }),
+  'CDN 404': () => new SimulatedResponse('<h1>Unknown domain</h1>', { status: 404, headers: { ...html, ...cdn } }),
+  'CDN 200': () => new SimulatedResponse('{"status":"ok"}', { headers: { ...json, ...cdn } })
 }
 
-export const NETWORK_FAULTS = [
+export const SIMULATED_NETWORK_FAULTS = [
   'offline',
   'responses lost',
   'slow',
   'uploads refused',
   ...(Object.keys(PROXY_RESPONSES) as (keyof typeof PROXY_RESPONSES)[])
 ] as const
-export type NetworkMode = 'online' | (typeof NETWORK_FAULTS)[number]
+export type SimulatedNetworkMode = 'online' | (typeof SIMULATED_NETWORK_FAULTS)[number]
 
 export interface SimulatedServer {
   /** Handles a request. The returned `onDelivery` is called if the response reaches the device. */
-  handle(request: HttpRequest, cookie: string): Promise<{ response: HttpResponse; onDelivery(): void }>
+  handle(request: SimulatedRequest, cookie: string): Promise<{ response: SimulatedResponse; onDelivery(): void }>
 }
 
 /**
  * A device's network connection. The mode applies to a request and to its response separately, at the time that each
  * travels.
  */
-export class Network {
-  mode: NetworkMode = 'online'
-  readonly cookies = new CookieJar()
+export class SimulatedNetwork {
+  mode: SimulatedNetworkMode = 'online'
+  readonly cookies = new SimulatedCookieJar()
   onClearSiteData = (): void => {}
   private readonly clock: VirtualClock
-  private readonly random: () => Random
+  private readonly random: () => SeededRandomGenerator
   private readonly server: SimulatedServer
 
-  constructor(clock: VirtualClock, random: () => Random, server: SimulatedServer) {
+  constructor(clock: VirtualClock, random: () => SeededRandomGenerator, server: SimulatedServer) {
     this.clock = clock
     this.random = random
     this.server = server
   }
 
   /** Sends a request. It follows redirects, except for a navigation. */
-  async fetch(request: HttpRequest): Promise<HttpResponse> {
+  async fetch(request: SimulatedRequest): Promise<SimulatedResponse> {
     const response = await this.exchange(request)
     const { location } = response
     if (location === undefined) return Object.assign(response, { url: request.url })
     if (request.mode === 'navigate') {
-      return Object.assign(new HttpResponse('', { status: 0 }), { type: 'opaqueredirect', location })
+      return Object.assign(new SimulatedResponse('', { status: 0 }), { type: 'opaqueredirect', location })
     }
-    return Object.assign(await this.fetch(createRequest(location, { headers: request.headers })), { redirected: true })
+    return Object.assign(await this.fetch(createSimulatedRequest(location, { headers: request.headers })), {
+      redirected: true
+    })
   }
 
   private latencyMs(): number {
     return 5 + this.random().below(this.mode === 'slow' ? 12_000 : 80)
   }
 
-  private exchange(request: HttpRequest): Promise<HttpResponse> {
+  private exchange(request: SimulatedRequest): Promise<SimulatedResponse> {
     const hasCookies = request.credentials !== 'omit'
     const cookie = hasCookies ? this.cookies.header : ''
     return new Promise((resolve, reject) => {
@@ -86,9 +88,9 @@ export class Network {
     })
   }
 
-  private intercept({ body }: HttpRequest): HttpResponse | undefined {
+  private intercept({ body }: SimulatedRequest): SimulatedResponse | undefined {
     if (this.mode === 'uploads refused' && body instanceof FormData) {
-      return new HttpResponse('<h1>413 Request Entity Too Large</h1>', { status: 413, headers: html })
+      return new SimulatedResponse('<h1>413 Request Entity Too Large</h1>', { status: 413, headers: html })
     }
     return PROXY_RESPONSES[this.mode as keyof typeof PROXY_RESPONSES]?.()
   }

@@ -1,14 +1,19 @@
 import { type DOMWindow, JSDOM, VirtualConsole } from 'jsdom'
-import { createRequest, type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
+import {
+  createSimulatedRequest,
+  SIMULATED_SITE_ORIGIN,
+  type SimulatedRequest,
+  type SimulatedResponse
+} from '../http.ts'
 import { EVENT_SOURCE_CLOSED, FakeEventSource } from './event-source.ts'
-import type { Network } from './network.ts'
-import { type DevicePlatform, Realm } from './realm.ts'
-import type { ServiceWorkerHost } from './worker.ts'
+import type { SimulatedNetwork } from './network.ts'
+import { type SimulatedDeviceResources, SimulatedGlobalScope } from './realm.ts'
+import type { SimulatedServiceWorker } from './worker.ts'
 
-export interface PageHost extends DevicePlatform {
-  readonly network: Network
+export interface SimulatedPageHost extends SimulatedDeviceResources {
+  readonly network: SimulatedNetwork
   /** The device's service worker; undefined on plain HTTP. */
-  readonly worker: ServiceWorkerHost | undefined
+  readonly worker: SimulatedServiceWorker | undefined
   writeCount(): number
   reportError(error: unknown): void
 }
@@ -20,24 +25,24 @@ interface PageOptions {
   /** True if the service worker handled the navigation. */
   isControlled: boolean
   isHidden(): boolean
-  navigate(request: HttpRequest): void
+  navigate(request: SimulatedRequest): void
   onKilled(): void
 }
 
 /** A document loaded in jsdom, with its scripts. */
-export class Page {
+export class SimulatedPage {
   readonly window: DOMWindow
   readonly document: Document
-  readonly realm: Realm
+  readonly realm: SimulatedGlobalScope
   readonly url: URL
   /** The virtual time at which the page's script ran; undefined if it has not loaded. */
   startedAt?: number
   private isControlled: boolean
-  private readonly host: PageHost
+  private readonly host: SimulatedPageHost
   private readonly modules = new Map<string, Promise<object>>()
   private readonly workerContainer = new EventTarget()
 
-  constructor(host: PageHost, options: PageOptions) {
+  constructor(host: SimulatedPageHost, options: PageOptions) {
     this.host = host
     this.url = new URL(options.url)
     this.isControlled = options.isControlled
@@ -45,7 +50,7 @@ export class Page {
     virtualConsole.on('jsdomError', error => this.realm.isAlive && host.reportError(error))
     this.window = new JSDOM(options.html, { url: options.url, virtualConsole }).window
     this.document = this.window.document
-    this.realm = new Realm(host, request => this.fetch(request), options.onKilled, options.requestedAt)
+    this.realm = new SimulatedGlobalScope(host, request => this.fetch(request), options.onKilled, options.requestedAt)
     this.addBrowserApis(options)
     if (host.worker) this.addServiceWorkerApi(host.worker)
     void this.runScript()
@@ -62,7 +67,7 @@ export class Page {
     this.workerContainer.dispatchEvent(new Event('controllerchange'))
   }
 
-  private fetch(request: HttpRequest): Promise<HttpResponse> {
+  private fetch(request: SimulatedRequest): Promise<SimulatedResponse> {
     const { worker, network } = this.host
     return this.isControlled && worker ? worker.fetch(request) : network.fetch(request)
   }
@@ -76,7 +81,7 @@ export class Page {
 
   private importScript(path: string): Promise<object> {
     const load = async () => {
-      const response = await this.realm.guard(() => this.fetch(createRequest(path)))
+      const response = await this.realm.guard(() => this.fetch(createSimulatedRequest(path)))
       if (!response.headers.get('content-type')?.includes('javascript')) throw new TypeError('Not a script')
       try {
         return this.realm.run(response.content, this.window)
@@ -93,8 +98,8 @@ export class Page {
   /** Adds what jsdom lacks: navigation, visibility, scrolling and event streams. */
   private addBrowserApis({ isControlled, isHidden, navigate }: PageOptions): void {
     const { window, realm, host, url } = this
-    const navigateTo = (target: string, options: Partial<HttpRequest> = {}) => {
-      if (realm.isAlive) navigate(createRequest(new URL(target, url).href, options))
+    const navigateTo = (target: string, options: Partial<SimulatedRequest> = {}) => {
+      if (realm.isAlive) navigate(createSimulatedRequest(new URL(target, url).href, options))
     }
     const readForm = (form: HTMLFormElement) => [...new window.FormData(form)] as [string, string][]
     Object.defineProperty(window.document, 'hidden', { get: isHidden })
@@ -106,7 +111,7 @@ export class Page {
       getEntriesByType: (type: string) =>
         type === 'navigation'
           ? [{ workerStart: Number(isControlled) }]
-          : Array.from(this.modules.keys(), path => ({ name: ORIGIN + path }))
+          : Array.from(this.modules.keys(), path => ({ name: SIMULATED_SITE_ORIGIN + path }))
     })
     Object.assign(realm.globals, {
       importScript: (path: string) => this.importScript(path),
@@ -127,7 +132,7 @@ export class Page {
     })
   }
 
-  private addServiceWorkerApi(worker: ServiceWorkerHost): void {
+  private addServiceWorkerApi(worker: SimulatedServiceWorker): void {
     const active = { postMessage: (data: unknown) => this.realm.isAlive && worker.postMessage(data) }
     const registration = { active, sync: { register: async () => worker.registerSync() } }
     const serviceWorker = Object.defineProperties(this.workerContainer, {

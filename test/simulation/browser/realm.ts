@@ -1,19 +1,19 @@
 import { transformSync } from 'esbuild'
 import * as fake from 'fake-indexeddb'
 import type { VirtualClock } from '../clock.ts'
-import { createRequest, type HttpRequest, HttpResponse } from '../http.ts'
-import type { Random } from '../random.ts'
-import type { FakeLockManager } from './locks.ts'
-import type { DeviceStorage } from './storage.ts'
+import { createSimulatedRequest, type SimulatedRequest, SimulatedResponse } from '../http.ts'
+import type { SeededRandomGenerator } from '../random.ts'
+import type { FakeWebLockManager } from './locks.ts'
+import type { SimulatedBrowserStorage } from './storage.ts'
 
 /** The resources that the tabs and the service worker of one device share. */
-export interface DevicePlatform {
+export interface SimulatedDeviceResources {
   readonly clock: VirtualClock
-  readonly storage: DeviceStorage
+  readonly storage: SimulatedBrowserStorage
   /** The device's Web Locks; undefined on plain HTTP. */
-  readonly locks: FakeLockManager | undefined
-  readonly realms: Set<Realm>
-  random(): Random
+  readonly locks: FakeWebLockManager | undefined
+  readonly realms: Set<SimulatedGlobalScope>
+  random(): SeededRandomGenerator
   isOnline(): boolean
 }
 
@@ -36,19 +36,19 @@ const indexedDbClasses = Object.fromEntries(Object.entries(fake).filter(([name])
  * The global scope of one page or worker. The scripts that the server delivers run in it unchanged, and get the simulation's
  * clock, network, storage and locks as their globals. A dead realm has no effect on anything.
  */
-export class Realm {
+export class SimulatedGlobalScope {
   isAlive = true
   /** The random bytes that scripts have generated, in hexadecimal. Each value is an idempotency key. */
   readonly generatedKeys: string[] = []
   readonly globals: Record<string, unknown>
-  private readonly platform: DevicePlatform
+  private readonly platform: SimulatedDeviceResources
   private readonly onKilled: () => void
   private readonly channels = new Set<EventTarget & { onmessage?: (event: Event) => void }>()
   private operationsLeft = Number.POSITIVE_INFINITY
 
   constructor(
-    platform: DevicePlatform,
-    fetch: (request: HttpRequest) => Promise<HttpResponse>,
+    platform: SimulatedDeviceResources,
+    fetch: (request: SimulatedRequest) => Promise<SimulatedResponse>,
     onKilled: () => void,
     startedAt = platform.clock.now
   ) {
@@ -65,16 +65,19 @@ export class Realm {
       Headers,
       AbortController,
       DOMException,
-      Response: HttpResponse,
-      Request: new Proxy(Object, { construct: (_target, [url, options]) => createRequest(url, options) }),
+      Response: SimulatedResponse,
+      Request: new Proxy(Object, { construct: (_target, [url, options]) => createSimulatedRequest(url, options) }),
       BroadcastChannel: new Proxy(Object, { construct: () => this.openChannel() }),
       Math: Object.create(Math, { random: { value: () => platform.random().next() } }),
       crypto: { getRandomValues: (array: Uint8Array) => this.generateKey(array) },
       performance: { now: () => clock.now - startedAt },
       setTimeout: (callback: () => void, delayMs = 0) => this.setTimeout(callback, delayMs),
       clearTimeout: (id?: number) => clock.cancel(id),
-      fetch: (input: HttpRequest | string, options: Partial<HttpRequest> & { signal?: AbortSignal } = {}) =>
-        this.guard(() => fetch(typeof input === 'string' ? createRequest(input, options) : input), options.signal),
+      fetch: (input: SimulatedRequest | string, options: Partial<SimulatedRequest> & { signal?: AbortSignal } = {}) =>
+        this.guard(
+          () => fetch(typeof input === 'string' ? createSimulatedRequest(input, options) : input),
+          options.signal
+        ),
       indexedDB: storage.createIndexedDb(this.checkpoint),
       navigator: {
         get onLine() {

@@ -1,11 +1,11 @@
 import * as fake from 'fake-indexeddb'
-import { type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
+import { SIMULATED_SITE_ORIGIN, type SimulatedRequest, type SimulatedResponse } from '../http.ts'
 
-export type StorageMode = 'working' | 'failing' | 'full'
+export type SimulatedStorageHealth = 'working' | 'failing' | 'full'
 
 /** Called before each operation. Returns false once the tab or worker is dead. */
 type Checkpoint = () => boolean
-type CacheKey = HttpRequest | string
+type CacheKey = SimulatedRequest | string
 
 /** fake-indexeddb has no public way to abort a transaction with an error. */
 type Transaction = IDBTransaction & { _state: string; _abort(errorName: string): void }
@@ -14,15 +14,15 @@ function abortSoon(transaction: Transaction, errorName: string): void {
   queueMicrotask(() => transaction._state !== 'finished' && transaction._abort(errorName))
 }
 
-const toUrl = (key: CacheKey): string => new URL(typeof key === 'string' ? key : key.url, ORIGIN).href
+const toUrl = (key: CacheKey): string => new URL(typeof key === 'string' ? key : key.url, SIMULATED_SITE_ORIGIN).href
 const withoutQuery = (url: string): string => url.replace(/\?.*/, '')
 
 /** A device's IndexedDB and Cache Storage. */
-export class DeviceStorage {
-  mode: StorageMode = 'working'
+export class SimulatedBrowserStorage {
+  mode: SimulatedStorageHealth = 'working'
   /** For each record's `key`, the time at which it was first committed. */
   readonly storedAt = new Map<string, number>()
-  readonly caches = new Map<string, Map<string, HttpResponse>>()
+  readonly caches = new Map<string, Map<string, SimulatedResponse>>()
   private factory = new fake.IDBFactory()
   private connections: IDBDatabase[] = []
 
@@ -79,20 +79,20 @@ export class DeviceStorage {
       if (this.mode === 'failing') throw new DOMException('The cache failed', 'UnknownError')
       return operation()
     }
-    const find = (cache: Map<string, HttpResponse>, key: CacheKey, { ignoreSearch = false } = {}) =>
+    const find = (cache: Map<string, SimulatedResponse>, key: CacheKey, { ignoreSearch = false } = {}) =>
       [...cache.keys()].filter(url =>
         ignoreSearch ? withoutQuery(url) === withoutQuery(toUrl(key)) : url === toUrl(key)
       )
 
     const open = (name: string) => {
-      const cache = this.caches.get(name) ?? new Map<string, HttpResponse>()
+      const cache = this.caches.get(name) ?? new Map<string, SimulatedResponse>()
       this.caches.set(name, cache)
       return {
         keys: () => run(() => Array.from(cache.keys(), url => ({ url }))),
         match: (key: CacheKey) => run(() => cache.get(toUrl(key))),
         delete: (key: CacheKey, options?: CacheQueryOptions) =>
           run(() => find(cache, key, options).filter(url => cache.delete(url)).length > 0),
-        put: (key: CacheKey, response: HttpResponse) =>
+        put: (key: CacheKey, response: SimulatedResponse) =>
           run(() => {
             if (this.mode === 'full') throw new DOMException('The storage is full', 'QuotaExceededError')
             cache.delete(toUrl(key))

@@ -1,22 +1,27 @@
-import { createRequest, type HttpRequest, type HttpResponse, ORIGIN } from '../http.ts'
-import type { Network } from './network.ts'
-import { type DevicePlatform, Realm } from './realm.ts'
+import {
+  createSimulatedRequest,
+  SIMULATED_SITE_ORIGIN,
+  type SimulatedRequest,
+  type SimulatedResponse
+} from '../http.ts'
+import type { SimulatedNetwork } from './network.ts'
+import { type SimulatedDeviceResources, SimulatedGlobalScope } from './realm.ts'
 
 type Listener = (event: object) => void
 
 /** A service worker's registration. As in a browser, each event starts the worker if it is not running. */
-export class ServiceWorkerHost {
-  realm?: Realm
+export class SimulatedServiceWorker {
+  realm?: SimulatedGlobalScope
   onClaim = (): void => {}
   private source?: string
   private isSyncRegistered = false
   private listeners = new Map<string, Listener>()
   /** Rejects the requests that the worker has not responded to when it dies. */
   private readonly pending = new Set<() => void>()
-  private readonly platform: DevicePlatform
-  private readonly network: Network
+  private readonly platform: SimulatedDeviceResources
+  private readonly network: SimulatedNetwork
 
-  constructor(platform: DevicePlatform, network: Network) {
+  constructor(platform: SimulatedDeviceResources, network: SimulatedNetwork) {
     this.platform = platform
     this.network = network
   }
@@ -27,7 +32,7 @@ export class ServiceWorkerHost {
 
   async register(url: string): Promise<void> {
     if (this.isActive) return
-    const response = await this.network.fetch(createRequest(url))
+    const response = await this.network.fetch(createSimulatedRequest(url))
     if (!response.headers.get('content-type')?.includes('javascript')) throw new TypeError('Not a script')
     this.source = response.content
     for (const type of ['install', 'activate']) void this.dispatch(type)
@@ -49,10 +54,10 @@ export class ServiceWorkerHost {
     void this.dispatch('message', { data })
   }
 
-  fetch(request: HttpRequest): Promise<HttpResponse> {
+  fetch(request: SimulatedRequest): Promise<SimulatedResponse> {
     return new Promise((resolve, reject) => {
       const fail = () => reject(new TypeError('Failed to fetch'))
-      let response: Promise<HttpResponse> | undefined
+      let response: Promise<SimulatedResponse> | undefined
       void this.dispatch('fetch', { request, respondWith: (promise: typeof response) => (response = promise) })
       if (!response) return resolve(this.network.fetch(request))
       if (!this.realm) return fail()
@@ -82,10 +87,10 @@ export class ServiceWorkerHost {
       for (const fail of this.pending) fail()
       this.pending.clear()
     }
-    this.realm = new Realm(this.platform, request => this.network.fetch(request), onKilled)
+    this.realm = new SimulatedGlobalScope(this.platform, request => this.network.fetch(request), onKilled)
     this.listeners = new Map()
     Object.assign(this.realm.globals, {
-      location: new URL('/worker.js', ORIGIN),
+      location: new URL('/worker.js', SIMULATED_SITE_ORIGIN),
       addEventListener: (type: string, listener: Listener) => this.listeners.set(type, listener),
       skipWaiting: async () => {},
       clients: { claim: async () => this.onClaim() }

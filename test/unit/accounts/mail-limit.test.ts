@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { getBackoffMs } from '../../../src/accounts/login/throttle.ts'
-import { getMailboxKey } from '../../../src/mail/mailbox-key.ts'
-import type { MailRow } from '../../../src/mail/queries.ts'
-import { mergeDuplicateMails, reserveMailSlot } from '../../../src/mail/rate-limit.ts'
-import { generateUniqueKey } from '../../../src/shared/crypto.ts'
+import { getLoginBackoffMs } from '../../../src/accounts/login/throttle.ts'
+import { getMailboxRateLimitKey } from '../../../src/mail/mailbox-key.ts'
+import type { QueuedMailRow } from '../../../src/mail/queries.ts'
+import { mergeDuplicateMails, reserveMailRateLimitSlot } from '../../../src/mail/rate-limit.ts'
+import { generateRandomId } from '../../../src/shared/crypto.ts'
 import type { MailKind } from '../../../src/store/tables.ts'
-import { sharedTwoStores } from '../../helper/two-stores.ts'
+import { setUpTwoDbStoresFixture } from '../../helper/two-stores.ts'
 import { forEachEngine } from '../../helper.ts'
 
 const HOUR_MS = 60 * 60_000
@@ -18,24 +18,24 @@ test("all aliases of a mailbox share one rate-limit key, which differs from the 
     ['anasilva@gmail.com', 'ana.silva@gmail.com', 'a.nasilva+1@googlemail.com'],
     ['ana@maçã.example', 'ana+1@maçã.example', 'ana@xn--ma-tiap.example']
   ] as const) {
-    const keys = new Set(aliases.map(getMailboxKey))
+    const keys = new Set(aliases.map(getMailboxRateLimitKey))
     assert.deepEqual([...keys], [`alias of ${canonical}`])
-    assert.equal(getMailboxKey(canonical.toUpperCase()), canonical)
+    assert.equal(getMailboxRateLimitKey(canonical.toUpperCase()), canonical)
   }
 })
 
 test('dots distinguish mailboxes outside Gmail', () => {
-  assert.equal(getMailboxKey('ana.silva@example.org'), 'ana.silva@example.org')
+  assert.equal(getMailboxRateLimitKey('ana.silva@example.org'), 'ana.silva@example.org')
 })
 
 forEachEngine('mail rate limit', engine => {
-  const servers = sharedTwoStores(engine)
-  const reserve = (address: string, kind: MailKind = 'password', id = generateUniqueKey(), server: 0 | 1 = 0) =>
-    reserveMailSlot(servers.stores[server], servers.dbSessions[server], { id, kind }, address)
+  const servers = setUpTwoDbStoresFixture(engine)
+  const reserve = (address: string, kind: MailKind = 'password', id = generateRandomId(), server: 0 | 1 = 0) =>
+    reserveMailRateLimitSlot(servers.stores[server], servers.dbSessions[server], { id, kind }, address)
   /** Tries `count` new mails at once, on both servers, and returns how many got a slot. */
   const reserveMany = async (count: number, address: string, kind: MailKind = 'password') => {
     const results = await Promise.all(
-      Array.from({ length: count }, (_, n) => reserve(address, kind, generateUniqueKey(), n % 2 === 0 ? 0 : 1))
+      Array.from({ length: count }, (_, n) => reserve(address, kind, generateRandomId(), n % 2 === 0 ? 0 : 1))
     )
     return results.filter(result => result === 'reserved').length
   }
@@ -52,12 +52,12 @@ forEachEngine('mail rate limit', engine => {
   test('admits every reset link that the throttle allows in an hour, after any number of notifications', async () => {
     for (const kind of ['password', 'email', 'formerEmail'] as const) await reserveMany(5, 'bia@example.org', kind)
     const requests: number[] = []
-    for (let now = 0; now < HOUR_MS; now += getBackoffMs(requests, { freeFailures: 5 }, now)) requests.unshift(now)
+    for (let now = 0; now < HOUR_MS; now += getLoginBackoffMs(requests, { freeFailures: 5 }, now)) requests.unshift(now)
     assert.equal(await reserveMany(20, 'bia@example.org', 'reset'), requests.length)
   })
 
   test('counts a retried mail once', async () => {
-    const id = generateUniqueKey()
+    const id = generateRandomId()
     for (let n = 0; n < 4; n++) assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
     assert.equal(await reserveMany(5, 'cid@example.org'), 2)
     assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
@@ -80,9 +80,9 @@ forEachEngine('mail rate limit', engine => {
       dueAt: 0,
       tries: 0
     } as const
-    const claimed: MailRow = { ...base, id: 'claimed', queuedAt: 2, tries: 1 }
-    const merged: MailRow[] = [claimed, { ...base, id: 'older', address: 'EVA@example.org' }]
-    const retained: MailRow[] = [
+    const claimed: QueuedMailRow = { ...base, id: 'claimed', queuedAt: 2, tries: 1 }
+    const merged: QueuedMailRow[] = [claimed, { ...base, id: 'older', address: 'EVA@example.org' }]
+    const retained: QueuedMailRow[] = [
       { ...base, id: 'newest', queuedAt: 3 },
       { ...base, id: 'other-account', accountId: 2 },
       { ...base, id: 'other-address', address: 'éva@example.org' },

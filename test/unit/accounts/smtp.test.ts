@@ -2,13 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SMTPServer } from 'smtp-server'
 import { classifySmtpError, createSmtpSender } from '../../../src/mail/smtp.ts'
-import { freePort, type Scope } from '../../helper.ts'
+import { reserveFreePort, type TestCleanupScope } from '../../helper.ts'
 
 const mail = { subject: 'Olá', text: 'Olá', html: '<p>Olá</p>' }
 
 /** Starts an SMTP server with an untrusted certificate that accepts the password `pass`. */
-async function startSmtpServer(t: Scope, pass: string, options: ConstructorParameters<typeof SMTPServer>[0] = {}) {
-  const port = await freePort()
+async function startSmtpServer(
+  t: TestCleanupScope,
+  pass: string,
+  options: ConstructorParameters<typeof SMTPServer>[0] = {}
+) {
+  const port = await reserveFreePort()
   const receivedPasswords: string[] = []
   const server = new SMTPServer({
     logger: false,

@@ -7,12 +7,12 @@ import { rootCertificates } from 'node:tls'
 import { readConfig } from '../../../src/config/config.ts'
 import type { ServerDatabaseConfig } from '../../../src/config/database-url.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../helper/quick-run.ts'
-import { createTempFolder, type Env, needsOwnProcess, runCli } from '../../helper.ts'
-import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
+import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
+import { createTempFolder, needsOwnProcess, runCliInChildProcess, type TestEnvVariables } from '../../helper.ts'
+import { CONFIG_TEST_SESSION_SECRET, getConfigErrors } from './config-errors.ts'
 
-function readDatabaseConfig(env: Env): ServerDatabaseConfig {
-  const { database } = readConfig({ SESSION_SECRET: TEST_SECRET, ...env })
+function readDatabaseConfig(env: TestEnvVariables): ServerDatabaseConfig {
+  const { database } = readConfig({ SESSION_SECRET: CONFIG_TEST_SESSION_SECRET, ...env })
   assert.ok(database.engine !== 'sqlite')
   return database
 }
@@ -60,7 +60,10 @@ describe('DB_HOST', () => {
     const baseEnv = { DB_HOST: 'db', DB_USER: 'ana', DB_PW: 'x' }
     assert.equal(readDatabaseConfig({ ...baseEnv, DB_PORT: 'tcp://10.96.0.10:3307' }).port, 3307)
     assert.equal(readDatabaseConfig({ ...baseEnv, DB_PORT: 'tcp://[fd00::a]:3307' }).port, 3307)
-    assert.equal(getConfigErrors({ ...baseEnv, SESSION_SECRET: TEST_SECRET, DB_PORT: 'tcp://10.96.0.10' }).length, 1)
+    assert.equal(
+      getConfigErrors({ ...baseEnv, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET, DB_PORT: 'tcp://10.96.0.10' }).length,
+      1
+    )
   })
 
   test('reports every missing variable', () => {
@@ -148,14 +151,19 @@ describe('DB_HOST', () => {
       fc.property(
         pieces.map(list => list.join('')),
         DB_HOST => {
-          const errors = getConfigErrors({ DB_HOST, SESSION_SECRET: TEST_SECRET, DB_USER: 'u', DB_PW: 'p' })
+          const errors = getConfigErrors({
+            DB_HOST,
+            SESSION_SECRET: CONFIG_TEST_SESSION_SECRET,
+            DB_USER: 'u',
+            DB_PW: 'p'
+          })
           for (const line of errors) {
             assert.match(line, /^DB_\w+: /)
             assert.doesNotMatch(line, /[\r\n]/)
           }
         }
       ),
-      { numRuns: scaledCaseCount(500) }
+      { numRuns: reduceCaseCountInQuickRun(500) }
     )
   })
 
@@ -206,13 +214,13 @@ describe('DB_HOST', () => {
         const rawPassword = pieces.map(([text, separator]) => text + separator).join('')
         const output = getConfigErrors({
           DB_HOST: buildUrl(rawPassword),
-          SESSION_SECRET: TEST_SECRET,
+          SESSION_SECRET: CONFIG_TEST_SESSION_SECRET,
           DB_USER: 'u',
           DB_PW: 'p'
         }).join('\n')
         for (const [text] of pieces) assert.ok(!output.includes(text), `${buildUrl(rawPassword)}\n${output}`)
       }),
-      { numRuns: scaledCaseCount(3000) }
+      { numRuns: reduceCaseCountInQuickRun(3000) }
     )
   })
 
@@ -220,13 +228,13 @@ describe('DB_HOST', () => {
     const piece = fc.string({ unit: fc.constantFrom(...'abcXYZ019/?#@:\\[]&=+ \t!|'), minLength: 1, maxLength: 12 })
     fc.assert(
       fc.property(piece, fc.constantFrom('/x', '', '?sslmode=disable', ':3306/x'), (password, end) => {
-        const env = { DB_HOST: `mysql://u:${password}@db${end}`, SESSION_SECRET: TEST_SECRET }
+        const env = { DB_HOST: `mysql://u:${password}@db${end}`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET }
         if (getConfigErrors(env).length > 0) return
         const database = readDatabaseConfig(env)
         assert.equal(database.password, password)
         assert.equal(database.host, 'db')
       }),
-      { numRuns: scaledCaseCount(2000) }
+      { numRuns: reduceCaseCountInQuickRun(2000) }
     )
   })
 
@@ -236,9 +244,9 @@ describe('DB_HOST', () => {
     async () => {
       for (const command of [['serve'], ['migrate'], ['status'], ['user', 'passwd', 'a@b.pt', '--password-stdin']]) {
         const DB_HOST = 'mysql://u:12/geheim99@db/x'
-        const { code, stdout, stderr } = await runCli(
+        const { code, stdout, stderr } = await runCliInChildProcess(
           command,
-          { DB_HOST, SESSION_SECRET: TEST_SECRET },
+          { DB_HOST, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
           'long enough\n'
         )
         assert.equal(code, 2, stderr)
@@ -282,7 +290,11 @@ describe('DB_HOST', () => {
       `ssl-ca=${derFile}`,
       'verify=1'
     ]) {
-      assert.equal(getConfigErrors({ DB_HOST: `${url}?${query}`, SESSION_SECRET: TEST_SECRET }).length, 1, query)
+      assert.equal(
+        getConfigErrors({ DB_HOST: `${url}?${query}`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET }).length,
+        1,
+        query
+      )
     }
   })
 })

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { readConfig } from '../../../src/config/config.ts'
-import type { Env } from '../../helper.ts'
+import type { TestEnvVariables } from '../../helper.ts'
 import { getConfigErrors } from './config-errors.ts'
 
 describe('mail configuration', () => {
   const SMTP_URL = 'smtps://ana:hunter2-very-secret@mail.example'
   const MAIL_FROM = 'carrinho <lista@example.org>'
   const PUBLIC_URL = 'https://lista.example'
-  const readMailConfig = (env: Env) => readConfig({ SMTP_URL, MAIL_FROM, PUBLIC_URL, ...env }).mail
+  const readMailConfig = (env: TestEnvVariables) => readConfig({ SMTP_URL, MAIL_FROM, PUBLIC_URL, ...env }).mail
 
   test('requires SMTP_URL, MAIL_FROM and PUBLIC_URL together, and reports each that is missing', () => {
     assert.equal(readConfig({ PUBLIC_URL }).mail, undefined)
-    const getInvalidVariables = (env: Env) => getConfigErrors(env).map(line => line.split(':')[0])
+    const getInvalidVariables = (env: TestEnvVariables) => getConfigErrors(env).map(line => line.split(':')[0])
     assert.deepEqual(getInvalidVariables({ SMTP_URL }), ['MAIL_FROM', 'PUBLIC_URL'])
     assert.deepEqual(getInvalidVariables({ MAIL_FROM, PUBLIC_URL }), ['SMTP_URL'])
     assert.deepEqual(getInvalidVariables({ MAIL_FROM, SMTP_URL, PUBLIC_URL: 'lista.example' }), ['PUBLIC_URL'])

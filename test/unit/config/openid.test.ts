@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readConfig } from '../../../src/config/config.ts'
-import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
+import { CONFIG_TEST_SESSION_SECRET, getConfigErrors } from './config-errors.ts'
 
 test('OpenID configuration requires all of its variables or none, and errors never show the secret', () => {
   const completeEnv = {
     PUBLIC_URL: 'https://lista.example',
     OIDC_ISSUER: 'https://id.example/realms/familia',
     OIDC_CLIENT_ID: 'carrinho',
-    OIDC_CLIENT_SECRET: TEST_SECRET
+    OIDC_CLIENT_SECRET: CONFIG_TEST_SESSION_SECRET
   }
   const { openId } = readConfig(completeEnv)
   assert.deepEqual(openId, {
     issuer: completeEnv.OIDC_ISSUER,
     clientId: 'carrinho',
-    clientSecret: TEST_SECRET,
+    clientSecret: CONFIG_TEST_SESSION_SECRET,
     name: 'id.example',
     siteUrl: completeEnv.PUBLIC_URL
   })
@@ -28,11 +28,11 @@ test('OpenID configuration requires all of its variables or none, and errors nev
   for (const [name, invalidValue] of [
     ['OIDC_ISSUER', 'http://id.example'],
     ['OIDC_ISSUER', 'id.example'],
-    ['OIDC_ISSUER', `https://ana:${TEST_SECRET}@id.example`],
+    ['OIDC_ISSUER', `https://ana:${CONFIG_TEST_SESSION_SECRET}@id.example`],
     ['OIDC_NAME', 'x'.repeat(41)]
   ] as const) {
     const errors = getConfigErrors({ ...completeEnv, [name]: invalidValue })
     assert.deepEqual([errors.length, errors[0]?.startsWith(`${name}: got`)], [1, true], errors.join())
-    assert.ok(!errors.join().includes(TEST_SECRET))
+    assert.ok(!errors.join().includes(CONFIG_TEST_SESSION_SECRET))
   }
 })

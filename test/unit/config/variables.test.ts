@@ -5,15 +5,15 @@ import { describe, test } from 'node:test'
 import { type Config, readConfig } from '../../../src/config/config.ts'
 import {
   createTempFolder,
-  type Env,
   eventually,
-  freePort,
   needsOwnProcess,
-  request,
-  runCli,
-  startServer
+  reserveFreePort,
+  runCliInChildProcess,
+  sendTestRequest,
+  startTestServerProcess,
+  type TestEnvVariables
 } from '../../helper.ts'
-import { getConfigErrors, TEST_SECRET } from './config-errors.ts'
+import { CONFIG_TEST_SESSION_SECRET, getConfigErrors } from './config-errors.ts'
 
 describe('invalid environment variables', () => {
   test('serve exits with 2 and prints one line per invalid variable', needsOwnProcess, async t => {
@@ -30,7 +30,7 @@ describe('invalid environment variables', () => {
       TRUST_PROXY: '10.0.0.0/33',
       SESSION_SECRET: 'short'
     }
-    const { code, stdout, stderr } = await runCli(['serve'], invalidEnv)
+    const { code, stdout, stderr } = await runCliInChildProcess(['serve'], invalidEnv)
     assert.equal(code, 2)
     assert.equal(stdout, '')
     const lines = stderr.trim().split('\n')
@@ -67,16 +67,21 @@ describe('invalid environment variables', () => {
       ['SERVER_ROUTE', ['a.b', 'a;b'], ['web01']],
       [
         'METRICS_TOKEN',
-        ['short', 'with a space in it', 'com acentuação e tudo', `${TEST_SECRET},${TEST_SECRET}`],
-        [TEST_SECRET, `${TEST_SECRET}==`]
+        [
+          'short',
+          'with a space in it',
+          'com acentuação e tudo',
+          `${CONFIG_TEST_SESSION_SECRET},${CONFIG_TEST_SESSION_SECRET}`
+        ],
+        [CONFIG_TEST_SESSION_SECRET, `${CONFIG_TEST_SESSION_SECRET}==`]
       ],
       ['CLIENT_HEADERS_MS', ['0', '10s'], ['10000']],
       ['CLIENT_REQUEST_MS', ['0', '-1'], ['30000']],
       ['CLIENT_READ_MS', ['0', 'never'], ['120000']],
       [
         'SESSION_SECRET',
-        ['short', `${TEST_SECRET},`, `${TEST_SECRET},x`],
-        [TEST_SECRET, `${TEST_SECRET}, ${TEST_SECRET}2`]
+        ['short', `${CONFIG_TEST_SESSION_SECRET},`, `${CONFIG_TEST_SESSION_SECRET},x`],
+        [CONFIG_TEST_SESSION_SECRET, `${CONFIG_TEST_SESSION_SECRET}, ${CONFIG_TEST_SESSION_SECRET}2`]
       ]
     ] as const) {
       for (const value of invalidValues) {
@@ -91,7 +96,7 @@ describe('invalid environment variables', () => {
 
   test('quoted values are reported, except for credentials, where the quotes are part of the value', () => {
     const quotesRejected = { DB_HOST: 'db', DB_PORT: '3306', PORT: '5000', DATA_DIR: '/a' }
-    const quotesAllowed = { DB_USER: 'ana', DB_PW: 'hunter2', SESSION_SECRET: TEST_SECRET }
+    const quotesAllowed = { DB_USER: 'ana', DB_PW: 'hunter2', SESSION_SECRET: CONFIG_TEST_SESSION_SECRET }
     for (const quote of ['"', "'"]) {
       const wrapInQuotes = (env: object) =>
         Object.fromEntries(Object.entries(env).map(([k, v]) => [k, quote + v + quote]))
@@ -100,7 +105,7 @@ describe('invalid environment variables', () => {
       for (const line of errors) assert.match(line, /^\w+: is in quotes/)
       // An installation that started with a quoted secret has sessions signed with it.
       const config = readConfig({ ...quotesRejected, ...wrapInQuotes(quotesAllowed) })
-      assert.deepEqual(config.sessionSecrets, [quote + TEST_SECRET + quote])
+      assert.deepEqual(config.sessionSecrets, [quote + CONFIG_TEST_SESSION_SECRET + quote])
     }
   })
 
@@ -128,15 +133,15 @@ describe('invalid environment variables', () => {
       { PUBLIC_URL: `https://ana:${password}@lista.example` },
       { OIDC_ISSUER: `ana:${password}@id.example` },
       { METRICS_TOKEN: `${password} ${password}` },
-      { DB_HOST: `mysql://ana:${password}@db:99999/carrinho`, SESSION_SECRET: TEST_SECRET },
-      { DB_HOST: `nosql://ana:${password}@db/carrinho`, SESSION_SECRET: TEST_SECRET },
-      { DB_HOST: `mysql://ana:${password}%zz@db/carrinho`, SESSION_SECRET: TEST_SECRET },
-      { DB_HOST: `mysql://ana:${password}@/carrinho`, SESSION_SECRET: TEST_SECRET },
-      { DB_HOST: `mysql://ana:${password}@db/carrinho?nonsense=1`, SESSION_SECRET: TEST_SECRET },
-      { DB_HOST: `ana:${password}@db`, SESSION_SECRET: TEST_SECRET },
-      { DB_HOST: 'db', DB_PW: password, SESSION_SECRET: TEST_SECRET },
+      { DB_HOST: `mysql://ana:${password}@db:99999/carrinho`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
+      { DB_HOST: `nosql://ana:${password}@db/carrinho`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
+      { DB_HOST: `mysql://ana:${password}%zz@db/carrinho`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
+      { DB_HOST: `mysql://ana:${password}@/carrinho`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
+      { DB_HOST: `mysql://ana:${password}@db/carrinho?nonsense=1`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
+      { DB_HOST: `ana:${password}@db`, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
+      { DB_HOST: 'db', DB_PW: password, SESSION_SECRET: CONFIG_TEST_SESSION_SECRET },
       { DB_HOST: `mysql://ana:${password}@db/carrinho` }
-    ] as Env[]) {
+    ] as TestEnvVariables[]) {
       const errors = getConfigErrors(env)
       assert.ok(errors.length > 0, JSON.stringify(env))
       assert.ok(!errors.join('\n').includes(password), errors.join('\n'))
@@ -145,7 +150,9 @@ describe('invalid environment variables', () => {
 
   test('serve does not print the database password when it exits on an invalid DB_HOST', needsOwnProcess, async () => {
     const password = 'hunter2-very-secret'
-    const { code, stdout, stderr } = await runCli(['serve'], { DB_HOST: `mysql://ana:${password}@db:99999/carrinho` })
+    const { code, stdout, stderr } = await runCliInChildProcess(['serve'], {
+      DB_HOST: `mysql://ana:${password}@db:99999/carrinho`
+    })
     assert.equal(code, 2)
     assert.ok(!`${stdout}${stderr}`.includes(password))
   })
@@ -154,7 +161,7 @@ describe('invalid environment variables', () => {
     const DATA_DIR = await createTempFolder(t)
     // The first needs a zone id, the second is reserved for documentation, and the third does not resolve.
     for (const HOST of ['fe80::1', '192.0.2.77', 'carrinho.invalid']) {
-      const { code, stderr } = await runCli(['serve'], { DATA_DIR, HOST, PORT: '0' })
+      const { code, stderr } = await runCliInChildProcess(['serve'], { DATA_DIR, HOST, PORT: '0' })
       assert.equal(code, 2, stderr)
       assert.match(stderr, /^HOST: .+\n$/)
     }
@@ -162,8 +169,12 @@ describe('invalid environment variables', () => {
 
   test('a port in use gives an error message instead of a stack trace', needsOwnProcess, async t => {
     const folder = await createTempFolder(t)
-    const first = await startServer(t, { DATA_DIR: join(folder, 'a') })
-    const second = await runCli(['serve'], { DATA_DIR: join(folder, 'b'), HOST: '127.0.0.1', PORT: String(first.port) })
+    const first = await startTestServerProcess(t, { DATA_DIR: join(folder, 'a') })
+    const second = await runCliInChildProcess(['serve'], {
+      DATA_DIR: join(folder, 'b'),
+      HOST: '127.0.0.1',
+      PORT: String(first.port)
+    })
     assert.ok(second.code !== 0 && second.code !== null)
     assert.match(`${second.stdout}${second.stderr}`, new RegExp(String(first.port)))
     assert.doesNotMatch(second.stderr, /^\s+at /m)
@@ -205,15 +216,15 @@ describe('default configuration', () => {
     needsOwnProcess,
     async t => {
       const folder = join(await createTempFolder(t), 'deep', 'data')
-      const port = await freePort()
-      const server = await startServer(t, { DATA_DIR: folder, PORT: String(port), HOST: '0.0.0.0' })
+      const port = await reserveFreePort()
+      const server = await startTestServerProcess(t, { DATA_DIR: folder, PORT: String(port), HOST: '0.0.0.0' })
       await eventually(() =>
         assert.ok(
           server.logs.some(line => line.includes(`http://localhost:${port}`)),
           server.logs.join('\n')
         )
       )
-      assert.equal((await request(server.url)).status, 200)
+      assert.equal((await sendTestRequest(server.url)).status, 200)
       for (const name of await readdir(folder)) {
         if (/secret/.test(name)) assert.equal((await stat(join(folder, name))).mode & 0o077, 0, name)
       }

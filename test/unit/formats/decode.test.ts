@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
-import { MAX_IMPORT_SIZE } from '../../../src/lists/import-export/types.ts'
+import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
+import { MAX_IMPORT_BYTES } from '../../../src/lists/import-export/types.ts'
 
 const text = 'Artigo;Preço\r\nPão;1 €\r\nAçúcar “fino”;2 €'
 const swapBytes = (bytes: Buffer) => Buffer.from(bytes).swap16()
 const utf16 = Buffer.from(text, 'utf16le')
 
-describe('decodeFile', () => {
+describe('decodeImportFileToText', () => {
   test('decodes UTF-8 and UTF-16, with or without a BOM, and Windows-1252', async () => {
     const windows = Buffer.from(
       text.replace(/[€“”]/g, char => ({ '€': '\x80', '“': '\x93', '”': '\x94' })[char] ?? ''),
@@ -22,15 +22,15 @@ describe('decodeFile', () => {
       'UTF-16BE': swapBytes(utf16),
       'Windows-1252': windows
     })) {
-      assert.deepEqual(await decodeFile(bytes), { text }, name)
+      assert.deepEqual(await decodeImportFileToText(bytes), { text }, name)
     }
   })
 
   test("decodes Excel's MS-DOS and Mac encodings, and UTF-8 with a stray byte", async () => {
-    const decodeBytes = (bytes: string) => decodeFile(Buffer.from(bytes, 'latin1'))
+    const decodeBytes = (bytes: string) => decodeImportFileToText(Buffer.from(bytes, 'latin1'))
     assert.deepEqual(await decodeBytes('P\xc6o;A\x87\xa3car;Caf\x82'), { text: 'Pão;Açúcar;Café' })
     assert.deepEqual(await decodeBytes('P\x8bo;A\x8d\x9ccar;Caf\x8e'), { text: 'Pão;Açúcar;Café' })
-    assert.deepEqual(await decodeFile(Buffer.concat([Buffer.from('Pão;Açúcar;'), Buffer.from([0xe9])])), {
+    assert.deepEqual(await decodeImportFileToText(Buffer.concat([Buffer.from('Pão;Açúcar;'), Buffer.from([0xe9])])), {
       text: 'Pão;Açúcar;\ufffd'
     })
   })
@@ -43,10 +43,10 @@ describe('decodeFile', () => {
       'file.zip': 'PK\x03\x04\x14\0\0\0\0\0lista.txt',
       'file.unknown': '\x7fELF\x02\x01\x01\0\0\0'
     })) {
-      assert.deepEqual(await decodeFile(Buffer.from(magicBytes, 'latin1')), { why: { key } })
+      assert.deepEqual(await decodeImportFileToText(Buffer.from(magicBytes, 'latin1')), { why: { key } })
     }
-    assert.deepEqual(await decodeFile(Buffer.from('')), { why: { key: 'file.empty' } })
-    assert.deepEqual(await decodeFile(Buffer.alloc(MAX_IMPORT_SIZE + 1, 'a')), {
+    assert.deepEqual(await decodeImportFileToText(Buffer.from('')), { why: { key: 'file.empty' } })
+    assert.deepEqual(await decodeImportFileToText(Buffer.alloc(MAX_IMPORT_BYTES + 1, 'a')), {
       why: { key: 'file.tooLarge', params: { max: 5 } }
     })
   })

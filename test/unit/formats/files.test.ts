@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
+import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
 import { REPO_ROOT } from '../../helper.ts'
-import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
+import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 const folder = join(REPO_ROOT, 'test/unit/formats/files')
 
@@ -60,11 +60,11 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
 describe('sample import files', () => {
   for (const [name, [items, remarks = []]] of Object.entries(files)) {
     test(`parses ${name}`, async () => {
-      const decoded = await decodeFile(readFileSync(join(folder, name)))
+      const decoded = await decodeImportFileToText(readFileSync(join(folder, name)))
       assert.ok('text' in decoded, JSON.stringify(decoded))
-      const file = parseOrFail(decoded.text)
-      assert.deepEqual(formatItems(file), items)
-      assert.deepEqual(formatRemarks([...file.unread, ...file.doubts]), remarks)
+      const file = parseImportFileOrFail(decoded.text)
+      assert.deepEqual(formatImportedItemsForTest(file), items)
+      assert.deepEqual(formatImportRemarksForTest([...file.unread, ...file.doubts]), remarks)
     })
   }
 
@@ -75,7 +75,7 @@ describe('sample import files', () => {
   test('rejects an export of products or recipes', () => {
     const products = { items: [{ name: 'Leite', icon: 'milk' }] }
     for (const json of [products, { recipes: [{ name: 'Bolo', items: [] }] }]) {
-      assert.throws(() => parseOrFail(JSON.stringify(json)), /file.products/)
+      assert.throws(() => parseImportFileOrFail(JSON.stringify(json)), /file.products/)
     }
   })
 })

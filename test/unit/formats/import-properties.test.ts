@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
+import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import { isValidQuantity, MAX_UNIT_LENGTH } from '../../../src/lists/items/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../../src/lists/quick-entry/entries.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../../src/lists/schema.ts'
-import { countCodePoints, hasVisibleCharacters, MAX_TEXT_LENGTH } from '../../../src/shared/text.ts'
+import { countCodePoints, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 
 /** Line templates. Each `W` is replaced with a random word. */
 const shapes = {
@@ -39,7 +39,7 @@ const arbitraryFile = fc
 test('import loses no word: each appears in a list or in a remark', () => {
   fc.assert(
     fc.property(arbitraryFile, text => {
-      const file = parseLists(text)
+      const file = parseImportText(text)
       if ('why' in file) return
       const serialised = JSON.stringify(file)
       // A remark quotes only the start of a long text.
@@ -47,7 +47,7 @@ test('import loses no word: each appears in a list or in a remark', () => {
       for (const [word] of text.matchAll(/[bcfjnpqrtvz]{4,8}/g))
         assert.ok(serialised.includes(word), `${word} of ${text}\n${serialised}`)
     }),
-    { numRuns: scaledCaseCount(5000) }
+    { numRuns: reduceCaseCountInQuickRun(5000) }
   )
 })
 
@@ -64,15 +64,15 @@ test('any text is either rejected or imported within the field limits', () => {
   )
   fc.assert(
     fc.property(arbitraryText, text => {
-      const file = parseLists(text)
+      const file = parseImportText(text)
       if ('why' in file) return
       for (const { name, items } of file.lists) {
         assert.ok(countCodePoints(name) <= MAX_LIST_NAME_LENGTH)
         for (const { name, thousandths, unit, shop, note } of items) {
           assert.ok(
             hasVisibleCharacters(name) &&
-              countCodePoints(name) <= MAX_TEXT_LENGTH &&
-              countCodePoints(shop) <= MAX_TEXT_LENGTH
+              countCodePoints(name) <= MAX_TEXT_FIELD_LENGTH &&
+              countCodePoints(shop) <= MAX_TEXT_FIELD_LENGTH
           )
           assert.ok(
             isValidQuantity(thousandths) &&
@@ -82,6 +82,6 @@ test('any text is either rejected or imported within the field limits', () => {
         }
       }
     }),
-    { numRuns: scaledCaseCount(5000) }
+    { numRuns: reduceCaseCountInQuickRun(5000) }
   )
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
+import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
-const readJson = (json: unknown) => parseOrFail(JSON.stringify(json, null, 2))
+const readJson = (json: unknown) => parseImportFileOrFail(JSON.stringify(json, null, 2))
 
 describe('JSON import', () => {
   test("parses lists and items in the API's format", () => {
@@ -31,14 +31,14 @@ describe('JSON import', () => {
     ]
     const expected = ['1.5 kg Laranjas @Mercado (doces)', '1 2 em 1 ✓']
     assert.deepEqual(
-      formatItems(readJson({ items, version: 12 })),
+      formatImportedItemsForTest(readJson({ items, version: 12 })),
       expected.map(line => `: ${line}`)
     )
     assert.deepEqual(
-      formatItems(readJson({ lists: [{ id: '7', name: 'Festa', items }] })),
+      formatImportedItemsForTest(readJson({ lists: [{ id: '7', name: 'Festa', items }] })),
       expected.map(line => `Festa: ${line}`)
     )
-    assert.deepEqual(formatItems(readJson(items)).length, 2)
+    assert.deepEqual(formatImportedItemsForTest(readJson(items)).length, 2)
   })
 
   test('parses the response of `GET /carrinho/`, and warns if it is only one page', () => {
@@ -53,8 +53,10 @@ describe('JSON import', () => {
       done: false
     }
     const response = { items: [item], server: 'web01', databaseNode: null, next: null }
-    assert.deepEqual(formatItems(readJson(response)), [': 1.5 kg Maçãs @Lidl'])
-    assert.deepEqual(formatRemarks(readJson({ ...response, next: '/carrinho/?before=1' }).doubts), ['file.part'])
+    assert.deepEqual(formatImportedItemsForTest(readJson(response)), [': 1.5 kg Maçãs @Lidl'])
+    assert.deepEqual(formatImportRemarksForTest(readJson({ ...response, next: '/carrinho/?before=1' }).doubts), [
+      'file.part'
+    ])
   })
 
   test('parses an account data export, skipping deleted lists', () => {
@@ -91,7 +93,7 @@ describe('JSON import', () => {
       remembered: []
     }
     const file = readJson(accountExport)
-    assert.deepEqual(formatItems(file), [': 2 Leite', 'Usuais: 2 Pão ✓'])
+    assert.deepEqual(formatImportedItemsForTest(file), [': 2 Leite', 'Usuais: 2 Pão ✓'])
     assert.deepEqual(
       file.lists.map(parsed => parsed.isTemplate),
       [false, true]
@@ -100,18 +102,18 @@ describe('JSON import', () => {
 
   test('accepts plain strings, and reports entries without a valid item', () => {
     const file = readJson(['leite', '2 kg arroz', { quantity: 2 }, { name: 'sal', quantity: 0 }])
-    assert.deepEqual(formatItems(file), [': 1 leite', ': 2 kg arroz'])
-    assert.deepEqual(formatRemarks(file.unread), ['file.noName', 'field.amount'])
+    assert.deepEqual(formatImportedItemsForTest(file), [': 1 leite', ': 2 kg arroz'])
+    assert.deepEqual(formatImportRemarksForTest(file.unread), ['file.noName', 'field.amount'])
   })
 
   test('rejects truncated or unrelated JSON', () => {
-    assert.deepEqual(parseLists('{"lists":[{"name":"Fes'), { why: { key: 'file.cutOff' } })
-    assert.deepEqual(parseLists('{"compilerOptions":{}}'), { why: { key: 'file.noLists' } })
+    assert.deepEqual(parseImportText('{"lists":[{"name":"Fes'), { why: { key: 'file.cutOff' } })
+    assert.deepEqual(parseImportText('{"compilerOptions":{}}'), { why: { key: 'file.noLists' } })
   })
 
   test('reads a shop and a tick from the name, and keeps an invalid unit as a note', () => {
     const items = [{ name: '[x] 2 pães @Lidl' }, { name: 'atum', quantity: 2, unit: 'embalagens familiares' }]
-    assert.deepEqual(formatItems(parseOrFail(JSON.stringify(items))), [
+    assert.deepEqual(formatImportedItemsForTest(parseImportFileOrFail(JSON.stringify(items))), [
       ': 2 pães @Lidl ✓',
       ': 2 atum (embalagens familiares)'
     ])

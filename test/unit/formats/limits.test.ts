@@ -1,33 +1,33 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import { detectTable } from '../../../src/lists/import-export/parsers/table.ts'
-import { MAX_IMPORT_LINES, MAX_IMPORT_SIZE } from '../../../src/lists/import-export/types.ts'
-import { MAX_ITEMS } from '../../../src/lists/items/schema.ts'
-import { listForm } from '../../../src/lists/schema.ts'
-import { formatRemarks, parseOrFail } from './parse-helpers.ts'
+import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { detectImportTable } from '../../../src/lists/import-export/parsers/table.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../../src/lists/import-export/types.ts'
+import { MAX_ITEMS_PER_LIST } from '../../../src/lists/items/schema.ts'
+import { listNameForm } from '../../../src/lists/schema.ts'
+import { formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 const rejectionKey = (text: string) => {
-  const file = parseLists(text)
+  const file = parseImportText(text)
   return 'why' in file ? file.why.key : undefined
 }
 
 describe('import limits', () => {
-  test('accepts MAX_ITEMS items and rejects one more, in every format', () => {
-    const names = Array.from({ length: MAX_ITEMS + 1 }, (_, index) => `sal ${index}.`)
+  test('accepts MAX_ITEMS_PER_LIST items and rejects one more, in every format', () => {
+    const names = Array.from({ length: MAX_ITEMS_PER_LIST + 1 }, (_, index) => `sal ${index}.`)
     for (const write of [
       (itemNames: string[]) => itemNames.join('\n'),
       (itemNames: string[]) => `# Casa\n\n${itemNames.map(name => `- [ ] ${name}\n`).join('')}`,
       (itemNames: string[]) => `Artigo;Loja\n${itemNames.map(name => `${name};Lidl\n`).join('')}`,
       (itemNames: string[]) => JSON.stringify(itemNames)
     ]) {
-      assert.equal(parseOrFail(write(names.slice(1))).lists[0]?.items.length, MAX_ITEMS)
+      assert.equal(parseImportFileOrFail(write(names.slice(1))).lists[0]?.items.length, MAX_ITEMS_PER_LIST)
       assert.equal(rejectionKey(write(names)), 'file.tooMany')
     }
   })
 
   test('rejects a file that is too large, too long, too deeply nested or empty', () => {
-    assert.equal(rejectionKey('a'.repeat(MAX_IMPORT_SIZE + 1)), 'file.tooLarge')
+    assert.equal(rejectionKey('a'.repeat(MAX_IMPORT_BYTES + 1)), 'file.tooLarge')
     assert.equal(rejectionKey(`a${'\n'.repeat(MAX_IMPORT_LINES)}a`), 'file.tooManyLines')
     assert.equal(rejectionKey('{"a":'.repeat(100_000)), 'file.noLists')
     assert.equal(rejectionKey(`${'{"a":'.repeat(100_000)}1${'}'.repeat(100_000)}`), 'file.noLists')
@@ -38,8 +38,8 @@ describe('import limits', () => {
     for (const token of ['a', '"a";', '[', 'a @', '1 ', '\\*']) {
       for (const prefix of ['', '# ', 'Artigo;Quantidade\nsal;', 'Artigo;Quantidade\n']) {
         const text = prefix + token.repeat(1_000_000 / token.length)
-        const file = parseOrFail(text)
-        const remarks = [...formatRemarks(file.unread), ...formatRemarks(file.doubts)]
+        const file = parseImportFileOrFail(text)
+        const remarks = [...formatImportRemarksForTest(file.unread), ...formatImportRemarksForTest(file.doubts)]
         assert.ok(remarks.length > 0, `${prefix}${token}`)
         assert.ok(JSON.stringify(file).length < 10_000, `${prefix}${token}`)
       }
@@ -47,7 +47,7 @@ describe('import limits', () => {
   })
 
   test('a row of two million cells is cut to 101 cells before they are interpreted', () => {
-    const table = detectTable(`Artigo;Quantidade\n${'a;'.repeat(2_000_000)}`)
+    const table = detectImportTable(`Artigo;Quantidade\n${'a;'.repeat(2_000_000)}`)
     assert.deepEqual(
       table?.rows.map(row => row.length),
       [2, 101]
@@ -64,7 +64,7 @@ describe('import limits', () => {
       '{"name":"Casa\\u0000\\ud800","items":["sal"]}',
       `\f${'a'.repeat(200)}\f\nsal`
     ]) {
-      assert.ok(listForm.check({ name: parseOrFail(text).lists[0]?.name }).ok, text)
+      assert.ok(listNameForm.check({ name: parseImportFileOrFail(text).lists[0]?.name }).ok, text)
     }
   })
 })

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
-import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { ImportOptions, ImportRemark, ParsedFile } from '../../../src/lists/import-export/types.ts'
+import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import type { ImportLineWarning, ImportParseOptions, ParsedFile } from '../../../src/lists/import-export/types.ts'
 
-export function parseOrFail(text: string, options?: ImportOptions): ParsedFile {
-  const file = parseLists(text, options)
+export function parseImportFileOrFail(text: string, options?: ImportParseOptions): ParsedFile {
+  const file = parseImportText(text, options)
   assert.ok('lists' in file, JSON.stringify(file))
   return file
 }
 
 /** Formats each item as one line: `Festa: 2 kg batatas @Lidl (nota) ✓`. */
-export const formatItems = ({ lists }: ParsedFile): string[] =>
+export const formatImportedItemsForTest = ({ lists }: ParsedFile): string[] =>
   lists.flatMap(({ name: listName, items }) =>
     items.map(({ name, thousandths, unit, shop, note, done }) =>
       [
@@ -27,5 +27,5 @@ export const formatItems = ({ lists }: ParsedFile): string[] =>
   )
 
 /** Formats each remark as its line number and message key: `3 file.noName`. */
-export const formatRemarks = (remarks: ImportRemark[]): string[] =>
+export const formatImportRemarksForTest = (remarks: ImportLineWarning[]): string[] =>
   remarks.map(({ line, why }) => `${line ?? ''} ${why.key}`.trim())

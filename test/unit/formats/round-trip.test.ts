@@ -1,15 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
-import { parseLists } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { ItemData, ListData } from '../../../src/lists/import-export/types.ts'
-import { EXPORT_FORMATS, type ExportFormat, serializeLists } from '../../../src/lists/import-export/writers/write.ts'
+import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import type { ImportExportItem, ListData } from '../../../src/lists/import-export/types.ts'
+import {
+  EXPORT_FORMATS,
+  type ExportFormat,
+  serializeListsForExport
+} from '../../../src/lists/import-export/writers/write.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 
-const item = (name: string, overrides: Partial<ItemData> = {}): ItemData => ({
+const item = (name: string, overrides: Partial<ImportExportItem> = {}): ImportExportItem => ({
   name,
   thousandths: QUANTITY_SCALE,
   unit: '',
@@ -18,7 +22,11 @@ const item = (name: string, overrides: Partial<ItemData> = {}): ItemData => ({
   done: false,
   ...overrides
 })
-const list = (name: string, items: ItemData[] = [], isTemplate = false): ListData => ({ name, isTemplate, items })
+const list = (name: string, items: ImportExportItem[] = [], isTemplate = false): ListData => ({
+  name,
+  isTemplate,
+  items
+})
 
 /** Markdown inflects units for their quantity: `1 lata`, `2 latas`. */
 const asWritten = (lists: ListData[], format: ExportFormat): ListData[] =>
@@ -30,9 +38,9 @@ const asWritten = (lists: ListData[], format: ExportFormat): ListData[] =>
       }))
 
 function assertRoundTrips(lists: ListData[], format: ExportFormat, language: Language): void {
-  const file = serializeLists(lists, format, language)
+  const file = serializeListsForExport(lists, format, language)
   const expected = { lists: asWritten(lists, format), unread: [], doubts: [] }
-  assert.deepEqual(parseLists(file), expected, `${format} ${language}\n${file}`)
+  assert.deepEqual(parseImportText(file), expected, `${format} ${language}\n${file}`)
 }
 
 test('export and import round-trip names that look like syntax, in every format and language', () => {
@@ -86,7 +94,7 @@ test('export and import round-trip arbitrary lists', () => {
     )
     .map(text => stripInvisible(text).trim())
     .filter(text => hasVisibleCharacters(text) && !hasControlCharacters(text))
-  const anyItem: fc.Arbitrary<ItemData> = fc.record(
+  const anyItem: fc.Arbitrary<ImportExportItem> = fc.record(
     {
       name: line,
       thousandths: fc.oneof(fc.constant(QUANTITY_SCALE), fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })),
@@ -120,7 +128,7 @@ test('export and import round-trip arbitrary lists', () => {
       assertRoundTrips
     ),
     {
-      numRuns: scaledCaseCount(2000)
+      numRuns: reduceCaseCountInQuickRun(2000)
     }
   )
 })

@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { type CellValue, writeXlsx } from 'hucre/xlsx'
-import { decodeFile } from '../../../src/lists/import-export/parsers/decode.ts'
-import { MAX_ITEMS } from '../../../src/lists/items/schema.ts'
+import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
+import { MAX_ITEMS_PER_LIST } from '../../../src/lists/items/schema.ts'
 import { REPO_ROOT } from '../../helper.ts'
-import { formatItems, formatRemarks, parseOrFail } from './parse-helpers.ts'
+import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 async function readWorkbook(...sheets: { name: string; rows: CellValue[][]; hidden?: boolean }[]) {
-  const decoded = await decodeFile(await writeXlsx({ sheets }))
+  const decoded = await decodeImportFileToText(await writeXlsx({ sheets }))
   assert.ok('text' in decoded, JSON.stringify(decoded))
-  return parseOrFail(decoded.text)
+  return parseImportFileOrFail(decoded.text)
 }
 
 describe('XLSX import', () => {
@@ -34,7 +34,7 @@ describe('XLSX import', () => {
         hidden: true
       }
     )
-    assert.deepEqual(formatItems(file), [
+    assert.deepEqual(formatImportedItemsForTest(file), [
       ': 1.125 Sal',
       'Festa: 1 Balões',
       'Festa: 2 kg gelo',
@@ -46,8 +46,8 @@ describe('XLSX import', () => {
   test("reports the spreadsheet's row numbers, and does not read a date as a quantity", async () => {
     const rows = [[], ['Artigo', 'Quantidade', 'Feito'], [], ['Sal', new Date('2026-02-01'), true], [null, 3]]
     const file = await readWorkbook({ name: 'Casa', rows })
-    assert.deepEqual(formatItems(file), ['Casa: 1 Sal (Quantidade: 2026-02-01) ✓'])
-    assert.deepEqual(formatRemarks([...file.unread, ...file.doubts]), ['5 file.noName', '4 file.quantity'])
+    assert.deepEqual(formatImportedItemsForTest(file), ['Casa: 1 Sal (Quantidade: 2026-02-01) ✓'])
+    assert.deepEqual(formatImportRemarksForTest([...file.unread, ...file.doubts]), ['5 file.noName', '4 file.quantity'])
   })
 
   test('rejects a truncated workbook, too many rows, or a huge declared size', async () => {
@@ -58,17 +58,18 @@ describe('XLSX import', () => {
       copy.writeUInt32LE(size, entry + 24)
       return copy
     }
-    const rows = Array.from({ length: MAX_ITEMS + 200 }, () => ['Sal'])
-    const tooMany = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
-    assert.deepEqual(await decodeFile(withDeclaredSize(1_000_000_000)), tooMany)
-    assert.deepEqual(await decodeFile(await writeXlsx({ sheets: [{ name: 'Casa', rows }] })), tooMany)
-    assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length / 2)), { why: { key: 'file.zip' } })
-    assert.deepEqual(await decodeFile(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
+    const rows = Array.from({ length: MAX_ITEMS_PER_LIST + 200 }, () => ['Sal'])
+    const tooMany = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS_PER_LIST } } }
+    assert.deepEqual(await decodeImportFileToText(withDeclaredSize(1_000_000_000)), tooMany)
+    assert.deepEqual(await decodeImportFileToText(await writeXlsx({ sheets: [{ name: 'Casa', rows }] })), tooMany)
+    assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length / 2)), { why: { key: 'file.zip' } })
+    assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
   })
 
   test('rejects a small workbook with too many sheets or a long repeated text', async () => {
     const manySheets = Array.from({ length: 51 }, (_, index) => ({ name: `Casa ${index}`, rows: [['Sal']] }))
     const repeating = [{ name: 'Casa', rows: Array.from({ length: 400 }, () => ['sal '.repeat(4000)]) }]
-    for (const sheets of [manySheets, repeating]) assert.ok('why' in (await decodeFile(await writeXlsx({ sheets }))))
+    for (const sheets of [manySheets, repeating])
+      assert.ok('why' in (await decodeImportFileToText(await writeXlsx({ sheets }))))
   })
 })

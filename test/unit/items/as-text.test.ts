@@ -3,13 +3,13 @@ import { describe, test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
-import { formatListAsText, type TextItem } from '../../../src/lists/quick-entry/format.ts'
-import { pickShopSpelling, shopsKey } from '../../../src/lists/shops/shop-names.ts'
+import { formatListAsText, type ItemToFormatAsText } from '../../../src/lists/quick-entry/format.ts'
+import { pickShopSpelling, toShopsComparisonKey } from '../../../src/lists/shops/shop-names.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 
-const item = (name: string, overrides: Partial<TextItem> = {}): TextItem => ({
+const item = (name: string, overrides: Partial<ItemToFormatAsText> = {}): ItemToFormatAsText => ({
   name,
   thousandths: QUANTITY_SCALE,
   unit: '',
@@ -19,7 +19,7 @@ const item = (name: string, overrides: Partial<TextItem> = {}): TextItem => ({
   ...overrides
 })
 
-function readBack(text: string): TextItem[] {
+function readBack(text: string): ItemToFormatAsText[] {
   const result = parseQuickEntryText(text, { maxLines: Number.POSITIVE_INFINITY })
   assert.ok(result.ok, `${text}\n${JSON.stringify(result)}`)
   return result.entries.map(({ explicit: _said, line: _line, ...rest }) => rest)
@@ -29,12 +29,13 @@ function readBack(text: string): TextItem[] {
  * Normalises items as the text does: grouped by shop, those without a shop first, and with units inflected for their
  * quantity.
  */
-const groupByShop = (items: TextItem[]): TextItem[] => {
+const groupByShop = (items: ItemToFormatAsText[]): ItemToFormatAsText[] => {
   const shops = new Map([['', '']])
-  for (const { shop } of items) shops.set(shopsKey(shop), pickShopSpelling(shops.get(shopsKey(shop)) ?? shop, shop))
+  for (const { shop } of items)
+    shops.set(toShopsComparisonKey(shop), pickShopSpelling(shops.get(toShopsComparisonKey(shop)) ?? shop, shop))
   return [...shops].flatMap(([key, shop]) =>
     items
-      .filter(textItem => shopsKey(textItem.shop) === key)
+      .filter(textItem => toShopsComparisonKey(textItem.shop) === key)
       .map(textItem => ({ ...textItem, shop, unit: inflectUnit(textItem.thousandths, textItem.unit) }))
   )
 }
@@ -160,7 +161,7 @@ describe('formatting a list as text', () => {
           assert.deepEqual(readBack(formatListAsText(items, language)), groupByShop(items))
         }
       ),
-      { numRuns: scaledCaseCount(3000) }
+      { numRuns: reduceCaseCountInQuickRun(3000) }
     )
   })
 })

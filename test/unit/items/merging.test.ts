@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
-import { withFieldDefaults } from '../../../src/lists/items/fields.ts'
-import { planMerge } from '../../../src/lists/items/merge.ts'
-import { formatAmount, inflectUnit, unitKey } from '../../../src/lists/items/quantity.ts'
+import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
+import { planItemMerge } from '../../../src/lists/items/merge.ts'
+import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,
-  ...withFieldDefaults({ name }),
+  ...withItemFieldDefaults({ name }),
   doneAt: null,
   pictures: null,
   ...overrides
@@ -18,7 +18,7 @@ const formatItem = ({ name, thousandths, shop, doneAt }: ItemContent) =>
   `${doneAt === null ? '' : 'x '}${thousandths / 1000} ${name}${shop && ` @${shop}`}`
 
 function listAfter(existing: ItemContent[], added: ItemContent[]): string[] {
-  const plan = planMerge(existing, added, content => content)
+  const plan = planItemMerge(existing, added, content => content)
   assert.ok(plan)
   return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(formatItem)
 }
@@ -87,7 +87,11 @@ describe('merging added items into a list', () => {
 
   test('combines notes, or adds a separate row if they would be too long', () => {
     const notes = (existing: string, added: string) => {
-      const plan = planMerge([item('Leite', { note: existing })], [item('Leite', { note: added })], content => content)
+      const plan = planItemMerge(
+        [item('Leite', { note: existing })],
+        [item('Leite', { note: added })],
+        content => content
+      )
       return [
         ...(plan?.changed ?? []).map(({ content }) => content.note),
         ...(plan?.newItems ?? []).map(({ note }) => note)
@@ -110,9 +114,9 @@ describe('merging added items into a list', () => {
         const [number = '', unit = '', done] = text.split(' ')
         return item('Ovos', { thousandths: Number(number) * 1000, unit, doneAt: done ? 5 : null })
       })
-      const plan = planMerge(first ? [first] : [], additions, content => content)
+      const plan = planItemMerge(first ? [first] : [], additions, content => content)
       return [...(plan?.changed ?? []).map(({ content }) => content), ...(plan?.newItems ?? [])]
-        .map(({ thousandths, unit }) => formatAmount(thousandths, unit, 'en'))
+        .map(({ thousandths, unit }) => formatQuantityWithUnit(thousandths, unit, 'en'))
         .join(', ')
     }
     assert.equal(sum('1 caixa', '2 caixas'), '3 caixas')
@@ -141,7 +145,7 @@ describe('merging added items into a list', () => {
       assert.ok(result.ok && result.entries[0]?.unit === plural, plural)
       const singular = inflectUnit(1000, plural)
       assert.notEqual(singular, plural)
-      assert.equal(unitKey(singular), unitKey(plural))
+      assert.equal(toUnitComparisonKey(singular), toUnitComparisonKey(plural))
       assert.equal(inflectUnit(2000, singular), plural)
     }
   })
@@ -151,7 +155,7 @@ describe('merging added items into a list', () => {
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(hash) as [string, string, string, string]
     const row = (...pictures: string[]) => item('Leite', { pictures: pictures.join(' ') || null })
     const pictures = (existing: ItemContent, ...added: ItemContent[]) => {
-      const plan = planMerge([existing], added, content => content)
+      const plan = planItemMerge([existing], added, content => content)
       assert.ok(plan)
       return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(content =>
         content.pictures?.split(' ')
@@ -167,12 +171,12 @@ describe('merging added items into a list', () => {
     assert.deepEqual(pictures(row(a, b), row(b, a, c)), [[a, b, c]])
     assert.deepEqual(pictures(row(a, b, c), row(d)), [[a, b, c], [d]])
     assert.deepEqual(pictures(row(), row(a), row(b), row(c), row(d)), [[a, b, c], [d]])
-    assert.equal(planMerge([row()], [row()], content => content)?.changed[0]?.content.pictures, null)
+    assert.equal(planItemMerge([row()], [row()], content => content)?.changed[0]?.content.pictures, null)
   })
 
   test('returns undefined when the sum exceeds the maximum quantity', () => {
     assert.equal(
-      planMerge([item('Leite', { thousandths: 9_999_000 })], [item('Leite')], content => content),
+      planItemMerge([item('Leite', { thousandths: 9_999_000 })], [item('Leite')], content => content),
       undefined
     )
   })

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import {
-  formatAmount,
   formatQuantity,
+  formatQuantityWithUnit,
   MAX_QUANTITY,
   parseQuantityField,
-  parseThousandths,
+  parseQuantityToThousandths,
   parseUnitField,
   QUANTITY_SCALE,
   toLegacyQuantity
 } from '../../../src/lists/items/quantity.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 
 const validQuantity = fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
 
@@ -40,7 +40,8 @@ describe('quantities', () => {
     '9998,999': 9_998_999
   }
   for (const [text, thousandths] of Object.entries(validTexts)) {
-    test(`parses “${text}” as ${thousandths} thousandths`, () => assert.equal(parseThousandths(text), thousandths))
+    test(`parses “${text}” as ${thousandths} thousandths`, () =>
+      assert.equal(parseQuantityToThousandths(text), thousandths))
   }
 
   const invalidTexts = (
@@ -50,7 +51,7 @@ describe('quantities', () => {
   ).split('|')
   for (const text of invalidTexts) {
     test(`rejects “${text.slice(0, 20)}”`, () => {
-      assert.equal(parseThousandths(text), undefined)
+      assert.equal(parseQuantityToThousandths(text), undefined)
       assert.equal(parseQuantityField(text).error?.key, 'field.amount')
     })
   }
@@ -81,8 +82,8 @@ describe('quantities', () => {
     assert.equal(formatQuantity(1500, 'pt'), '1,5')
     assert.equal(formatQuantity(1500, 'en'), '1.5')
     assert.equal(formatQuantity(20, 'es'), '0,02')
-    assert.equal(formatAmount(2000, 'kg', 'pt'), '2 kg')
-    assert.equal(formatAmount(3000, '', 'pt'), '3')
+    assert.equal(formatQuantityWithUnit(2000, 'kg', 'pt'), '2 kg')
+    assert.equal(formatQuantityWithUnit(3000, '', 'pt'), '3')
     for (const [thousandths, stored, expected] of [
       [1000, 'latas', '1 lata'],
       [2000, 'pacote', '2 pacotes'],
@@ -94,11 +95,11 @@ describe('quantities', () => {
       [2000, 'kg', '2 kg'],
       [2000, 'palete', '2 palete']
     ] as const) {
-      assert.equal(formatAmount(thousandths, stored, 'pt'), expected)
+      assert.equal(formatQuantityWithUnit(thousandths, stored, 'pt'), expected)
     }
     fc.assert(
       fc.property(validQuantity, fc.constantFrom(...SUPPORTED_LANGUAGES), (thousandths, language) => {
-        assert.equal(parseThousandths(formatQuantity(thousandths, language)), thousandths)
+        assert.equal(parseQuantityToThousandths(formatQuantity(thousandths, language)), thousandths)
       })
     )
   })
@@ -107,12 +108,12 @@ describe('quantities', () => {
     const text = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: fc.constantFrom(...'0123456789,./½⁄ -e') }))
     fc.assert(
       fc.property(text, raw => {
-        const thousandths = parseThousandths(raw)
+        const thousandths = parseQuantityToThousandths(raw)
         assert.ok(
           thousandths === undefined || (Number.isInteger(thousandths) && thousandths >= 1 && thousandths <= 9_999_000)
         )
       }),
-      { numRuns: scaledCaseCount(2000) }
+      { numRuns: reduceCaseCountInQuickRun(2000) }
     )
   })
 

@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { EMPTY_ORDERING, findShopGroup, groupByShop, type ShopOrdering } from '../../../src/lists/shops/groups.ts'
+import {
+  EMPTY_SHOP_ORDERING,
+  findShopGroup,
+  groupItemsByShop,
+  type ShopAndItemOrdering
+} from '../../../src/lists/shops/groups.ts'
 
 const items = [
   { id: 5, name: 'Sal', shop: '' },
@@ -9,24 +14,24 @@ const items = [
   { id: 2, name: 'Ovos', shop: 'lídl' },
   { id: 1, name: 'Frango', shop: 'Talho' }
 ]
-const formatGroups = (ordering: ShopOrdering, listItems = items) =>
-  groupByShop(listItems, ordering).map(
+const formatGroups = (ordering: ShopAndItemOrdering, listItems = items) =>
+  groupItemsByShop(listItems, ordering).map(
     ({ shop, items: groupItems }) => `${shop}: ${groupItems.map(({ name }) => name).join(' ')}`
   )
-const buildOrdering = (shops: string[], names: Record<string, string[]> = {}): ShopOrdering => ({
+const buildOrdering = (shops: string[], names: Record<string, string[]> = {}): ShopAndItemOrdering => ({
   shops,
   names: new Map(Object.entries(names))
 })
 
 describe('grouping a list by shop', () => {
   test('lists an item under each of its shops, and sorts unordered shops by name', () => {
-    assert.deepEqual(formatGroups(EMPTY_ORDERING), [
+    assert.deepEqual(formatGroups(EMPTY_SHOP_ORDERING), [
       ': Sal',
       'Lidl: Leite Ovos',
       'Pingo Doce: Pão Leite',
       'Talho: Frango'
     ])
-    const [, lidl, pingo] = groupByShop(items, EMPTY_ORDERING)
+    const [, lidl, pingo] = groupItemsByShop(items, EMPTY_SHOP_ORDERING)
     assert.equal(lidl?.items[0], pingo?.items[1])
   })
 
@@ -50,7 +55,7 @@ describe('grouping a list by shop', () => {
   })
 
   test("selects a single shop's group by name", () => {
-    const groups = groupByShop(items, EMPTY_ORDERING)
+    const groups = groupItemsByShop(items, EMPTY_SHOP_ORDERING)
     assert.deepEqual(
       findShopGroup(groups, 'LIDL')?.items.map(({ id }) => id),
       [3, 2]

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import {
   groupTicksIntoTrips,
-  learnItemOrder,
-  MAX_ORDERED_NAMES,
-  REORDER_THRESHOLDS,
+  ITEM_SWAP_EVIDENCE_THRESHOLDS,
+  learnItemOrderFromTrips,
+  MAX_ITEM_NAMES_PER_SHOP_ORDER,
   type ShoppingTrip
 } from '../../../src/lists/shops/shop-order.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../helper/quick-run.ts'
+import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 
 const MINUTE_MS = 60_000
 const DAY_MS = 24 * 60 * MINUTE_MS
@@ -20,8 +20,8 @@ const trip = (names: string, daysAgo = 1): ShoppingTrip => ({
   at: now - daysAgo * DAY_MS,
   stops: (names.match(/\([^)]*\)|\S+/g) ?? []).map(stop => stop.replace(/[()]/g, '').split(' '))
 })
-const learnOrder = (known: string, trips: ShoppingTrip[], hold: number = REORDER_THRESHOLDS.learned) =>
-  learnItemOrder(known ? known.split(' ') : [], trips, now, hold).join(' ')
+const learnOrder = (known: string, trips: ShoppingTrip[], hold: number = ITEM_SWAP_EVIDENCE_THRESHOLDS.learned) =>
+  learnItemOrderFromTrips(known ? known.split(' ') : [], trips, now, hold).join(' ')
 
 describe('deriving trips from ticks', () => {
   const at = (minutes: number) => now + minutes * MINUTE_MS
@@ -84,8 +84,11 @@ describe("learning a shop's order", () => {
   })
 
   test('changes a manual order after two contradicting trips, but not after one', () => {
-    assert.equal(learnOrder('a b c', [trip('c a b')], REORDER_THRESHOLDS.byHand), 'a b c')
-    assert.equal(learnOrder('a b c', [trip('c a b', 8), trip('c a b', 1)], REORDER_THRESHOLDS.byHand), 'c a b')
+    assert.equal(learnOrder('a b c', [trip('c a b')], ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand), 'a b c')
+    assert.equal(
+      learnOrder('a b c', [trip('c a b', 8), trip('c a b', 1)], ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand),
+      'c a b'
+    )
   })
 
   test('inserts new names where the trip had them', () => {
@@ -96,7 +99,10 @@ describe("learning a shop's order", () => {
 
   test('keeps the order of names that no trip includes', () => {
     assert.equal(
-      learnOrder('u a v b w', [trip('b a'), trip('b a', 3)], REORDER_THRESHOLDS.byHand).replace(/[ab ]/g, ''),
+      learnOrder('u a v b w', [trip('b a'), trip('b a', 3)], ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand).replace(
+        /[ab ]/g,
+        ''
+      ),
       'uvw'
     )
     assert.equal(learnOrder('u v w', [trip('a b')]), 'u v w a b')
@@ -104,7 +110,7 @@ describe("learning a shop's order", () => {
 
   test('moves one name past all the names in between', () => {
     const trips = [trip('z a b c d'), trip('z a b c d', 2)]
-    assert.equal(learnOrder('a b c d z', trips, REORDER_THRESHOLDS.byHand), 'z a b c d')
+    assert.equal(learnOrder('a b c d z', trips, ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand), 'z a b c d')
   })
 
   test('weights recent trips more than old ones', () => {
@@ -121,10 +127,10 @@ describe("learning a shop's order", () => {
     assert.equal(learnOrder('', [trip('a b a c')]), 'a b c')
   })
 
-  test(`keeps at most ${MAX_ORDERED_NAMES} names, preferring recently bought ones`, () => {
-    const fullOrder = Array.from({ length: MAX_ORDERED_NAMES }, (_, index) => `n${index}`)
-    const order = learnItemOrder(fullOrder, [trip('x y')], now, REORDER_THRESHOLDS.learned)
-    assert.equal(order.length, MAX_ORDERED_NAMES)
+  test(`keeps at most ${MAX_ITEM_NAMES_PER_SHOP_ORDER} names, preferring recently bought ones`, () => {
+    const fullOrder = Array.from({ length: MAX_ITEM_NAMES_PER_SHOP_ORDER }, (_, index) => `n${index}`)
+    const order = learnItemOrderFromTrips(fullOrder, [trip('x y')], now, ITEM_SWAP_EVIDENCE_THRESHOLDS.learned)
+    assert.equal(order.length, MAX_ITEM_NAMES_PER_SHOP_ORDER)
     assert.deepEqual(order.slice(-2), ['x', 'y'])
     assert.deepEqual(order.slice(0, -2), fullOrder.slice(0, -2))
   })
@@ -138,18 +144,23 @@ describe("learning a shop's order", () => {
 
   test('is deterministic, and returns every name exactly once', () => {
     fc.assert(
-      fc.property(anyOrder, anyTrips, fc.constantFrom(...Object.values(REORDER_THRESHOLDS)), (known, trips, hold) => {
-        const order = learnItemOrder(known, trips, now, hold)
-        const names = new Set([...known, ...trips.flatMap(({ stops }) => stops.flat())])
-        assert.deepEqual([...order].sort(), [...names].sort())
-        assert.deepEqual(learnItemOrder(known, trips, now, hold), order)
-        const unvisited = known.filter(entry => !trips.some(({ stops }) => stops.flat().includes(entry)))
-        assert.deepEqual(
-          order.filter(entry => unvisited.includes(entry)),
-          unvisited
-        )
-      }),
-      { numRuns: scaledCaseCount(2000) }
+      fc.property(
+        anyOrder,
+        anyTrips,
+        fc.constantFrom(...Object.values(ITEM_SWAP_EVIDENCE_THRESHOLDS)),
+        (known, trips, hold) => {
+          const order = learnItemOrderFromTrips(known, trips, now, hold)
+          const names = new Set([...known, ...trips.flatMap(({ stops }) => stops.flat())])
+          assert.deepEqual([...order].sort(), [...names].sort())
+          assert.deepEqual(learnItemOrderFromTrips(known, trips, now, hold), order)
+          const unvisited = known.filter(entry => !trips.some(({ stops }) => stops.flat().includes(entry)))
+          assert.deepEqual(
+            order.filter(entry => unvisited.includes(entry)),
+            unvisited
+          )
+        }
+      ),
+      { numRuns: reduceCaseCountInQuickRun(2000) }
     )
   })
 
@@ -161,7 +172,7 @@ describe("learning a shop's order", () => {
           ...trip('', index),
           stops: known.filter((_, position) => walk[position]).map(entry => [entry])
         }))
-        assert.deepEqual(learnItemOrder(known, trips, now, REORDER_THRESHOLDS.learned), known)
+        assert.deepEqual(learnItemOrderFromTrips(known, trips, now, ITEM_SWAP_EVIDENCE_THRESHOLDS.learned), known)
       })
     )
   })
@@ -172,13 +183,13 @@ describe("learning a shop's order", () => {
       fc.property(
         permutations,
         permutations,
-        fc.constantFrom(...Object.values(REORDER_THRESHOLDS)),
+        fc.constantFrom(...Object.values(ITEM_SWAP_EVIDENCE_THRESHOLDS)),
         (known, route, hold) => {
           const trips = Array.from({ length: 12 }, (_, index) => ({
             ...trip('', index),
             stops: route.filter((_, position) => (position + index) % 3 > 0).map(entry => [entry])
           }))
-          assert.deepEqual(learnItemOrder(known, trips, now, hold), route)
+          assert.deepEqual(learnItemOrderFromTrips(known, trips, now, hold), route)
         }
       )
     )

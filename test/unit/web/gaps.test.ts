@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createAbsenceDetector, createGapDetector } from '../../../web/cluster/gaps.ts'
+import { createProbeOutageDetector, createServerAbsenceDetector } from '../../../web/cluster/gaps.ts'
 
 interface Probe {
   sentAt: number
@@ -15,7 +15,7 @@ const NEVER = Number.POSITIVE_INFINITY
 
 /** Returns the gaps found for probes that are sent every 250 ms and have these response times. */
 function findGaps(...latenciesMs: number[]): { ms: number; failures: number }[] {
-  const finder = createGapDetector<Probe>(probe => probe.server !== undefined, 600)
+  const finder = createProbeOutageDetector<Probe>(probe => probe.server !== undefined, 600)
   const probes = latenciesMs.map((latencyMs, index): Probe & { settledAt: number } => {
     const sentAt = index * INTERVAL_MS
     const arrivedAt = latencyMs < TIMEOUT_MS ? sentAt + latencyMs : undefined
@@ -55,7 +55,7 @@ describe('gap detection on the cluster page', () => {
   })
 
   test('the time of a pause is not a gap after the finder is reset', () => {
-    const finder = createGapDetector<Probe>(probe => probe.server !== undefined, 600)
+    const finder = createProbeOutageDetector<Probe>(probe => probe.server !== undefined, 600)
     const good = (sentAt: number) => ({ sentAt, isSettled: true, arrivedAt: sentAt + 5, server: 'web01' })
     finder.add(good(0))
     assert.deepEqual(finder.takeEnded(), [])
@@ -68,7 +68,7 @@ describe('gap detection on the cluster page', () => {
 
 describe('detection of a server that stops responding', () => {
   const recordResponses = (...names: string[]) => {
-    const finder = createAbsenceDetector()
+    const finder = createServerAbsenceDetector()
     return names.flatMap(name => finder.recordResponse(name)).map(({ change, name }) => `${change} ${name}`)
   }
   const repeat = (names: string[], times: number) => Array.from({ length: times }, () => names).flat()

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { mustBeSentAfter } from '../../../web/outbox/dependencies.ts'
-import { recordOutcome } from '../../../web/outbox/transitions.ts'
+import { mustFollowOutboxEntry } from '../../../web/outbox/dependencies.ts'
+import { recordOutboxEntryOutcome } from '../../../web/outbox/transitions.ts'
 
 const common = { account: '1', list: '/listas/1', at: 0 }
 
 test('an addition waits only for outbox entries of the items that it names', () => {
   const picture = { ...common, key: 'first', action: 'artigo/7/fotografias', fields: {}, name: 'Chá' }
   const follows = (entry: string) =>
-    mustBeSentAfter({ ...common, key: 'second', action: '', fields: { entry }, name: entry }, picture)
+    mustFollowOutboxEntry({ ...common, key: 'second', action: '', fields: { entry }, name: entry }, picture)
   assert.deepEqual(['3 cha @Lidl', 'pão, chá', 'bolachas'].map(follows), [true, true, false])
 })
 
 test('an addition does not wait for an item of the same name on another list', () => {
   const tick = { ...common, key: 'first', action: 'marcar', fields: { done: '7' }, name: 'Chá' }
   const follows = (list: string) =>
-    mustBeSentAfter({ ...common, list, key: 'second', action: '', fields: { entry: 'chá' }, name: 'chá' }, tick)
+    mustFollowOutboxEntry({ ...common, list, key: 'second', action: '', fields: { entry: 'chá' }, name: 'chá' }, tick)
   assert.deepEqual(['/listas/1', '/carrinho', '/listas/2'].map(follows), [true, true, false])
 })
 
@@ -32,18 +32,23 @@ describe('an addition that a release 1.0 server confirms without reporting which
   const outcome = (json: object) => ({ isAccepted: true, at: 0, json: { status: 'added', version: 5, ...json } })
 
   test('is undone when its only item is deleted', () => {
-    const [, undo] = recordOutcome([addition('chá'), deletion], 'first', outcome({ ids: [7] }), true)
+    const [, undo] = recordOutboxEntryOutcome([addition('chá'), deletion], 'first', outcome({ ids: [7] }), true)
     assert.deepEqual([undo?.action, undo?.fields], ['anular', { version: '5' }])
   })
 
   test('rejects the pending deletion of one of its several items', () => {
-    const [, rejected] = recordOutcome([addition('chá', 'sal'), deletion], 'first', outcome({ ids: [7, 8] }), true)
+    const [, rejected] = recordOutboxEntryOutcome(
+      [addition('chá', 'sal'), deletion],
+      'first',
+      outcome({ ids: [7, 8] }),
+      true
+    )
     assert.equal(rejected?.refusal, '')
   })
 
   test('remains as a prompt if the server offers another quantity', () => {
     const json = { ids: [7, 8], message: 'already there', action: { path: '/listas/1/quantidade' } }
-    const [settled] = recordOutcome([addition('12 ovos', 'sal')], 'first', outcome(json), true)
+    const [settled] = recordOutboxEntryOutcome([addition('12 ovos', 'sal')], 'first', outcome(json), true)
     assert.equal(settled?.refusal, 'already there')
   })
 })

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, type TestContext, test } from 'node:test'
-import { fetchFromApp, isSignedOutResponse } from '../../../web/shared/request.ts'
+import { fetchOwnAppResponse, isSignedOutResponse } from '../../../web/shared/request.ts'
 import { TIMEOUTS } from '../../helper/timeouts.ts'
 
 const timeoutMs = TIMEOUTS.response
@@ -18,7 +18,7 @@ async function serve(t: TestContext, listener: RequestListener): Promise<string>
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
-describe('fetchFromApp', () => {
+describe('fetchOwnAppResponse', () => {
   const appHeaders = { 'x-served-by': 'web01' }
   const page = '<body data-lang="en">'
   const error = '{"error":"not_found","message":"","requestId":"1"}'
@@ -31,7 +31,7 @@ describe('fetchFromApp', () => {
     headers: object = appHeaders
   ): Promise<boolean> {
     const url = await serve(t, (_request, response) => response.writeHead(status, { ...headers }).end(body))
-    return (await fetchFromApp(url, { timeoutMs })) !== undefined
+    return (await fetchOwnAppResponse(url, { timeoutMs })) !== undefined
   }
 
   test('returns the application’s pages and JSON', async t => {
@@ -61,10 +61,10 @@ describe('fetchFromApp', () => {
       response.writeHead(200, { ...appHeaders, 'content-length': '100' })
       response.write(page, () => url === '/half' && response.destroy())
     })
-    assert.equal(await fetchFromApp('http://127.0.0.1:1/', { timeoutMs }), undefined)
-    assert.equal(await fetchFromApp(silent, { timeoutMs: 50 }), undefined)
-    assert.equal(await fetchFromApp(`${url}/half`, { timeoutMs }), undefined)
-    assert.equal(await fetchFromApp(`${url}/stuck`, { timeoutMs: 200 }), undefined)
+    assert.equal(await fetchOwnAppResponse('http://127.0.0.1:1/', { timeoutMs }), undefined)
+    assert.equal(await fetchOwnAppResponse(silent, { timeoutMs: 50 }), undefined)
+    assert.equal(await fetchOwnAppResponse(`${url}/half`, { timeoutMs }), undefined)
+    assert.equal(await fetchOwnAppResponse(`${url}/stuck`, { timeoutMs: 200 }), undefined)
   })
 
   test('recognises an ended session by the application’s 401, or its redirect to the login', async t => {
@@ -75,7 +75,7 @@ describe('fetchFromApp', () => {
       else response.writeHead(200, appHeaders).end(page)
     })
     for (const [path, expected] of Object.entries({ '/list': true, '/json': true, '/login': false, '/proxy': false })) {
-      const response = await fetchFromApp(url + path, { timeoutMs })
+      const response = await fetchOwnAppResponse(url + path, { timeoutMs })
       assert.equal(response && isSignedOutResponse(response), expected, path)
     }
   })

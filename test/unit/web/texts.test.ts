@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { createScriptTextSerializer, getTranslatorForLanguage } from '../../../src/i18n/index.ts'
+import { createBrowserI18nSerializer, getTranslatorForLanguage } from '../../../src/i18n/index.ts'
 import { REPO_ROOT } from '../../helper.ts'
 
 const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
@@ -20,7 +20,7 @@ const findUsedKeys = (folder: string): string[] =>
 const findEmbeddedKeys = (view: string): string[] => {
   const [, prefixes = ''] = /scriptTexts\(\[(.*?)\]/s.exec(read(`views/${view}.njk`)) ?? []
   return Object.keys(
-    JSON.parse(createScriptTextSerializer(getTranslatorForLanguage('pt'))(prefixes.match(/[\w.]+/g) ?? []))
+    JSON.parse(createBrowserI18nSerializer(getTranslatorForLanguage('pt'))(prefixes.match(/[\w.]+/g) ?? []))
   )
 }
 
@@ -43,12 +43,12 @@ describe('translated texts for scripts', () => {
   })
 
   test('the embedded JSON cannot close its script element', () => {
-    const json = createScriptTextSerializer(key => `</script><script>alert('${key}')<!--`)(['list.js.'])
+    const json = createBrowserI18nSerializer(key => `</script><script>alert('${key}')<!--`)(['list.js.'])
     assert.doesNotMatch(json, /</)
     assert.match(Object.values<string>(JSON.parse(json))[0] ?? '', /^<\/script><script>/)
   })
 
   test('a key prefix that matches no text throws', () => {
-    assert.throws(() => createScriptTextSerializer(getTranslatorForLanguage('pt'))(['list.jss.']), /list\.jss\./)
+    assert.throws(() => createBrowserI18nSerializer(getTranslatorForLanguage('pt'))(['list.jss.']), /list\.jss\./)
   })
 })

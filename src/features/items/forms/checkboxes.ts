@@ -4,7 +4,7 @@ import { wantsJson } from '../../../http/request/language.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
-import { getRowIdempotencyKey, parseTicks } from './row-forms.ts'
+import { getRowButtonIdempotencyKey, parseTickedAndUntickedIds } from './row-forms.ts'
 
 type SaveTicksResult =
   | ChangeApplied<{ missing: number[]; requestedIds: number[]; message: MessageDescriptor }>
@@ -20,12 +20,17 @@ export async function saveSubmittedTicks(
 ): Promise<SaveTicksResult | undefined> {
   const { db, list } = request
   const fields = getFormBody(request)
-  const ticks = parseTicks(fields)
+  const ticks = parseTickedAndUntickedIds(fields)
   if (!ticks) throw badRequestError()
   const { done, open } = ticks
   const requestedIds = [...done, ...open]
   if (requestedIds.length === 0) return undefined
-  const result = await itemService.tick(db, list, ticks, getRowIdempotencyKey(fields, 'tick', ...done, '|', ...open))
+  const result = await itemService.tick(
+    db,
+    list,
+    ticks,
+    getRowButtonIdempotencyKey(fields, 'tick', ...done, '|', ...open)
+  )
   if (result.status === 'reused' || result.status === 'noList') return result
   const { missing } = result
   const count = missing.length
@@ -64,7 +69,7 @@ async function describeTicks(
  * Saves the checkboxes that were submitted with another button. Returns a notice if some of their items are no longer
  * on the list.
  */
-export async function saveAccompanyingTicks(
+export async function saveTicksSentWithOtherAction(
   itemService: ItemService,
   request: FastifyRequest
 ): Promise<MessageDescriptor[] | undefined> {

@@ -1,11 +1,11 @@
-import { parseId } from '../../../lists/ids.ts'
+import { parseNumericId } from '../../../lists/ids.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import { badRequestError } from '../../../shared/errors.ts'
-import { type RawForm, rawValue } from '../../../shared/form-schema.ts'
-import { isFarLongerThan, MAX_TEXT_LENGTH } from '../../../shared/text.ts'
+import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 
 /** Selects the part of a list that is shown: a page number and, optionally, one shop. */
-export interface ListFilter {
+export interface PageAndShopFilter {
   /** The page number, counted from 1. A number that is too high shows the last page. */
   page: number
   /** Shows only this shop's items; undefined shows all shops. */
@@ -16,11 +16,11 @@ export interface ListFilter {
  * Parses the page and shop filter from a query string or a form's hidden fields. `?loja=Lidl` selects that shop, and
  * `?loja=` the items without a shop.
  */
-export function parseListFilter(fields: unknown): ListFilter {
-  const { pagina, loja } = fields as RawForm
+export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
+  const { pagina, loja } = fields as RawFormValues
   // No shop has such a long name, and comparing it would be slow.
-  if (typeof loja === 'string' && isFarLongerThan(loja, MAX_TEXT_LENGTH)) throw badRequestError('bad_field')
-  return { page: parseId(pagina) ?? 1, shop: typeof loja === 'string' ? loja : undefined }
+  if (typeof loja === 'string' && isTextTooLongToClean(loja, MAX_TEXT_FIELD_LENGTH)) throw badRequestError('bad_field')
+  return { page: parseNumericId(pagina) ?? 1, shop: typeof loja === 'string' ? loja : undefined }
 }
 
 interface ListLocation {
@@ -28,7 +28,7 @@ interface ListLocation {
 }
 
 /** Builds the URL of a list's page with this filter. */
-export function buildListUrl({ base }: ListLocation, { page, shop }: ListFilter): string {
+export function buildFilteredListUrl({ base }: ListLocation, { page, shop }: PageAndShopFilter): string {
   const query = new URLSearchParams()
   if (shop !== undefined) query.set('loja', shop)
   if (page !== 1) query.set('pagina', String(page))
@@ -36,13 +36,13 @@ export function buildListUrl({ base }: ListLocation, { page, shop }: ListFilter)
 }
 
 const DRAFT_FIELD_NAMES = Object.values({ ...quickEntryForm.fields, ...itemFieldsForm.fields }).map(({ name }) => name)
-/** Load balancers reject longer URLs. */
+/** The maximum length of a list URL that carries unsent text. Load balancers reject longer URLs. */
 const MAX_URL_LENGTH = 3900
 
 /**
  * Returns a submitted list page's filter and the unsent text of its add-item forms, as hidden inputs for the next form.
  */
-export const getCarriedInputs = (fields: RawForm): { name: string; value: string }[] =>
+export const getFilterAndDraftInputs = (fields: RawFormValues): { name: string; value: string }[] =>
   ['loja', 'pagina', ...DRAFT_FIELD_NAMES]
     .filter(name => (name === 'loja' ? typeof fields[name] === 'string' : rawValue(fields, name) !== ''))
     .map(name => ({ name, value: rawValue(fields, name) }))
@@ -50,8 +50,8 @@ export const getCarriedInputs = (fields: RawForm): { name: string; value: string
 /**
  * Builds the URL of the list page on which a button was pressed, with the text that was typed there but not yet added.
  */
-export function buildReturnUrl(list: ListLocation, fields: RawForm): string {
-  const url = buildListUrl(list, parseListFilter(fields))
+export function buildListUrlWithDraft(list: ListLocation, fields: RawFormValues): string {
+  const url = buildFilteredListUrl(list, parsePageAndShopFilter(fields))
   if ([quickEntryForm.fields.entry, itemFieldsForm.fields.name].every(({ name }) => rawValue(fields, name) === ''))
     return url
   const draft = new URLSearchParams()

@@ -1,7 +1,12 @@
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
-import { MAX_IDS_PER_REQUEST, parseId, parseIds } from '../../../lists/ids.ts'
-import { type AnyForm, type CarriedFormState, type RawForm, rawValue } from '../../../shared/form-schema.ts'
-import { getCarriedInputs } from './filter.ts'
+import { MAX_ITEM_IDS_PER_FORM, parseNumericId, parseNumericIds } from '../../../lists/ids.ts'
+import {
+  type AnyFormDefinition,
+  type FormStateAcrossLogin,
+  type RawFormValues,
+  rawValue
+} from '../../../shared/form-schema.ts'
+import { getFilterAndDraftInputs } from './filter.ts'
 
 /** Parsers for the fields that a list's forms submit about its rows. They return undefined for malformed input. */
 
@@ -9,25 +14,31 @@ import { getCarriedInputs } from './filter.ts'
  * The form around a list's rows, shared by all of its buttons. If `boxes` is present, the checkboxes were submitted,
  * and an item that is not among them is unticked.
  */
-export const listRowsForm: AnyForm = {
+export const itemRowButtonsForm: AnyFormDefinition = {
   fields: {},
   hidden: ['operation', 'boxes', 'seen', 'was', 'step', 'version', 'id', 'artigo', 'loja', 'pagina'],
   repeated: ['done'],
-  afterLogin: raw => ({ inputs: getCarriedInputs(raw), ...encodePendingTicks(raw) })
+  afterLogin: raw => ({ inputs: getFilterAndDraftInputs(raw), ...encodePreLoginTicks(raw) })
 }
 
 /**
  * Whether one of our pages submitted this form, rather than an API client. Pages of older releases send `seen` instead
  * of `boxes`.
  */
-export const isBrowserForm = ({ boxes, seen }: RawForm): boolean => boxes !== undefined || seen !== undefined
+export const isSubmittedFromListPage = ({ boxes, seen }: RawFormValues): boolean =>
+  boxes !== undefined || seen !== undefined
 
 /**
  * Returns the idempotency key for a row button. A page has a single key, so it is combined with the button's action; an
  * API client sends its own key with each request.
  */
-export const getRowIdempotencyKey = (fields: RawForm, ...actionParts: (string | number)[]): string | undefined =>
-  isBrowserForm(fields) ? formIdempotencyKey(fields, ...actionParts) : rawValue(fields, 'operation') || undefined
+export const getRowButtonIdempotencyKey = (
+  fields: RawFormValues,
+  ...actionParts: (string | number)[]
+): string | undefined =>
+  isSubmittedFromListPage(fields)
+    ? formIdempotencyKey(fields, ...actionParts)
+    : rawValue(fields, 'operation') || undefined
 
 interface SeenItem {
   id: number
@@ -35,15 +46,15 @@ interface SeenItem {
 }
 
 /** Parses `7:3,9:1` as items 7 and 9, seen at versions 3 and 1. */
-export function parseSeenItems(raw: unknown): SeenItem[] | undefined {
+export function parseItemIdVersionPairs(raw: unknown): SeenItem[] | undefined {
   if (raw === undefined || raw === '') return []
   if (typeof raw !== 'string') return undefined
   const parts = raw.split(',')
-  if (parts.length > MAX_IDS_PER_REQUEST) return undefined
+  if (parts.length > MAX_ITEM_IDS_PER_FORM) return undefined
   const items: SeenItem[] = []
   for (const part of parts) {
     const [, id, version] = /^([1-9]\d{0,9}):(\d{1,15})$/.exec(part) ?? []
-    const itemId = parseId(id)
+    const itemId = parseNumericId(id)
     if (itemId === undefined) return undefined
     items.push({ id: itemId, version: Number(version) })
   }
@@ -51,17 +62,17 @@ export function parseSeenItems(raw: unknown): SeenItem[] | undefined {
 }
 
 /** Whether a request has the fields that specify ticks. A page of an older release may send other fields. */
-export const hasTickFields = (fields: RawForm): boolean =>
-  isBrowserForm(fields) || fields.done !== undefined || fields.open !== undefined
+export const hasTickFields = (fields: RawFormValues): boolean =>
+  isSubmittedFromListPage(fields) || fields.done !== undefined || fields.open !== undefined
 
 /**
  * Returns the ids of the items to tick and to untick. A page sends its checkboxes and the previously ticked items
  * (`was`), and the difference is what the user changed. An API client sends the ids directly.
  */
-export function parseTicks(fields: RawForm): { done: number[]; open: number[] } | undefined {
-  const checked = parseIds(fields.done)
-  const seenItems = parseSeenItems(fields.was)
-  const open = fields.boxes === undefined ? parseIds(fields.open) : []
+export function parseTickedAndUntickedIds(fields: RawFormValues): { done: number[]; open: number[] } | undefined {
+  const checked = parseNumericIds(fields.done)
+  const seenItems = parseItemIdVersionPairs(fields.was)
+  const open = fields.boxes === undefined ? parseNumericIds(fields.open) : []
   if (!checked || !seenItems || !open) return undefined
   const stillTicked = new Set(checked)
   const tickedBefore = new Set(seenItems.map(({ id }) => id))
@@ -73,22 +84,22 @@ export function parseTicks(fields: RawForm): { done: number[]; open: number[] } 
 }
 
 /** The path, relative to the list's, of the page that saves the ticks made before a login. */
-export const PENDING_TICKS_PATH = 'marcados'
+export const PRE_LOGIN_TICKS_PAGE_PATH = 'marcados'
 
 /**
  * Encodes the ticks and their time as a query that survives a login. It is compact, because load balancers reject long
  * URLs.
  */
-export function encodePendingTicks(raw: RawForm): CarriedFormState {
-  const { done, open } = (raw.boxes !== undefined && parseTicks(raw)) || { done: [], open: [] }
+export function encodePreLoginTicks(raw: RawFormValues): FormStateAcrossLogin {
+  const { done, open } = (raw.boxes !== undefined && parseTickedAndUntickedIds(raw)) || { done: [], open: [] }
   if (done.length + open.length === 0) return {}
   const query = { marcar: done.join('.'), desmarcar: open.join('.'), desde: String(Date.now()) }
-  return { ticks: { path: PENDING_TICKS_PATH, query } }
+  return { ticks: { path: PRE_LOGIN_TICKS_PAGE_PATH, query } }
 }
 
-/** Parses the query written by `encodePendingTicks`. Returns undefined if it is malformed. */
-export function parsePendingTicks(query: RawForm): { done: number[]; open: number[]; at: number } | undefined {
-  const parseIdParam = (name: string) => parseIds(rawValue(query, name).split('.').filter(Boolean))
+/** Parses the query written by `encodePreLoginTicks`. Returns undefined if it is malformed. */
+export function parsePreLoginTicks(query: RawFormValues): { done: number[]; open: number[]; at: number } | undefined {
+  const parseIdParam = (name: string) => parseNumericIds(rawValue(query, name).split('.').filter(Boolean))
   const [done, open] = [parseIdParam('marcar'), parseIdParam('desmarcar')]
   const at = rawValue(query, 'desde')
   if (!done || !open || done.length + open.length === 0 || !/^\d{1,15}$/.test(at)) return undefined
@@ -96,15 +107,15 @@ export function parsePendingTicks(query: RawForm): { done: number[]; open: numbe
 }
 
 /** Parses `7=12000` as an item id and its new quantity in thousandths. */
-export function parseNewQuantity(raw: unknown): { id: number; value: number } | undefined {
+export function parseItemIdAndQuantity(raw: unknown): { id: number; value: number } | undefined {
   const [, id, value] = /^(\d{1,10})=(\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
-  const itemId = parseId(id)
+  const itemId = parseNumericId(id)
   return itemId === undefined ? undefined : { id: itemId, value: Number(value) }
 }
 
 /** Parses `7:-1000` as an item id and the change of its quantity in thousandths. */
-export function parseQuantityStep(raw: unknown): { id: number; delta: number } | undefined {
+export function parseItemIdAndQuantityDelta(raw: unknown): { id: number; delta: number } | undefined {
   const [, id, delta] = /^(\d{1,10}):(-?\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
-  const itemId = parseId(id)
+  const itemId = parseNumericId(id)
   return itemId === undefined || Number(delta) === 0 ? undefined : { id: itemId, delta: Number(delta) }
 }

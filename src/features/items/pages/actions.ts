@@ -1,27 +1,27 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
-import type { RejectionReason } from '../../../http/response/error-map.ts'
-import { getRequestIdempotencyKey, rejectAction } from '../../../http/response/form-actions.ts'
-import { respond } from '../../../http/response/respond.ts'
+import type { ServiceRejectionReason } from '../../../http/response/error-map.ts'
+import { getRawFormIdempotencyKey, rejectAction } from '../../../http/response/form-actions.ts'
+import { sendRouteOutcome } from '../../../http/response/respond.ts'
 import { type Language, type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import type { ItemChange } from '../../../lists/changes/diff.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
-import { parseId, parseVersion } from '../../../lists/ids.ts'
-import { formatAmount, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
+import { parseListVersion, parseNumericId } from '../../../lists/ids.ts'
+import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { Item, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError, nothingToUndoError } from '../../../shared/errors.ts'
-import { saveAccompanyingTicks, saveSubmittedTicks } from '../forms/checkboxes.ts'
-import { buildReturnUrl } from '../forms/filter.ts'
+import { saveSubmittedTicks, saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
+import { buildListUrlWithDraft } from '../forms/filter.ts'
 import {
-  getRowIdempotencyKey,
+  getRowButtonIdempotencyKey,
   hasTickFields,
-  listRowsForm,
-  parseNewQuantity,
-  parseQuantityStep,
-  parseSeenItems
+  itemRowButtonsForm,
+  parseItemIdAndQuantity,
+  parseItemIdAndQuantityDelta,
+  parseItemIdVersionPairs
 } from '../forms/row-forms.ts'
-import { respondItemsRemoved } from '../presenters/removed-items.ts'
+import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 interface ListActionDeps {
   itemService: ItemService
@@ -32,25 +32,25 @@ interface ListActionDeps {
  * Registers the buttons of a list: tick, change quantity, delete, clear and undo. Each makes one change under an
  * idempotency key.
  */
-export function registerListActionRoutes(
+export function registerItemButtonRoutes(
   scope: FastifyInstance,
   { itemService, historyService }: ListActionDeps
 ): void {
   // These responses are too short to be worth compressing.
   const options = {
     compress: false,
-    config: { form: listRowsForm, page: `${scope.prefix}/`, idempotencyKey: getRequestIdempotencyKey }
+    config: { form: itemRowButtonsForm, page: `${scope.prefix}/`, idempotencyKey: getRawFormIdempotencyKey }
   } as const
 
   /** Returns the URL of the page on which the button was pressed: the list with its filter, or the item's own page. */
   const getReturnUrl = (request: FastifyRequest): string => {
     const { list } = request
     const fields = getFormBody(request)
-    const itemId = parseId(fields.artigo)
-    return itemId === undefined ? buildReturnUrl(list, fields) : `${list.base}/artigo/${itemId}`
+    const itemId = parseNumericId(fields.artigo)
+    return itemId === undefined ? buildListUrlWithDraft(list, fields) : `${list.base}/artigo/${itemId}`
   }
 
-  const reject = (request: FastifyRequest, reply: FastifyReply, reason: RejectionReason) =>
+  const reject = (request: FastifyRequest, reply: FastifyReply, reason: ServiceRejectionReason) =>
     rejectAction(request, reply, reason, { redirectTo: getReturnUrl(request) })
 
   /**
@@ -63,7 +63,7 @@ export function registerListActionRoutes(
     { key, params, also }: MessageDescriptor,
     json: object
   ) =>
-    respond(request, reply, {
+    sendRouteOutcome(request, reply, {
       redirectTo: getReturnUrl(request),
       flash: {
         kind: version === undefined ? 'info' : 'success',
@@ -80,12 +80,13 @@ export function registerListActionRoutes(
     const fields = getFormBody(request)
     if (!hasTickFields(fields)) throw badRequestError()
     const saved = await saveSubmittedTicks(itemService, request)
-    if (!saved && fields.artigo !== undefined) return respond(request, reply, { redirectTo: getReturnUrl(request) })
+    if (!saved && fields.artigo !== undefined)
+      return sendRouteOutcome(request, reply, { redirectTo: getReturnUrl(request) })
     if (!saved) return respondDone(request, reply, undefined, { key: 'flash.nothingTicked' }, { status: 'done' })
     if (!('missing' in saved)) return reject(request, reply, saved.status)
     const { status, version, missing, requestedIds, message } = saved
     if (missing.length === requestedIds.length) {
-      return respondItemsRemoved(historyService, request, reply, missing, { status, missing })
+      return respondItemsAlreadyRemoved(historyService, request, reply, missing, { status, missing })
     }
     return respondDone(request, reply, version, message, { status, missing })
   })
@@ -93,28 +94,34 @@ export function registerListActionRoutes(
   scope.post('/quantidade', options, async (request, reply) => {
     const { db, list } = request
     const fields = getFormBody(request)
-    const step = parseQuantityStep(fields.step) ?? parseNewQuantity(fields.step)
+    const step = parseItemIdAndQuantityDelta(fields.step) ?? parseItemIdAndQuantity(fields.step)
     if (!step) throw badRequestError()
     const { id } = step
-    const also = await saveAccompanyingTicks(itemService, request)
+    const also = await saveTicksSentWithOtherAction(itemService, request)
     const result =
       'delta' in step
-        ? await itemService.adjust(db, list, id, step.delta, getRowIdempotencyKey(fields, 'adjust', id, step.delta))
+        ? await itemService.adjust(
+            db,
+            list,
+            id,
+            step.delta,
+            getRowButtonIdempotencyKey(fields, 'adjust', id, step.delta)
+          )
         : await itemService.edit(
             db,
             list,
             id,
             { thousandths: { value: step.value } },
-            getRowIdempotencyKey(fields, 'edit', id, step.value)
+            getRowButtonIdempotencyKey(fields, 'edit', id, step.value)
           )
     if (result.status === 'notThere') {
-      return respondItemsRemoved(historyService, request, reply, [id], { status: 'done', found: false })
+      return respondItemsAlreadyRemoved(historyService, request, reply, [id], { status: 'done', found: false })
     }
     if (!('version' in result) || result.status === 'conflict') return reject(request, reply, result.status)
     const { status, version } = result
     const item = await itemService.find(db, list, id)
     const thousandths = 'thousandths' in result ? result.thousandths : (item?.thousandths ?? 0)
-    const amount = formatAmount(thousandths, item?.unit ?? '', getRequestLanguage(request))
+    const amount = formatQuantityWithUnit(thousandths, item?.unit ?? '', getRequestLanguage(request))
     const message = { key: 'list.js.counted' as const, params: { type: item?.name ?? '', amount }, also }
     return respondDone(request, reply, version, message, {
       status,
@@ -128,14 +135,14 @@ export function registerListActionRoutes(
 
   scope.post('/apagar', options, async (request, reply) => {
     const fields = getFormBody(request)
-    const id = parseId(fields.id)
-    const also = await saveAccompanyingTicks(itemService, request)
+    const id = parseNumericId(fields.id)
+    const also = await saveTicksSentWithOtherAction(itemService, request)
     const respondNotFound = () =>
       respondDone(request, reply, undefined, { key: 'flash.notThere', also }, { deleted: false })
     if (id === undefined) return respondNotFound()
     const { db, list } = request
     const item = await itemService.find(db, list, id)
-    const result = await itemService.removeItems(db, list, [id], getRowIdempotencyKey(fields, 'remove', id))
+    const result = await itemService.removeItems(db, list, [id], getRowButtonIdempotencyKey(fields, 'remove', id))
     if (result.status === 'notThere') return respondNotFound()
     if (!('version' in result)) return reject(request, reply, result.status)
     // A retried request no longer finds the item, and so cannot name it.
@@ -147,9 +154,9 @@ export function registerListActionRoutes(
 
   scope.post('/limpar', options, async (request, reply) => {
     const fields = getFormBody(request)
-    const seenItems = parseSeenItems(fields.was)
+    const seenItems = parseItemIdVersionPairs(fields.was)
     if (!seenItems || fields.was === undefined) throw badRequestError()
-    const also = await saveAccompanyingTicks(itemService, request)
+    const also = await saveTicksSentWithOtherAction(itemService, request)
     const respondNothingCleared = (json: object) =>
       respondDone(
         request,
@@ -159,7 +166,12 @@ export function registerListActionRoutes(
         { status: 'done', removed: [], ...json }
       )
     if (seenItems.length === 0) return respondNothingCleared({ kept: [] })
-    const result = await itemService.clear(request.db, request.list, seenItems, getRowIdempotencyKey(fields, 'clear'))
+    const result = await itemService.clear(
+      request.db,
+      request.list,
+      seenItems,
+      getRowButtonIdempotencyKey(fields, 'clear')
+    )
     if (result.status === 'nothing') return respondNothingCleared({ kept: result.kept })
     if (!('removed' in result)) return reject(request, reply, result.status)
     const { status, version, removed, kept } = result
@@ -170,21 +182,21 @@ export function registerListActionRoutes(
 
   scope.post('/anular', { ...options, config: { ...options.config, readsHistory: true } }, async (request, reply) => {
     const fields = getFormBody(request)
-    const version = parseVersion(fields.version)
+    const version = parseListVersion(fields.version)
     if (version === undefined) throw badRequestError()
     const result = await historyService.undo(
       request.db,
       request.list,
       version,
-      getRowIdempotencyKey(fields, 'undo', version)
+      getRowButtonIdempotencyKey(fields, 'undo', version)
     )
     // The checkboxes are saved after the undo, so that a box that was pressed since wins over it.
-    const removedNotices = await saveAccompanyingTicks(itemService, request)
+    const removedNotices = await saveTicksSentWithOtherAction(itemService, request)
     if (result.status === 'notThere') throw nothingToUndoError()
     if (!('version' in result)) return reject(request, reply, result.status)
     const { db, list } = request
     const message = await buildUndoMessage(result, getRequestLanguage(request), id => itemService.find(db, list, id))
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: getReturnUrl(request),
       flash: { kind: 'success', ...message, also: [...(message.also ?? []), ...(removedNotices ?? [])] },
       json: {
@@ -240,6 +252,6 @@ async function describeItemAfterUndo(
   if (before === null || 'doneAt' in after)
     return { key: doneAt === null ? 'list.js.unticked' : 'list.js.ticked', params: { type: name } }
   return 'thousandths' in after
-    ? { key: 'list.js.counted', params: { type: name, amount: formatAmount(thousandths, unit, language) } }
+    ? { key: 'list.js.counted', params: { type: name, amount: formatQuantityWithUnit(thousandths, unit, language) } }
     : { key: 'undo.asBefore', params: { type: name, count: 1 } }
 }

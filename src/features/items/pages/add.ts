@@ -1,33 +1,33 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestTranslator, hasJsonBody } from '../../../http/request/language.ts'
-import { getRequestIdempotencyKey, isFromOutbox, rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, respond } from '../../../http/response/respond.ts'
+import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
+import { type FormErrors, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { itemFieldsForm, parseItemForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
-import { POSSIBLE_SHOP_MENTION } from '../../../lists/quick-entry/shops.ts'
+import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../lists/quick-entry/shops.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
-import { generateUniqueKey } from '../../../shared/crypto.ts'
-import { type AnyForm, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
+import { generateRandomId } from '../../../shared/crypto.ts'
+import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
-import { entriesToNewItems, lineErrorsToFieldError } from '../forms/entry-text.ts'
-import { buildListUrl, parseListFilter } from '../forms/filter.ts'
-import { encodePendingTicks } from '../forms/row-forms.ts'
-import { type AddItemsInput, buildAddResponse } from '../presenters/add-response.ts'
-import { type AddFormState, getAddFormState, type ListPageRenderer } from '../presenters/list-html.ts'
-import type { LegacyListJson } from '../presenters/list-json.ts'
+import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import { encodePreLoginTicks } from '../forms/row-forms.ts'
+import { type AddItemsInput, buildAddItemsResponse } from '../presenters/add-response.ts'
+import { type AddItemFormState, getAddItemFormState, type ListPageRenderer } from '../presenters/list-html.ts'
+import type { LegacyListJsonPresenter } from '../presenters/list-json.ts'
 
 /**
  * The two forms that add items: lines of text, or one item in separate fields. Without scripts the rows' checkboxes are
  * submitted too. If the session has ended, the ticks and the text are carried through the login.
  */
-const addForms: AnyForm = {
+const addForms: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
   hidden: ['operation', 'merge'],
   repeated: ['boxes', 'was', 'done', 'loja'],
   afterLogin: raw => ({
-    ...encodePendingTicks(raw),
+    ...encodePreLoginTicks(raw),
     ...(typeof raw.loja === 'string' && { inputs: [{ name: 'loja', value: raw.loja }] })
   })
 }
@@ -35,7 +35,7 @@ const addForms: AnyForm = {
 interface AddItemDeps {
   itemService: ItemService
   shopService: Pick<ShopService, 'findKnownNames'>
-  legacyListJson: LegacyListJson
+  legacyListJson: LegacyListJsonPresenter
   renderList: ListPageRenderer
 }
 
@@ -52,7 +52,7 @@ export function registerAddItemRoute(
   const options = {
     compress: false,
     prefixTrailingSlash: 'slash',
-    config: { form: addForms, page: `${scope.prefix}/`, idempotencyKey: getRequestIdempotencyKey }
+    config: { form: addForms, page: `${scope.prefix}/`, idempotencyKey: getRawFormIdempotencyKey }
   } as const
 
   scope.post('/', options, async (request, reply) => {
@@ -63,7 +63,7 @@ export function registerAddItemRoute(
     const saved = fields.boxes === undefined ? undefined : await saveSubmittedTicks(itemService, request)
     // The Enter key on a checkbox presses the form's first button, which is this one.
     if (saved && 'message' in saved && !hasEntry && !hasName) {
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: getReturnUrl(request),
         flash: { kind: 'success', ...saved.message }
       })
@@ -74,18 +74,18 @@ export function registerAddItemRoute(
 
   /** Returns the URL of the list's first page, where new items appear, with the same shop filter. */
   const getReturnUrl = (request: FastifyRequest) =>
-    buildListUrl(request.list, { page: 1, shop: parseListFilter(getFormBody(request)).shop })
+    buildFilteredListUrl(request.list, { page: 1, shop: parsePageAndShopFilter(getFormBody(request)).shop })
 
-  const errorResponse = (request: FastifyRequest, reply: FastifyReply, submitted: AddFormState) => ({
+  const errorResponse = (request: FastifyRequest, reply: FastifyReply, submitted: AddItemFormState) => ({
     json: { operation: submitted.form.operation },
     page: (formErrors: FormErrors) => renderList(request, reply, submitted, formErrors)
   })
   const rejectFields = (request: FastifyRequest, reply: FastifyReply, isQuick: boolean, errors: FieldErrors) =>
-    respond(request, reply, {
+    sendRouteOutcome(request, reply, {
       status: 400,
       error: 'invalid',
       errors,
-      ...errorResponse(request, reply, getAddFormState(getFormBody(request), isQuick))
+      ...errorResponse(request, reply, getAddItemFormState(getFormBody(request), isQuick))
     })
 
   const addFromFields = async (request: FastifyRequest, reply: FastifyReply) => {
@@ -101,7 +101,7 @@ export function registerAddItemRoute(
   const parseWithKnownShops = async ({ db, list }: FastifyRequest, text: string) => {
     const parsed = parseQuickEntryText(text)
     const needsShops = parsed.ok
-      ? POSSIBLE_SHOP_MENTION.test(text)
+      ? POSSIBLE_SHOP_MENTION_REGEX.test(text)
       : parsed.errors.some(({ error }) => error.key === 'quick.onlyShop')
     return needsShops
       ? parseQuickEntryText(text, { shops: await shopService.findKnownNames(db, list.actorId) })
@@ -113,10 +113,10 @@ export function registerAddItemRoute(
     const parsed = await parseWithKnownShops(request, rawValue(fields, 'entry'))
     if (!parsed.ok) {
       return rejectFields(request, reply, true, {
-        entry: lineErrorsToFieldError(parsed.errors, getRequestTranslator(request))
+        entry: quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request))
       })
     }
-    const items = entriesToNewItems(parsed)
+    const items = quickEntryToNewItems(parsed)
     // Without scripts a page of an earlier release sends both of its forms.
     if (rawValue(fields, itemFieldsForm.fields.name.name) !== '') {
       const checked = parseItemForm(fields)
@@ -135,22 +135,22 @@ export function registerAddItemRoute(
   const add = async (request: FastifyRequest, reply: FastifyReply, { merge, ...input }: AddRequest) => {
     const { db, list } = request
     const fields = getFormBody(request)
-    const { shop } = parseListFilter(fields)
+    const { shop } = parsePageAndShopFilter(fields)
     // A form post gets a notice that the item is already on the list; a JSON request increases its quantity.
     const isWritten = merge && !hasJsonBody(request)
     const addOptions = {
-      key: getRequestIdempotencyKey(request),
+      key: getRawFormIdempotencyKey(request),
       merge,
       isWritten,
       shop,
-      alwaysUsesKey: isFromOutbox(request)
+      alwaysUsesKey: isFromBrowserOutbox(request)
     }
     const result = await itemService.addEnteredItems(db, list, input.items, addOptions)
     if (!('items' in result || 'again' in result)) {
-      const submitted = getAddFormState(fields, input.isQuick)
+      const submitted = getAddItemFormState(fields, input.isQuick)
       if (result.status === 'reused') {
         // The browser resubmitted an old page. Its current input has not been added, and needs a new idempotency key.
-        submitted.form.operation = generateUniqueKey()
+        submitted.form.operation = generateRandomId()
         return rejectForm(request, reply, 'reused', {
           ...errorResponse(request, reply, submitted),
           key: 'operation.reused'
@@ -161,9 +161,9 @@ export function registerAddItemRoute(
         field: (input.isQuick ? quickEntryForm.fields.entry : itemFieldsForm.fields.name).name
       })
     }
-    return respond(request, reply, {
+    return sendRouteOutcome(request, reply, {
       redirectTo: getReturnUrl(request),
-      ...buildAddResponse(request, legacyListJson, result, { ...input, shop })
+      ...buildAddItemsResponse(request, legacyListJson, result, { ...input, shop })
     })
   }
 }

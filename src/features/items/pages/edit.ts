@@ -1,25 +1,30 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../../config/config.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { queueHistoryRead } from '../../../http/request/history-concurrency.ts'
+import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
-import { parseId } from '../../../lists/ids.ts'
-import { formatFieldValue, ITEM_FIELD_KEYS, type ItemFieldKey, mapItemFields } from '../../../lists/items/fields.ts'
-import { formatAmount, getQuantityStep } from '../../../lists/items/quantity.ts'
+import { parseNumericId } from '../../../lists/ids.ts'
+import {
+  buildRecordFromItemFields,
+  formatItemFieldValue,
+  ITEM_FIELD_KEYS,
+  type ItemFieldKey
+} from '../../../lists/items/fields.ts'
+import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm, parseItemForm } from '../../../lists/items/schema.ts'
-import type { FoundItem, Item, ItemService } from '../../../lists/items/service.ts'
+import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
-import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
-import { type AnyForm, type RawForm, rawValue } from '../../../shared/form-schema.ts'
-import { respondItemsRemoved } from '../presenters/removed-items.ts'
+import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 /** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
-const editForm: AnyForm = {
+const editForm: AnyFormDefinition = {
   fields: itemFieldsForm.fields,
   hidden: [
     ...itemFieldsForm.hidden,
@@ -44,10 +49,13 @@ export function registerEditItemRoutes(
 ): void {
   /** Returns an item's values as form inputs, keyed by field name. */
   const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> =>
-    mapItemFields((key, { form }) => [form.field, formatFieldValue(key, item[key], getRequestLanguage(request))])
+    buildRecordFromItemFields((key, { form }) => [
+      form.field,
+      formatItemFieldValue(key, item[key], getRequestLanguage(request))
+    ])
 
   interface EditPageState {
-    item: FoundItem
+    item: ItemWithSharedFlag
     /** The current contents of the fields. */
     form: Record<string, string>
     /** The initial contents of the fields. Defaults to the item's current values. */
@@ -62,7 +70,7 @@ export function registerEditItemRoutes(
     formErrors: FormErrors
   ) => {
     const writers = item.isShared
-      ? await queueHistoryRead(request, () => historyService.findItemAuthors(request.db, request.list, item))
+      ? await runWithHistoryReadLimit(request, () => historyService.findItemAuthors(request.db, request.list, item))
       : undefined
     return reply.page('items/item', {
       base: request.list.base,
@@ -80,19 +88,19 @@ export function registerEditItemRoutes(
       mayWrite: hasRole(request.list.role, 'writer'),
       photos: parsePictureHashes(item.pictures),
       hasPictures: config.files !== undefined,
-      operation: generateUniqueKey(),
+      operation: generateRandomId(),
       step: getQuantityStep(item.unit),
-      amount: formatAmount(item.thousandths, item.unit, getRequestLanguage(request)),
+      amount: formatQuantityWithUnit(item.thousandths, item.unit, getRequestLanguage(request)),
       ...formErrors
     })
   }
 
-  const findItem = async (request: FastifyRequest): Promise<FoundItem | undefined> => {
+  const findItem = async (request: FastifyRequest): Promise<ItemWithSharedFlag | undefined> => {
     const id = parseItemIdParam(request)
     return id === undefined ? undefined : itemService.find(request.db, request.list, id)
   }
   const respondItemRemoved = (request: FastifyRequest, reply: FastifyReply) =>
-    respondItemsRemoved(
+    respondItemsAlreadyRemoved(
       historyService,
       request,
       reply,
@@ -101,7 +109,7 @@ export function registerEditItemRoutes(
     )
 
   // Input from before a login arrives in the query string, as far as it fitted.
-  scope.get<{ Querystring: RawForm }>('/artigo/:item', async (request, reply) => {
+  scope.get<{ Querystring: RawFormValues }>('/artigo/:item', async (request, reply) => {
     const item = await findItem(request)
     if (!item) {
       // A list that is still on a screen may link to an item that has been removed since. Any other id gets a 404.
@@ -109,7 +117,7 @@ export function registerEditItemRoutes(
       const removal =
         id === undefined
           ? undefined
-          : await queueHistoryRead(request, () => historyService.findRemoval(request.db, request.list, [id]))
+          : await runWithHistoryReadLimit(request, () => historyService.findRemoval(request.db, request.list, [id]))
       if (!removal) throw notFoundError()
       return respondItemRemoved(request, reply)
     }
@@ -138,7 +146,7 @@ export function registerEditItemRoutes(
       if (!checked.ok) {
         const item = await findItem(request)
         if (!item) return respondItemRemoved(request, reply)
-        return respond(request, reply, {
+        return sendRouteOutcome(request, reply, {
           status: 400,
           error: 'invalid',
           errors: checked.errors,
@@ -151,7 +159,7 @@ export function registerEditItemRoutes(
       const before = itemFieldsForm.check(getSeenValues(fields))
       const changed = findChangedFields(fields)
       if (changed.length === 0) {
-        return respond(request, reply, {
+        return sendRouteOutcome(request, reply, {
           redirectTo: `${list.base}/`,
           flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.name } },
           json: {
@@ -186,7 +194,7 @@ export function registerEditItemRoutes(
         if (result.status === 'noList') throw notFoundError()
         throw new Error(`unexpected result of a validated edit: ${result.status}`)
       }
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo: `${list.base}/`,
         flash: {
           kind: 'success',
@@ -200,10 +208,11 @@ export function registerEditItemRoutes(
   )
 }
 
-const parseItemIdParam = ({ params }: FastifyRequest): number | undefined => parseId((params as { item: string }).item)
+const parseItemIdParam = ({ params }: FastifyRequest): number | undefined =>
+  parseNumericId((params as { item: string }).item)
 
 /** Returns the fields that the user changed and did not discard after a conflict. None if the form is invalid. */
-function findChangedFields(fields: RawForm): ItemFieldKey[] {
+function findChangedFields(fields: RawFormValues): ItemFieldKey[] {
   const [before, after] = [itemFieldsForm.check(getSeenValues(fields)), parseItemForm(fields)]
   if (!after.ok) return []
   return ITEM_FIELD_KEYS.filter(name => {
@@ -226,5 +235,5 @@ function getEditIdempotencyKey(request: FastifyRequest): string | undefined {
 }
 
 /** Returns the values that the page initially showed, keyed by field name. */
-const getSeenValues = (fields: RawForm): Record<string, string> =>
+const getSeenValues = (fields: RawFormValues): Record<string, string> =>
   Object.fromEntries(Object.values(itemFieldsForm.fields).map(({ name }) => [name, rawValue(fields, `seen_${name}`)]))

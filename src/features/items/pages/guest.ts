@@ -3,38 +3,38 @@ import { requireGuestAccess } from '../../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
-import { registerWriteLimit, type WriteCounter } from '../../../http/request/write-limit.ts'
+import { registerWriteRateLimit, type WriteRateLimiter } from '../../../http/request/write-limit.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, respond } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { translateMessage } from '../../../i18n/index.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
-import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { generateRandomId } from '../../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../../shared/errors.ts'
-import { type AnyForm, type RawForm, rawValue } from '../../../shared/form-schema.ts'
+import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
-import { entriesToNewItems, lineErrorsToFieldError } from '../forms/entry-text.ts'
-import { parseListFilter } from '../forms/filter.ts'
-import { describeAddResult } from '../presenters/add-response.ts'
-import { buildListPageView, type ListViewRow, toItemView } from '../presenters/list-view.ts'
+import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
+import { parsePageAndShopFilter } from '../forms/filter.ts'
+import { describeAddItemsResult } from '../presenters/add-response.ts'
+import { buildListPageView, formatItemForListPage, type ListPageItemRow } from '../presenters/list-view.ts'
 
 /** The whole guest page is one form: either of its buttons saves the checkboxes and adds the entered text. */
-const guestForm: AnyForm = {
+const guestForm: AnyFormDefinition = {
   fields: quickEntryForm.fields,
   hidden: ['operation', 'boxes', 'was', 'pagina'],
   repeated: ['done']
 }
 
 /** Registers the pages of a guest link, which show a list without a login and may also allow ticking and adding. */
-export async function registerGuestRoutes(
+export async function registerGuestLinkRoutes(
   scope: FastifyInstance,
   {
     itemService,
     sharingService,
     countWrite
-  }: { itemService: ItemService; sharingService: SharingService; countWrite: WriteCounter }
+  }: { itemService: ItemService; sharingService: SharingService; countWrite: WriteRateLimiter }
 ): Promise<void> {
   const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
     page === 1 ? list.base : `${list.base}?pagina=${page}`
@@ -44,9 +44,10 @@ export async function registerGuestRoutes(
     // A guest sees the list in the owner's shop order.
     const view = await itemService.findListView(db, { ...list, actorId: list.ownerId })
     if (!view) throw notFoundError()
-    const filter = parseListFilter(request.method === 'POST' ? getFormBody(request) : request.query)
+    const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
     const { groups, done, page, pages } = buildListPageView(view.items, view.ordering, { ...filter, shop: undefined })
-    const presentRows = (rows: readonly ListViewRow[]) => rows.map(row => toItemView(row, getRequestLanguage(request)))
+    const presentRows = (rows: readonly ListPageItemRow[]) =>
+      rows.map(row => formatItemForListPage(row, getRequestLanguage(request)))
     return reply.page('items/guest', {
       base: list.base,
       version: view.list.version,
@@ -60,7 +61,7 @@ export async function registerGuestRoutes(
       pageNumber: page,
       older: page < pages ? buildPageUrl(request, page + 1) : null,
       newer: page > 1 ? buildPageUrl(request, page - 1) : null,
-      operation: generateUniqueKey(),
+      operation: generateRandomId(),
       src: buildPageUrl(request, page),
       entry,
       ...formErrors
@@ -71,14 +72,14 @@ export async function registerGuestRoutes(
    * Adds the items that a guest entered. The idempotency key includes the text, so another text from the same page is a
    * new addition.
    */
-  const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawForm, entry: string) => {
+  const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawFormValues, entry: string) => {
     const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
     const parsed = parseQuickEntryText(entry)
     if (!parsed.ok) {
-      const errors = { entry: lineErrorsToFieldError(parsed.errors, getRequestTranslator(request)) }
-      return { rejection: respond(request, reply, { status: 400, error: 'invalid', errors, page }) }
+      const errors = { entry: quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)) }
+      return { rejection: sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors, page }) }
     }
-    const items = entriesToNewItems(parsed)
+    const items = quickEntryToNewItems(parsed)
     const key = formIdempotencyKey(fields, 'add', entry)
     const result = await itemService.addEnteredItems(request.db, request.list, items, {
       key,
@@ -89,7 +90,7 @@ export async function registerGuestRoutes(
       return { rejection: rejectForm(request, reply, result.status, { page, field: 'entry' }) }
     }
     return {
-      message: describeAddResult(
+      message: describeAddItemsResult(
         result,
         { items, isQuick: true, unusedWords: parsed.ignored },
         getRequestLanguage(request)
@@ -100,7 +101,7 @@ export async function registerGuestRoutes(
   await scope.register(async guestScope => {
     await registerPublicLinkGuards(guestScope)
     requireGuestAccess(guestScope, sharingService)
-    registerWriteLimit(guestScope, countWrite)
+    registerWriteRateLimit(guestScope, countWrite)
 
     guestScope.get('/p/:token', (request, reply) => renderPage(request, reply, '', NO_ERRORS))
 
@@ -112,7 +113,7 @@ export async function registerGuestRoutes(
       if (!saved) throw badRequestError()
       if (!('message' in saved)) return rejectAction(request, reply, saved.status, { redirectTo })
       const { status, version, missing, message } = saved
-      return respond(request, reply, {
+      return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: { kind: 'success', ...message },
         json: { status, version, missing, message: translateMessage(getRequestTranslator(request), message) }
@@ -132,8 +133,8 @@ export async function registerGuestRoutes(
       if (added?.rejection) return added.rejection
       const messages = [...(added?.message ? [added.message] : []), ...(saved ? [saved.message] : [])]
       const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
-      return respond(request, reply, {
-        redirectTo: buildPageUrl(request, parseListFilter(fields).page),
+      return sendRouteOutcome(request, reply, {
+        redirectTo: buildPageUrl(request, parsePageAndShopFilter(fields).page),
         flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
       })
     })

@@ -1,31 +1,31 @@
 import type { FastifyInstance } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import { NO_ERRORS, respond } from '../../../http/response/respond.ts'
+import { NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import type { Language } from '../../../i18n/index.ts'
-import { parseId } from '../../../lists/ids.ts'
+import { parseNumericId } from '../../../lists/ids.ts'
 import { formatQuantity } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
-import { type RawForm, rawValue } from '../../../shared/form-schema.ts'
-import { parseListFilter } from '../forms/filter.ts'
-import { createListPageRenderer, getAddFormState } from '../presenters/list-html.ts'
-import type { LegacyListJson } from '../presenters/list-json.ts'
+import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { parsePageAndShopFilter } from '../forms/filter.ts'
+import { createListPageRenderer, getAddItemFormState } from '../presenters/list-html.ts'
+import type { LegacyListJsonPresenter } from '../presenters/list-json.ts'
 import { registerAddItemRoute } from './add.ts'
-import { registerFollowUpRoute } from './follow-up.ts'
+import { registerFollowUpButtonRoute } from './follow-up.ts'
 
 interface ListPageDeps {
   itemService: ItemService
   shopService: Pick<ShopService, 'findKnownNames'>
-  legacyListJson: LegacyListJson
+  legacyListJson: LegacyListJsonPresenter
 }
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
-function lineToFormFields(query: RawForm, language: Language): RawForm {
+function lineToFormFields(query: RawFormValues, language: Language): RawFormValues {
   const { name, thousandths, unit, shop, note } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
-  const filterShop = parseListFilter(query).shop ?? ''
+  const filterShop = parsePageAndShopFilter(query).shop ?? ''
   const parsed = parseQuickEntryText(text)
   const [entry] = parsed.ok && parsed.entries.length === 1 ? parsed.entries : []
   if (!entry) return { [name.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
@@ -46,22 +46,22 @@ export function registerListPageRoutes(
   const renderList = createListPageRenderer({ itemService })
 
   // With `slash`, the route appears in logs and metrics as `/carrinho/`, as it does in redirects.
-  scope.get<{ Querystring: RawForm }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {
+  scope.get<{ Querystring: RawFormValues }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {
     const { query } = request
     // Input from before a login arrives in the query string.
     const isQuick = rawValue(query, itemFieldsForm.fields.name.name) === ''
-    return respond(request, reply, {
-      json: () => legacyListJson.read(request, reply, parseId(query.before)),
-      page: () => renderList(request, reply, getAddFormState(query, isQuick), NO_ERRORS)
+    return sendRouteOutcome(request, reply, {
+      json: () => legacyListJson.read(request, reply, parseNumericId(query.before)),
+      page: () => renderList(request, reply, getAddItemFormState(query, isQuick), NO_ERRORS)
     })
   })
 
   /** The form with separate fields, prefilled from the list's quick-entry field. */
-  scope.get<{ Querystring: RawForm }>('/novo', { config: { requiredRole: 'writer' } }, async (request, reply) => {
+  scope.get<{ Querystring: RawFormValues }>('/novo', { config: { requiredRole: 'writer' } }, async (request, reply) => {
     const prefilled = lineToFormFields(request.query, getRequestLanguage(request))
-    return renderList(request, reply, getAddFormState(prefilled, false), NO_ERRORS)
+    return renderList(request, reply, getAddItemFormState(prefilled, false), NO_ERRORS)
   })
 
   registerAddItemRoute(scope, { itemService, shopService, legacyListJson, renderList })
-  registerFollowUpRoute(scope, { itemService, legacyListJson })
+  registerFollowUpButtonRoute(scope, { itemService, legacyListJson })
 }

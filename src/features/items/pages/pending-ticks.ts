@@ -1,29 +1,32 @@
 import type { FastifyInstance } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import { setFlash } from '../../../http/response/respond.ts'
-import { formatAmountLabel } from '../../../lists/items/quantity.ts'
+import { setFlashMessage } from '../../../http/response/respond.ts'
+import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
-import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
-import type { RawForm } from '../../../shared/form-schema.ts'
-import { buildReturnUrl, getCarriedInputs } from '../forms/filter.ts'
-import { PENDING_TICKS_PATH, parsePendingTicks } from '../forms/row-forms.ts'
+import type { RawFormValues } from '../../../shared/form-schema.ts'
+import { buildListUrlWithDraft, getFilterAndDraftInputs } from '../forms/filter.ts'
+import { PRE_LOGIN_TICKS_PAGE_PATH, parsePreLoginTicks } from '../forms/row-forms.ts'
 
-/** Older ticks are dropped: other users may have put the same items on the list again since. */
+/**
+ * The maximum age of ticks made before a login. Older ones are dropped: other users may have put the same items on the
+ * list again since.
+ */
 const MAX_PENDING_AGE_MS = 30 * 60_000
 
 /**
  * Registers the page shown after a login, which offers to save the ticks that were submitted, without scripts, after
  * the session had ended.
  */
-export function registerPendingTicksRoute(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
-  scope.get<{ Querystring: RawForm }>(`/${PENDING_TICKS_PATH}`, async (request, reply) => {
+export function registerPreLoginTicksPage(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
+  scope.get<{ Querystring: RawFormValues }>(`/${PRE_LOGIN_TICKS_PAGE_PATH}`, async (request, reply) => {
     const { query, list } = request
-    const returnUrl = buildReturnUrl(list, query)
-    const pending = parsePendingTicks(query)
+    const returnUrl = buildListUrlWithDraft(list, query)
+    const pending = parsePreLoginTicks(query)
     if (!pending) return reply.redirect(returnUrl, 302)
     if (Math.abs(Date.now() - pending.at) > MAX_PENDING_AGE_MS) {
-      setFlash(reply, { kind: 'info', key: 'flash.keptTooOld' })
+      setFlashMessage(reply, { kind: 'info', key: 'flash.keptTooOld' })
       return reply.redirect(returnUrl, 302)
     }
     const view = await itemService.findListView(request.db, list)
@@ -41,12 +44,12 @@ export function registerPendingTicksRoute(scope: FastifyInstance, { itemService 
         name,
         shop,
         isTicked: doneAt === null,
-        amount: formatAmountLabel(thousandths, unit, lang)
+        amount: formatItemQuantityLabel(thousandths, unit, lang)
       })),
       was: rows.flatMap(({ id, version, doneAt }) => (doneAt === null ? [] : `${id}:${version}`)).join(),
       missingCount: done.size + open.size - existing.length,
-      carried: getCarriedInputs(query),
-      operation: generateUniqueKey(),
+      carried: getFilterAndDraftInputs(query),
+      operation: generateRandomId(),
       returnUrl
     })
   })

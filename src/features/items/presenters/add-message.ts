@@ -1,9 +1,12 @@
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import { formatAmount, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
+import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddedItem, AddItemsResult, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import { isolateBidi } from '../../../shared/text.ts'
 
-/** A flash message names only a few items and shortens long names, because it has to fit into a cookie. */
+/**
+ * The maximum number of items that a flash message names. Long names are also shortened, because the message has to fit
+ * into a cookie.
+ */
 const MAX_NAMED_ITEMS = 3
 const MAX_NAME_LENGTH = 30
 
@@ -16,7 +19,7 @@ const hasGainedShop = ({ before, after }: AddedItem): boolean => before?.shop ==
 const wasUnticked = ({ before, after }: AddedItem): boolean =>
   before !== null && typeof before.doneAt === 'number' && after?.doneAt === null
 
-export interface AddInputInfo {
+export interface QuickEntryParseInfo {
   /** Whether the items were entered as quick-entry text, in which case the message shows how they were parsed. */
   isQuick: boolean
   /** The words of that text that belong to no item. */
@@ -24,11 +27,11 @@ export interface AddInputInfo {
 }
 
 /** Builds the message after an addition, which reports what happened to each requested item. */
-export function buildAddMessage(
+export function buildItemsAddedMessage(
   requested: readonly NewItem[],
   added: AddItemsResult,
   language: Language,
-  { isQuick, unusedWords }: AddInputInfo
+  { isQuick, unusedWords }: QuickEntryParseInfo
 ): MessageDescriptor {
   const { again: duplicates = [] } = added
   const duplicateIndexes = new Set(duplicates.map(({ index }) => index))
@@ -82,7 +85,7 @@ function describeDuplicates(
   }
   if (requested.thousandths === QUANTITY_SCALE && requested.unit === '')
     return { key: 'flash.again', params: { type: item.name }, also }
-  const amount = formatAmount(item.thousandths, item.unit, language)
+  const amount = formatQuantityWithUnit(item.thousandths, item.unit, language)
   return { key: 'flash.againAmount', params: { type: item.name, amount }, also }
 }
 
@@ -122,7 +125,7 @@ function describeSingleAddition(
   const { name, thousandths, unit, shop, done } = requested
   if (!isQuick && !addition.merged) return { key: 'flash.added', params: { type: name } }
   const total = addition.after?.thousandths ?? thousandths
-  const amount = formatAmount(total, unit, language)
+  const amount = formatQuantityWithUnit(total, unit, language)
   const params = { type: name, amount, shop }
   const mergedShop = getMergedShop(requested, addition)
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []

@@ -1,20 +1,20 @@
 import type { FastifyRequest } from 'fastify'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
-import type { Flash, FlashAction } from '../../../http/response/respond.ts'
+import type { FlashActionButton, FlashMessage } from '../../../http/response/respond.ts'
 import { type Language, type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
-import { type AddInputInfo, buildAddMessage } from './add-message.ts'
+import { buildItemsAddedMessage, type QuickEntryParseInfo } from './add-message.ts'
 import {
-  buildAddMoreAction,
-  buildRemoveShopAction,
-  buildReparseAction,
-  type FollowUpContext
+  buildAddMoreOfItemButton,
+  buildAlternativeParseButton,
+  buildClearAutofilledShopButton,
+  type FollowUpButtonContext
 } from './follow-up-actions.ts'
-import type { LegacyListJson } from './list-json.ts'
+import type { LegacyListJsonPresenter } from './list-json.ts'
 
-export interface AddItemsInput extends AddInputInfo {
+export interface AddItemsInput extends QuickEntryParseInfo {
   items: readonly NewItem[]
   /** The items of an alternative parse of the line. */
   alternatives: readonly ParsedLine[]
@@ -65,33 +65,33 @@ const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
 /**
  * Builds the message that reports what happened to each requested item, or that a retried request was already applied.
  */
-export function describeAddResult(
+export function describeAddItemsResult(
   result: AddResult,
   input: Omit<AddItemsInput, 'alternatives'>,
   language: Language
 ): MessageDescriptor {
   if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.name ?? '' } }
   const { added, resolved } = resolveAdditions(result, input)
-  return buildAddMessage(resolved, added, language, input)
+  return buildItemsAddedMessage(resolved, added, language, input)
 }
 
 /**
  * Builds the response to an addition: status, JSON body, and a flash message with an undo and an optional follow-up
  * button.
  */
-export function buildAddResponse(
+export function buildAddItemsResponse(
   request: FastifyRequest,
-  legacyListJson: LegacyListJson,
+  legacyListJson: LegacyListJsonPresenter,
   result: AddResult,
   input: AddItemsInput
 ) {
   const { base } = request.list
   const language = getRequestLanguage(request)
-  const message = describeAddResult(result, input, language)
+  const message = describeAddItemsResult(result, input, language)
   const { added, resolved } = resolveAdditions(result, input)
   const isNew = result.status === 'done'
   const action = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)
-  const flash: Flash = {
+  const flash: FlashMessage = {
     kind: result.status === 'again' ? 'info' : 'success',
     ...message,
     ...(isNew && { undo: { path: `${base}/anular`, version: result.version } }),
@@ -114,17 +114,17 @@ export function buildAddResponse(
 
 /** Chooses the follow-up button beside the message, which has space for only one. */
 function chooseFollowUpAction(
-  context: FollowUpContext,
+  context: FollowUpButtonContext,
   { items, again: duplicates = [] }: AddItemsResult,
   resolved: readonly NewItem[],
   input: AddItemsInput
-): FlashAction | undefined {
-  if (duplicates.length > 0) return buildAddMoreAction(context, duplicates)
+): FlashActionButton | undefined {
+  if (duplicates.length > 0) return buildAddMoreOfItemButton(context, duplicates)
   const createdIds = items.filter(({ merged }) => !merged).map(({ id }) => id)
   if (createdIds.length === 0) return undefined
   const { items: requested, alternatives, shop = '' } = input
   if (alternatives.length > 0)
-    return buildReparseAction(
+    return buildAlternativeParseButton(
       context,
       alternatives.map(alternative => ({ ...alternative, shop: alternative.shop || shop })),
       createdIds
@@ -132,5 +132,5 @@ function chooseFollowUpAction(
   const [item] = resolved
   const hasUsualShop =
     resolved.length === 1 && requested[0]?.shop === '' && input.shop === undefined && item?.shop !== ''
-  return item && hasUsualShop ? buildRemoveShopAction(context, item, createdIds) : undefined
+  return item && hasUsualShop ? buildClearAutofilledShopButton(context, item, createdIds) : undefined
 }

@@ -1,30 +1,30 @@
-import type { FlashAction } from '../../../http/response/respond.ts'
+import type { FlashActionButton } from '../../../http/response/respond.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import { formatAmountLabel } from '../../../lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
-import { formatListAsText, type TextItem } from '../../../lists/quick-entry/format.ts'
+import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
-export const FOLLOW_UP_FORM = { page: 'mais', field: 'linhas' }
+export const FOLLOW_UP_BUTTON_TARGET = { page: 'mais', field: 'linhas' }
 
-/** A button's value is limited because its flash message has to fit into a cookie. */
+/** The maximum size of a follow-up button's value, because its flash message has to fit into a cookie. */
 const MAX_VALUE_BYTES = 1500
 
-type FollowUpItem = Pick<TextItem, 'name' | 'thousandths' | 'unit' | 'shop'>
+type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'>
 
 /** The base path of the list that a follow-up button posts to, and the language of its text. */
-export interface FollowUpContext {
+export interface FollowUpButtonContext {
   base: string
   language: Language
 }
 
 /** Builds a button that adds items, replacing those in `replacedIds`. Returns undefined if the items do not fit. */
 function buildAddAction(
-  { base, language }: FollowUpContext,
+  { base, language }: FollowUpButtonContext,
   label: MessageDescriptor,
   items: readonly FollowUpItem[],
   replacedIds: readonly number[] = []
-): FlashAction | undefined {
+): FlashActionButton | undefined {
   const lines = items.map(({ name, thousandths, unit, shop }) => ({
     name,
     thousandths,
@@ -36,14 +36,14 @@ function buildAddAction(
   const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
   return Buffer.byteLength(JSON.stringify(value)) > MAX_VALUE_BYTES
     ? undefined
-    : { ...label, path: `${base}/${FOLLOW_UP_FORM.page}`, name: FOLLOW_UP_FORM.field, value }
+    : { ...label, path: `${base}/${FOLLOW_UP_BUTTON_TARGET.page}`, name: FOLLOW_UP_BUTTON_TARGET.field, value }
 }
 
 /**
  * Parses the value of a follow-up button into the ids to replace and the lines to add. Returns undefined if it is
  * malformed.
  */
-export function parseFollowUpValue(value: string): { ids: string[]; text: string } | undefined {
+export function parseFollowUpButtonValue(value: string): { ids: string[]; text: string } | undefined {
   const [, ids = '', text] = /^([\d,]*):(.+)$/s.exec(value) ?? []
   return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
@@ -52,10 +52,10 @@ export function parseFollowUpValue(value: string): { ids: string[]; text: string
  * Builds the button for items that are already on the list: it adds more of them, or sets the quantity that was
  * entered.
  */
-export function buildAddMoreAction(
-  context: FollowUpContext,
+export function buildAddMoreOfItemButton(
+  context: FollowUpButtonContext,
   duplicates: readonly DuplicateItem[]
-): FlashAction | undefined {
+): FlashActionButton | undefined {
   const items = duplicates.map(({ requested: { thousandths }, item: { name, unit, shop } }) => ({
     name,
     thousandths,
@@ -65,7 +65,7 @@ export function buildAddMoreAction(
   const [only, second] = duplicates
   if (!only || second) return buildAddAction(context, { key: 'offer.each' }, items)
   const { requested, item } = only
-  const amount = formatAmountLabel(requested.thousandths, item.unit, context.language)
+  const amount = formatItemQuantityLabel(requested.thousandths, item.unit, context.language)
   if (amount === '') return buildAddAction(context, { key: 'offer.one' }, items)
   if (requested.thousandths === item.thousandths)
     return buildAddAction(context, { key: 'offer.amount', params: { amount } }, items)
@@ -76,8 +76,8 @@ export function buildAddMoreAction(
 /**
  * Builds the button that replaces the items just added with the alternative parse of their line: several items, or one.
  */
-export const buildReparseAction = (
-  context: FollowUpContext,
+export const buildAlternativeParseButton = (
+  context: FollowUpButtonContext,
   items: readonly FollowUpItem[],
   replacedIds: readonly number[]
 ) =>
@@ -89,8 +89,8 @@ export const buildReparseAction = (
   )
 
 /** Builds the button that removes the automatically filled-in shop from a new item. */
-export const buildRemoveShopAction = (
-  context: FollowUpContext,
+export const buildClearAutofilledShopButton = (
+  context: FollowUpButtonContext,
   { name, thousandths, unit }: NewItem,
   replacedIds: readonly number[]
 ) => buildAddAction(context, { key: 'list.anywhere' }, [{ name, thousandths, unit, shop: '' }], replacedIds)

@@ -5,23 +5,23 @@ import { getRequestLanguage } from '../../../http/request/language.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
-import { generateUniqueKey } from '../../../shared/crypto.ts'
+import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
-import { type RawForm, rawValue } from '../../../shared/form-schema.ts'
-import { foldText } from '../../../shared/text.ts'
-import { buildListUrl, parseListFilter } from '../forms/filter.ts'
-import { buildListPageView, type ListViewRow, toItemView } from './list-view.ts'
+import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import { buildListPageView, formatItemForListPage, type ListPageItemRow } from './list-view.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
-export interface AddFormState {
+export interface AddItemFormState {
   entry: string
   form: Record<string, string> & { operation: string }
   /** Whether the list's quick-entry field was submitted, rather than the form with separate fields. */
   isQuick: boolean
 }
 
-export function getAddFormState(raw: RawForm, isQuick: boolean): AddFormState {
-  const operation = rawValue(raw, 'operation') || generateUniqueKey()
+export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddItemFormState {
+  const operation = rawValue(raw, 'operation') || generateRandomId()
   return { entry: rawValue(raw, 'entry'), form: { ...itemFieldsForm.rawValues(raw), operation }, isQuick }
 }
 
@@ -29,19 +29,20 @@ export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
 /** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
 export function createListPageRenderer({ itemService }: { itemService: ItemService }) {
-  return async (request: FastifyRequest, reply: FastifyReply, formState: AddFormState, formErrors: FormErrors) => {
+  return async (request: FastifyRequest, reply: FastifyReply, formState: AddItemFormState, formErrors: FormErrors) => {
     const { list } = request
     const { base } = list
     const view = await itemService.findListView(request.db, list)
     if (!view) throw notFoundError()
-    const filter = parseListFilter(request.method === 'POST' ? getFormBody(request) : request.query)
+    const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
     const { groups, done, ticked, page, pages: pageCount, shops } = buildListPageView(view.items, view.ordering, filter)
     if (!formState.isQuick)
       return reply.page('items/new-item', { base, shops, fields: itemFieldsForm.fields, ...formState, ...formErrors })
     const lang = getRequestLanguage(request)
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
-    const presentRows = (rows: readonly ListViewRow[]) => rows.map(row => toItemView(row, lang, tickedBy))
+    const presentRows = (rows: readonly ListPageItemRow[]) =>
+      rows.map(row => formatItemForListPage(row, lang, tickedBy))
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),
       isNamed: view.list.name !== '',
@@ -51,7 +52,7 @@ export function createListPageRenderer({ itemService }: { itemService: ItemServi
       base,
       // A first list that has never been written to belongs to a new user.
       isUsed: view.list.version > 0 || !view.list.isFirst,
-      shops: shops.map(shop => ({ shop, isHere: foldText(shop) === foldText(filter.shop ?? '') })),
+      shops: shops.map(shop => ({ shop, isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? '') })),
       quickFields: quickEntryForm.fields,
       hasRows: groups.length > 0 || done.length > 0,
       groups: groups.map(({ shop, rows }) => ({ shop, rows: presentRows(rows) })),
@@ -59,13 +60,13 @@ export function createListPageRenderer({ itemService }: { itemService: ItemServi
       ticked,
       pages: pageCount,
       was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
-      operation: generateUniqueKey(),
+      operation: generateRandomId(),
       isOneShop: filter.shop !== undefined,
       shop: filter.shop ?? '',
       pageNumber: page,
-      src: buildListUrl(list, { ...filter, page }),
-      older: page < pageCount ? buildListUrl(list, { ...filter, page: page + 1 }) : null,
-      newer: page > 1 ? buildListUrl(list, { ...filter, page: page - 1 }) : null,
+      src: buildFilteredListUrl(list, { ...filter, page }),
+      older: page < pageCount ? buildFilteredListUrl(list, { ...filter, page: page + 1 }) : null,
+      newer: page > 1 ? buildFilteredListUrl(list, { ...filter, page: page - 1 }) : null,
       ...formState,
       ...formErrors
     })

@@ -1,13 +1,19 @@
 import { Readable } from 'node:stream'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { toLegacyItemJson } from '../../../lists/frozen-formats.ts'
-import type { ItemBatch, ItemService } from '../../../lists/items/service.ts'
+import type { ItemBatchWithCursor, ItemService } from '../../../lists/items/service.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 
 /**
  * Creates the presenter that returns a list as JSON with the lab guide's field names, for clients that predate the API.
  */
-export function createLegacyListJson({ itemService, serverName }: { itemService: ItemService; serverName: string }) {
+export function createLegacyListJsonPresenter({
+  itemService,
+  serverName
+}: {
+  itemService: ItemService
+  serverName: string
+}) {
   /** Returns the web server and the database node that served the request. */
   const getServedBy = ({ db }: FastifyRequest) => ({ server: serverName, databaseNode: db.node ?? null })
 
@@ -15,7 +21,7 @@ export function createLegacyListJson({ itemService, serverName }: { itemService:
   const sendFirstList = async (request: FastifyRequest, reply: FastifyReply, before: number | undefined) => {
     const { db, list } = request
     const first = await itemService.getBatch(db, list.ownerId, before)
-    const buildTrailer = ({ olderThan }: ItemBatch) => ({
+    const buildTrailer = ({ olderThan }: ItemBatchWithCursor) => ({
       ...getServedBy(request),
       next: olderThan === undefined ? null : `${list.base}/?before=${olderThan}`
     })
@@ -43,18 +49,18 @@ export function createLegacyListJson({ itemService, serverName }: { itemService:
   }
 }
 
-export type LegacyListJson = ReturnType<typeof createLegacyListJson>
+export type LegacyListJsonPresenter = ReturnType<typeof createLegacyListJsonPresenter>
 
 /**
  * Yields the same JSON as for a short list, without holding all of it in memory. If the database fails half-way, the
  * connection is broken off.
  */
 async function* streamListJson(
-  first: ItemBatch,
-  remainingParts: AsyncGenerator<ItemBatch, void>,
-  buildTrailer: (last: ItemBatch) => object
+  first: ItemBatchWithCursor,
+  remainingParts: AsyncGenerator<ItemBatchWithCursor, void>,
+  buildTrailer: (last: ItemBatchWithCursor) => object
 ) {
-  const serializeItems = (part: ItemBatch) => JSON.stringify(part.items.map(toLegacyItemJson)).slice(1, -1)
+  const serializeItems = (part: ItemBatchWithCursor) => JSON.stringify(part.items.map(toLegacyItemJson)).slice(1, -1)
   yield `{"items":[${serializeItems(first)}`
   let last = first
   for await (const part of remainingParts) {

@@ -1,11 +1,16 @@
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
-import { formatAmountLabel } from '../../../lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { Item } from '../../../lists/items/service.ts'
-import { findShopGroup, groupByShop, type ShopGroup, type ShopOrdering } from '../../../lists/shops/groups.ts'
-import type { ListFilter } from '../forms/filter.ts'
+import {
+  findShopGroup,
+  groupItemsByShop,
+  type ShopAndItemOrdering,
+  type ShopItemGroup
+} from '../../../lists/shops/groups.ts'
+import type { PageAndShopFilter } from '../forms/filter.ts'
 
 /** The number of unticked rows on one page of a long list. Ticked rows, shown below them, have their own limit. */
-export const LIST_ROWS_PER_PAGE = 500
+export const UNTICKED_ROWS_PER_PAGE = 500
 const TICKED_ROWS_PER_PAGE = 200
 
 /** An item formatted for the list's template. */
@@ -26,7 +31,7 @@ interface ItemView {
   tickedBy: string | undefined
 }
 
-export interface ListViewRow {
+export interface ListPageItemRow {
   /** The HTML id of the row, as in `ItemView`. */
   row: string
   item: Item
@@ -35,21 +40,21 @@ export interface ListViewRow {
 interface ListPageView {
   /** The shops that have unticked items, on any page of the list. */
   shops: string[]
-  groups: { shop: string; rows: ListViewRow[] }[]
-  done: ListViewRow[]
+  groups: { shop: string; rows: ListPageItemRow[] }[]
+  done: ListPageItemRow[]
   /** The number of ticked items on all pages; `done` holds only those of this page. */
   ticked: number
   page: number
   pages: number
 }
 
-export function toItemView(
-  { item, row }: ListViewRow,
+export function formatItemForListPage(
+  { item, row }: ListPageItemRow,
   lang: Language,
   tickedBy?: ReadonlyMap<number, string | null>
 ): ItemView {
   const { id, version, doneAt, name, note, shop, unit, thousandths, pictures } = item
-  const amount = formatAmountLabel(thousandths, unit, lang)
+  const amount = formatItemQuantityLabel(thousandths, unit, lang)
   const tickerName = tickedBy?.get(id)
   return {
     id,
@@ -70,29 +75,33 @@ export function toItemView(
  * Builds one page of a list: unticked items grouped by shop in the account's order, then ticked items. With a shop
  * filter, items without a shop follow that shop's items.
  */
-export function buildListPageView(items: readonly Item[], ordering: ShopOrdering, filter: ListFilter): ListPageView {
-  const open = groupByShop(
+export function buildListPageView(
+  items: readonly Item[],
+  ordering: ShopAndItemOrdering,
+  filter: PageAndShopFilter
+): ListPageView {
+  const open = groupItemsByShop(
     items.filter(item => item.doneAt === null),
     ordering
   )
   const ticked = items.filter(item => item.doneAt !== null)
   const { shop } = filter
-  const applyShopFilter = (groups: ShopGroup<Item>[]) =>
+  const applyShopFilter = (groups: ShopItemGroup<Item>[]) =>
     shop === undefined ? groups : [...new Set([shop, ''])].flatMap(name => findShopGroup(groups, name) ?? [])
   const groups = applyShopFilter(open)
   const done =
-    shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupByShop([item], ordering)).length > 0)
+    shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupItemsByShop([item], ordering)).length > 0)
 
   // Every page shows some ticked items; otherwise they could be cleared from the last page only.
   const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
   const basketPages = Math.max(1, Math.ceil(done.length / TICKED_ROWS_PER_PAGE))
-  const pages = Math.max(1, Math.ceil(rowCount / LIST_ROWS_PER_PAGE), basketPages)
+  const pages = Math.max(1, Math.ceil(rowCount / UNTICKED_ROWS_PER_PAGE), basketPages)
   const page = Math.min(Math.max(filter.page, 1), pages)
   const basketStart = (Math.min(page, basketPages) - 1) * TICKED_ROWS_PER_PAGE
-  let skip = (page - 1) * LIST_ROWS_PER_PAGE
-  let remaining = LIST_ROWS_PER_PAGE
+  let skip = (page - 1) * UNTICKED_ROWS_PER_PAGE
+  let remaining = UNTICKED_ROWS_PER_PAGE
   const renderedIds = new Set<number>()
-  const take = (groupItems: readonly Item[], groupIndex: number): ListViewRow[] => {
+  const take = (groupItems: readonly Item[], groupIndex: number): ListPageItemRow[] => {
     const part = groupItems.slice(skip, skip + remaining)
     skip = Math.max(0, skip - groupItems.length)
     remaining -= part.length

@@ -1,15 +1,15 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { queueHistoryRead } from '../../../http/request/history-concurrency.ts'
+import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
-import { respond } from '../../../http/response/respond.ts'
+import { sendRouteOutcome } from '../../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { hasRole } from '../../../lists/access.ts'
-import type { HistoryService, ItemRemoval } from '../../../lists/history/service.ts'
-import { buildListUrl, parseListFilter } from '../forms/filter.ts'
+import type { HistoryService, ItemRemovalSummary } from '../../../lists/history/service.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 
 /** Builds the message that explains how items left the list. */
-function describeRemoval(removal: ItemRemoval | undefined, count: number): MessageDescriptor {
+function describeRemoval(removal: ItemRemovalSummary | undefined, count: number): MessageDescriptor {
   if (!removal) return { key: 'flash.gone' }
   if (count > 1) return { key: 'flash.goneMany', params: { count } }
   const { name, who, isMove } = removal
@@ -23,7 +23,7 @@ function describeRemoval(removal: ItemRemoval | undefined, count: number): Messa
  * Responds to a request that had no effect because its items were removed from the list meanwhile. If the change that
  * removed them is known, users who may write are offered an undo.
  */
-export async function respondItemsRemoved(
+export async function respondItemsAlreadyRemoved(
   historyService: HistoryService,
   request: FastifyRequest,
   reply: FastifyReply,
@@ -31,11 +31,11 @@ export async function respondItemsRemoved(
   json?: object
 ): Promise<unknown> {
   const { db, list } = request
-  const removal = await queueHistoryRead(request, () => historyService.findRemoval(db, list, ids))
+  const removal = await runWithHistoryReadLimit(request, () => historyService.findRemoval(db, list, ids))
   const message = describeRemoval(removal, ids.length)
   const undo = removal && hasRole(list.role, 'writer') && { path: `${list.base}/anular`, version: removal.version }
-  return respond(request, reply, {
-    redirectTo: buildListUrl(list, parseListFilter(getFormBody(request))),
+  return sendRouteOutcome(request, reply, {
+    redirectTo: buildFilteredListUrl(list, parsePageAndShopFilter(getFormBody(request))),
     flash: { kind: 'info', ...message, ...(undo ? { undo } : {}) },
     ...(json && {
       json: {

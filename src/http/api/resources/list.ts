@@ -1,7 +1,7 @@
 import type { ListInfo } from '../../../lists/items/service.ts'
 import type { ListSummary } from '../../../lists/service.ts'
 
-export const toIsoDateOrNull = (timestamp: number | null) =>
+export const toIsoTimestampOrNull = (timestamp: number | null) =>
   timestamp === null ? null : new Date(timestamp).toISOString()
 export const toBaseListJson = ({ id, name, version, isFirst, isTemplate, putAwayAt }: ListInfo) => ({
   id: String(id),
@@ -9,7 +9,7 @@ export const toBaseListJson = ({ id, name, version, isFirst, isTemplate, putAway
   version,
   isFirst,
   isTemplate,
-  putAwayAt: toIsoDateOrNull(putAwayAt)
+  putAwayAt: toIsoTimestampOrNull(putAwayAt)
 })
 /** Converts a list to its API representation, with its item counts and the caller's role. */
 export const toListJson = ({ open, done, role, ...list }: ListSummary) => ({

@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox'
 import type { ListId } from '../../../lists/access.ts'
 import { MAX_PICTURES_PER_ITEM, parsePictureHashes } from '../../../lists/pictures/hashes.ts'
 import { API_PREFIX } from '../plugin.ts'
-import { schemaRef } from '../response-schemas.ts'
+import { createSchemaRef } from '../response-schemas.ts'
 
 const EXAMPLE_HASH = '3b8f0c52d6f14c0f7c1f0f3a9a1e5a2d6f0b9a7c4d2e1f8a5b6c7d8e9f001122'
 
@@ -30,7 +30,7 @@ const pictureSchema = Type.Object(fields, {
 type PictureJson = Static<typeof pictureSchema>
 
 /** The schema of the `pictures` member of an API response. */
-export const picturesFieldSchema = Type.Array(Type.Unsafe<PictureJson>(schemaRef('Picture')), {
+export const picturesFieldSchema = Type.Array(Type.Unsafe<PictureJson>(createSchemaRef('Picture')), {
   maxItems: MAX_PICTURES_PER_ITEM,
   description: 'The pictures of the item, oldest first.'
 })
@@ -54,7 +54,7 @@ const addedPictureSchema = Type.Object(
 )
 
 /** The picture schemas to register as shared components of the OpenAPI document. */
-export const pictureSchemas = [pictureSchema, picturesSchema, addedPictureSchema]
+export const openApiPictureSchemas = [pictureSchema, picturesSchema, addedPictureSchema]
 
 /** Converts a picture's hash to its API representation, with the URLs of the picture and its thumbnail. */
 export function toPictureJson(hash: string, list: ListId, itemId: string): PictureJson {
@@ -62,5 +62,5 @@ export function toPictureJson(hash: string, list: ListId, itemId: string): Pictu
   return { id: hash, type: 'image/jpeg', url, thumbnailUrl: `${url}/thumbnail` }
 }
 
-export const toPicturesJson = (pictures: string | null, list: ListId, itemId: string): PictureJson[] =>
+export const toPictureJsonArray = (pictures: string | null, list: ListId, itemId: string): PictureJson[] =>
   parsePictureHashes(pictures).map(hash => toPictureJson(hash, list, itemId))

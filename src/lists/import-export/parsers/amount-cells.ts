@@ -1,15 +1,15 @@
 import { parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
-import { parseBareAmount } from '../../quick-entry/amount.ts'
-import { MAX_LINE_LENGTH } from '../../quick-entry/entries.ts'
+import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
-import type { ItemData } from '../types.ts'
-import { extractLeadingNumber, type NumberNotation, parseCellNumber } from './numbers.ts'
-import type { CellGetter } from './table.ts'
+import type { ImportExportItem } from '../types.ts'
+import { type DecimalNotation, extractLeadingNumber, parseQuantityCell } from './numbers.ts'
+import type { ImportRowCellGetter } from './table.ts'
 
 /** Parses a row's quantity and unit. Either may be in the other's cell, or in the name cell. */
 
 /** Splits a row's quantity into the number as written and its unit. The unit is undefined if it is invalid. */
-export function splitQuantityCells(getCell: CellGetter): { number: string; unit: string | undefined } {
+export function splitRowQuantityAndUnit(getCell: ImportRowCellGetter): { number: string; unit: string | undefined } {
   const text = getCell('quantity')
   const number = extractLeadingNumber(text)
   const suffix = text.slice(number.length).trim()
@@ -17,7 +17,7 @@ export function splitQuantityCells(getCell: CellGetter): { number: string; unit:
   return { number, unit: /\d/.test(suffix) ? undefined : parseUnitField(suffix || getCell('unit')).value }
 }
 
-type RowAmount = Pick<ItemData, 'name' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
+type RowAmount = Pick<ImportExportItem, 'name' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
   /** The warning to show for this row. */
   warning?: 'file.rounded' | 'file.thousands' | 'file.quantity'
   /** Set if the other decimal notation would give a different quantity. */
@@ -27,14 +27,18 @@ type RowAmount = Pick<ItemData, 'name' | 'thousandths' | 'unit' | 'shop' | 'done
 }
 
 /** Reports the unit column as unused if it disagrees with the unit next to the number. */
-const findUnusedUnitColumn = (getCell: CellGetter, unit: string): 'unit'[] =>
+const findUnusedUnitColumn = (getCell: ImportRowCellGetter, unit: string): 'unit'[] =>
   parseUnitField(getCell('unit') || unit).value === unit ? [] : ['unit']
 
-export function parseRowAmount(getCell: CellGetter, notation: NumberNotation, delimiter: string): RowAmount {
+export function parseImportRowAmount(
+  getCell: ImportRowCellGetter,
+  notation: DecimalNotation,
+  delimiter: string
+): RowAmount {
   const defaults = { name: getCell('name'), thousandths: QUANTITY_SCALE, unit: '', shop: '', done: false }
   if (getCell('quantity') === '') return parseAmountInName(getCell, defaults)
-  const { number, unit } = splitQuantityCells(getCell)
-  const parsed = number === '' || unit === undefined ? undefined : parseCellNumber(number, notation, delimiter)
+  const { number, unit } = splitRowQuantityAndUnit(getCell)
+  const parsed = number === '' || unit === undefined ? undefined : parseQuantityCell(number, notation, delimiter)
   if (parsed && unit !== undefined) {
     const { thousandths, isAmbiguous, isRounded } = parsed
     const isUnresolved = isAmbiguous && notation.source !== 'file'
@@ -53,15 +57,15 @@ export function parseRowAmount(getCell: CellGetter, notation: NumberNotation, de
     }
   }
   // Fall back to the quick-entry parser for amounts such as `½`, `meia dúzia` and `2 x`.
-  const combined = parseBareAmount(`${getCell('quantity')} ${getCell('unit')}`.trim())
-  const amount = combined ?? parseBareAmount(getCell('quantity'))
+  const combined = parseAmountOnlyText(`${getCell('quantity')} ${getCell('unit')}`.trim())
+  const amount = combined ?? parseAmountOnlyText(getCell('quantity'))
   if (!amount) return { ...defaults, warning: 'file.quantity', unusedColumns: ['quantity', 'unit'] }
   return { ...defaults, ...amount, unusedColumns: combined ? [] : findUnusedUnitColumn(getCell, amount.unit) }
 }
 
 /** Parses a name cell that holds quick-entry text, such as `2 kg batatas`. */
-function parseAmountInName(getCell: CellGetter, defaults: Omit<RowAmount, 'unusedColumns'>): RowAmount {
-  const { value } = defaults.name.length > MAX_LINE_LENGTH ? {} : parseItemLine(defaults.name)
+function parseAmountInName(getCell: ImportRowCellGetter, defaults: Omit<RowAmount, 'unusedColumns'>): RowAmount {
+  const { value } = defaults.name.length > MAX_QUICK_ENTRY_LINE_LENGTH ? {} : parseItemLine(defaults.name)
   const unit = parseUnitField(getCell('unit')).value
   const parsed = value ? { name: value.name, thousandths: value.thousandths, shop: value.shop, done: value.done } : {}
   const itemUnit = value?.explicit.unit || unit === undefined ? (value?.unit ?? '') : unit

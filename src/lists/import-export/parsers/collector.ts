@@ -1,41 +1,48 @@
-import { type FieldError, failField } from '../../../shared/field-error.ts'
-import type { RawForm } from '../../../shared/form-schema.ts'
-import { CONTROL_CHARACTER_CLASS, countCodePoints, isLongerThan, stripInvisible } from '../../../shared/text.ts'
+import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
+import type { RawFormValues } from '../../../shared/form-schema.ts'
+import {
+  CONTROL_CHARS_REGEX_CLASS,
+  countCodePoints,
+  hasMoreCodePointsThan,
+  stripInvisible
+} from '../../../shared/text.ts'
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
-import { itemFieldsForm, MAX_ITEMS, parseItemForm } from '../../items/schema.ts'
+import { itemFieldsForm, MAX_ITEMS_PER_LIST, parseItemForm } from '../../items/schema.ts'
 import { MAX_NOTE_LENGTH } from '../../quick-entry/entries.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../schema.ts'
-import { type ItemData, type ListData, MAX_IMPORT_LINES, type ParsedFile, type ParseFailure } from '../types.ts'
+import { type ImportExportItem, type ListData, MAX_IMPORT_LINES, type ParsedFile, type ParseFailure } from '../types.ts'
 
 /**
  * The failure for an import with too many items. Such a file is rejected early, because parsing it would block the
  * server.
  */
-export const TOO_MANY_ITEMS: ParseFailure = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS } } }
+export const TOO_MANY_ITEMS_FAILURE: ParseFailure = {
+  why: { key: 'file.tooMany', params: { max: MAX_ITEMS_PER_LIST } }
+}
 
 const MAX_EXCERPT_LENGTH = 80
-/** Parsing stops at this many lists, which is more than an account may own. */
+/** The maximum number of lists in an imported file, which is more than an account may own. Parsing stops beyond it. */
 const MAX_LISTS = 1000
 
 const truncate = (text: string, max = MAX_EXCERPT_LENGTH): string =>
-  isLongerThan(text, max) ? `${[...text.slice(0, 2 * max)].slice(0, max - 1).join('')}…` : text
+  hasMoreCodePointsThan(text, max) ? `${[...text.slice(0, 2 * max)].slice(0, max - 1).join('')}…` : text
 
 /**
  * How many characters of an imported value are examined. Longer text fits no field, and would slow down the regular
  * expressions.
  */
-export const MAX_SCANNED_LENGTH = 4 * MAX_NOTE_LENGTH
+export const MAX_IMPORT_VALUE_LENGTH = 4 * MAX_NOTE_LENGTH
 
 /** Spreadsheet cells and JSON strings may contain line breaks, which an item's single-line fields do not allow. */
 const LINE_BREAKS = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
 const toSingleLine = (text: string): string => text.replace(LINE_BREAKS, ' ').trim()
 
-const CONTROL_CHARACTERS = new RegExp(`[${CONTROL_CHARACTER_CLASS}]`, 'gu')
+const CONTROL_CHARACTERS = new RegExp(`[${CONTROL_CHARS_REGEX_CLASS}]`, 'gu')
 const cleanName = (name: string): string =>
-  stripInvisible(toSingleLine(name.slice(0, MAX_SCANNED_LENGTH)).replace(CONTROL_CHARACTERS, '')).trim()
+  stripInvisible(toSingleLine(name.slice(0, MAX_IMPORT_VALUE_LENGTH)).replace(CONTROL_CHARACTERS, '')).trim()
 
 /** Cleans and truncates any text to a valid list name. */
-export const toListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
+export const sanitizeListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
 
 const { name: nameField, thousandths, unit, shop, note } = itemFieldsForm.fields
 
@@ -43,12 +50,13 @@ const { name: nameField, thousandths, unit, shop, note } = itemFieldsForm.fields
 export function createImportCollector() {
   const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
   let count = 0
-  const isFull = () => count > MAX_ITEMS || parsed.lists.length > MAX_LISTS || parsed.unread.length > MAX_IMPORT_LINES
+  const isFull = () =>
+    count > MAX_ITEMS_PER_LIST || parsed.lists.length > MAX_LISTS || parsed.unread.length > MAX_IMPORT_LINES
 
   const createReporter = (remarks: ParsedFile['unread']) => (text: string, why: FieldError, line?: number) => {
     remarks.push({
       ...(line !== undefined && { line }),
-      text: truncate(toSingleLine(text.slice(0, MAX_SCANNED_LENGTH))),
+      text: truncate(toSingleLine(text.slice(0, MAX_IMPORT_VALUE_LENGTH))),
       why
     })
   }
@@ -59,11 +67,11 @@ export function createImportCollector() {
   function truncateNote(text: string, line: number | undefined): string {
     const cleaned = stripInvisible(
       text
-        .slice(0, MAX_SCANNED_LENGTH)
+        .slice(0, MAX_IMPORT_VALUE_LENGTH)
         .replace(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
         .replace(/[\t\v\f]/g, ' ')
     ).trim()
-    if (!isLongerThan(cleaned, MAX_NOTE_LENGTH)) return cleaned
+    if (!hasMoreCodePointsThan(cleaned, MAX_NOTE_LENGTH)) return cleaned
     reportWarning(cleaned, { key: 'file.noteCut', params: { max: MAX_NOTE_LENGTH } }, line)
     return [...cleaned.slice(0, 2 * MAX_NOTE_LENGTH)].slice(0, MAX_NOTE_LENGTH).join('').trim()
   }
@@ -76,9 +84,9 @@ export function createImportCollector() {
     /** Starts a new, empty list and returns it. */
     addList(name: string, isTemplate = false): ListData {
       const cleaned = cleanName(name)
-      const list = { name: toListName(cleaned), isTemplate, items: [] }
+      const list = { name: sanitizeListName(cleaned), isTemplate, items: [] }
       if (countCodePoints(list.name) < countCodePoints(cleaned))
-        reportWarning(cleaned, failField('field.tooLong', { max: MAX_LIST_NAME_LENGTH }).error)
+        reportWarning(cleaned, createFieldErrorResult('field.tooLong', { max: MAX_LIST_NAME_LENGTH }).error)
       parsed.lists.push(list)
       return list
     },
@@ -87,7 +95,13 @@ export function createImportCollector() {
      * Adds an item to a list, or reports its line as skipped if the item is invalid.
      * @param laterFields the file's values for the fields added after release 1.0, by their form names
      */
-    addItem(list: ListData, item: ItemData, text: string, line?: number, laterFields: RawForm = {}): void {
+    addItem(
+      list: ListData,
+      item: ImportExportItem,
+      text: string,
+      line?: number,
+      laterFields: RawFormValues = {}
+    ): void {
       count += 1
       const checked = parseItemForm({
         ...laterFields,
@@ -102,7 +116,7 @@ export function createImportCollector() {
         list.items.push({ ...value, done: item.done })
         return
       }
-      const [error = failField('field.invalid').error] = Object.values(checked.errors)
+      const [error = createFieldErrorResult('field.invalid').error] = Object.values(checked.errors)
       reportSkipped(
         text,
         checked.errors[nameField.name]?.key === 'field.required' ? { key: 'file.noName' } : error,
@@ -114,7 +128,7 @@ export function createImportCollector() {
 
     /** Returns the collected lists, or the reason why the file is rejected. */
     result(): ParsedFile | ParseFailure {
-      if (isFull()) return TOO_MANY_ITEMS
+      if (isFull()) return TOO_MANY_ITEMS_FAILURE
       return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : { why: { key: 'file.nothing' } }
     }
   }

@@ -1,12 +1,12 @@
 import type { MessageKey } from '../../../i18n/index.ts'
-import { MAX_IMPORT_MB, MAX_IMPORT_SIZE, type ParseFailure } from '../types.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_MB, type ParseFailure } from '../types.ts'
 
 /** Decodes an uploaded file into text, whichever application and locale saved it. */
 
 const failure = (key: MessageKey): ParseFailure => ({ why: { key } })
 
-export async function decodeFile(bytes: Uint8Array): Promise<{ text: string } | ParseFailure> {
-  if (bytes.length > MAX_IMPORT_SIZE) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
+export async function decodeImportFileToText(bytes: Uint8Array): Promise<{ text: string } | ParseFailure> {
+  if (bytes.length > MAX_IMPORT_BYTES) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
   if (bytes.length === 0) return failure('file.empty')
   const kind = detectBinaryType(bytes)
   if (kind === 'workbook') {

@@ -1,6 +1,6 @@
-import { NOTE_LINE } from '../../quick-entry/entries.ts'
-import { MAX_SCANNED_LENGTH } from './collector.ts'
-import { isTemplateLine } from './template-line.ts'
+import { ITEM_NOTE_LINE_REGEX } from '../../quick-entry/entries.ts'
+import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
+import { isTemplateListMarker } from './template-line.ts'
 
 /** Detects headings in imported text. A heading names a list, a shop, or a label (a section within a shop). */
 
@@ -10,9 +10,12 @@ export interface ImportHeading {
 }
 
 const MARKDOWN_HEADING = /^(#{1,6})(?:[ \t]+(\S.*))?$/
-/** Mealie writes labels in brackets when it copies a list as plain text. */
+/** Matches a label in brackets, as Mealie writes it when it copies a list as plain text. */
 const BRACKETED_LABEL = /^\[([^[\]]{2,})\]$/
-/** Tandoor's items start with a space, and optionally a bullet. */
+/**
+ * Matches a line that starts with a bullet, list number or checkbox, or with a space and a digit, as Tandoor's items
+ * do.
+ */
 const BULLETED_LINE = /^\s*(?:[-*+•·–—]|\d{1,3}[.)]|[☐☑✓✔])\s|^ \d/
 const CHECKBOX_LINE = /^\s*[-*+] \[[ xX]\] /
 
@@ -22,7 +25,7 @@ const NO_LABEL = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r
  * Converts another application's label into note text; empty for a "no label" placeholder. A label names a section of a
  * shop, not a shop, so it goes into the note, where the shopper sees it.
  */
-export const labelToNote = (label: string): string => (NO_LABEL.test(label) ? '' : label)
+export const importedLabelToNote = (label: string): string => (NO_LABEL.test(label) ? '' : label)
 
 const isEmpty = (line: string | undefined): boolean => line === undefined || line.trim() === ''
 
@@ -31,7 +34,7 @@ const unescapeHeading = (text: string): string =>
   (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
 
 /** Escapes a name for use in a Markdown heading. `unescapeHeading` reverses it. */
-export const escapeHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
+export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
 /** Matches a bold line, which AI assistants and word processors use as a heading. */
 const BOLD_HEADING = /^\*\*([^*]+?):?\*\*:?$/
@@ -53,7 +56,7 @@ function findNextNonEmptyLines(lines: readonly string[]): string[] {
  * shop, which is left to `parseQuickEntryText`.
  * @param isShop returns whether a heading names a known shop
  */
-export function createHeadingDetector(lines: readonly string[], isShop: (name: string) => boolean) {
+export function createImportHeadingDetector(lines: readonly string[], isShop: (name: string) => boolean) {
   const next = findNextNonEmptyLines(lines)
   const topLevelIndexes = lines.flatMap((line, index) => (/^#(?:\s|$)/.test(line) ? index : []))
   const hasCheckboxes = lines.some(line => CHECKBOX_LINE.test(line))
@@ -62,8 +65,8 @@ export function createHeadingDetector(lines: readonly string[], isShop: (name: s
     (topLevelIndexes.length === 1 && hasCheckboxes)
   const isMarked = (line: string) =>
     isEmpty(line) ||
-    isTemplateLine(line) ||
-    [BULLETED_LINE, NOTE_LINE, MARKDOWN_HEADING, BOLD_HEADING].some(mark => mark.test(line))
+    isTemplateListMarker(line) ||
+    [BULLETED_LINE, ITEM_NOTE_LINE_REGEX, MARKDOWN_HEADING, BOLD_HEADING].some(mark => mark.test(line))
   const isAboveBullets = (index: number) => isEmpty(lines[index - 1]) && BULLETED_LINE.test(next[index] ?? '')
   // Tandoor marks its categories only with a preceding empty line.
   const hasBareHeadings =
@@ -77,7 +80,7 @@ export function createHeadingDetector(lines: readonly string[], isShop: (name: s
 
   const toShopOrLabel = (text: string): ImportHeading => ({ kind: isShop(text) ? 'shop' : 'label', text })
   return (index: number): ImportHeading | undefined => {
-    const line = lines[index]?.slice(0, MAX_SCANNED_LENGTH).trimEnd() ?? ''
+    const line = lines[index]?.slice(0, MAX_IMPORT_VALUE_LENGTH).trimEnd() ?? ''
     const [, marks, text = ''] = MARKDOWN_HEADING.exec(line) ?? []
     if (marks !== undefined) {
       if (headingsNameLists) return { kind: marks.length === 1 ? 'list' : 'shop', text: unescapeHeading(text) }

@@ -1,21 +1,31 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import type { ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'
-import { labelToNote } from './headings.ts'
-import { collectJsonItems, filterJsonObjects, type JsonObject, joinNotes, pickText } from './json-items.ts'
+import { importedLabelToNote } from './headings.ts'
+import {
+  collectImportedJsonItems,
+  filterJsonObjects,
+  firstStringOrNumberAsText,
+  type JsonObject,
+  joinItemNotes
+} from './json-items.ts'
 
 /** Parses the JSON exports of other applications. Their sections and categories are places within a shop, not shops. */
 
 /** Either `read` on success, the key of an error message, or undefined if the format is not recognised. */
 type ParseOutcome = 'read' | MessageKey | undefined
 
-export const collectOtherAppLists = (root: JsonObject, collector: ImportCollector): ParseOutcome =>
+export const collectListsFromOtherAppJson = (root: JsonObject, collector: ImportCollector): ParseOutcome =>
   collectKoffanLists(root, collector) ?? collectKitchenOwlLists(root, collector) ?? collectGrocyLists(root, collector)
 
 /** Maps a Koffan item to our field names. An uncertain item gets a question mark in its note, as Koffan shows it. */
 const mapKoffanItem = ({ name, description, completed, uncertain }: JsonObject, section: unknown): JsonObject => ({
   name,
-  note: joinNotes(labelToNote(pickText(section)), pickText(description), uncertain === true ? '?' : ''),
+  note: joinItemNotes(
+    importedLabelToNote(firstStringOrNumberAsText(section)),
+    firstStringOrNumberAsText(description),
+    uncertain === true ? '?' : ''
+  ),
   done: completed === true
 })
 
@@ -26,11 +36,11 @@ function collectKoffanLists({ app, data }: JsonObject, collector: ImportCollecto
     const items = filterJsonObjects(sections).flatMap(section =>
       filterJsonObjects(section.items).map(item => mapKoffanItem(item, section.name))
     )
-    collectJsonItems(collector, collector.addList(pickText(name)), items)
+    collectImportedJsonItems(collector, collector.addList(firstStringOrNumberAsText(name)), items)
   }
   for (const { name, items } of filterJsonObjects(templates)) {
     const mapped = filterJsonObjects(items).map(item => mapKoffanItem(item, item.section_name))
-    collectJsonItems(collector, collector.addList(pickText(name), true), mapped)
+    collectImportedJsonItems(collector, collector.addList(firstStringOrNumberAsText(name), true), mapped)
   }
   return 'read'
 }
@@ -46,7 +56,7 @@ function collectKitchenOwlLists(
     const areProducts = filterJsonObjects(items).some(item => 'icon' in item || 'category' in item)
     return areProducts || Array.isArray(recipes) ? 'file.products' : undefined
   }
-  for (const name of shoppinglists) collector.addList(pickText(name))
+  for (const name of shoppinglists) collector.addList(firstStringOrNumberAsText(name))
   collector.reportSkipped('KitchenOwl', { key: 'file.onlyNames' })
   return 'read'
 }
@@ -63,11 +73,17 @@ function collectGrocyLists({ items }: JsonObject, collector: ImportCollector): P
     const list = lists.get(row.shopping_list_id) ?? collector.addList('')
     lists.set(row.shopping_list_id, list)
     const { product_name, product_id, note, amount, done } = row
-    const [name, ...notes] = [pickText(product_name), pickText(note)].filter(Boolean)
+    const [name, ...notes] = [firstStringOrNumberAsText(product_name), firstStringOrNumberAsText(note)].filter(Boolean)
     if (name === undefined || (product_id && !product_name)) {
-      collector.reportSkipped(joinNotes(`${pickText(amount)} × ${pickText(product_id)}`, pickText(note)), {
-        key: 'file.onlyNumbers'
-      })
+      collector.reportSkipped(
+        joinItemNotes(
+          `${firstStringOrNumberAsText(amount)} × ${firstStringOrNumberAsText(product_id)}`,
+          firstStringOrNumberAsText(note)
+        ),
+        {
+          key: 'file.onlyNumbers'
+        }
+      )
       continue
     }
     const item = {
@@ -75,10 +91,10 @@ function collectGrocyLists({ items }: JsonObject, collector: ImportCollector): P
       quantity: Number(amount) || 1,
       unit: Number(amount) > 1 ? (row.qu_name_plural ?? row.qu_name) : row.qu_name,
       shop: row.default_shopping_location_name,
-      note: joinNotes(...notes, pickText(row.product_group_name)),
+      note: joinItemNotes(...notes, firstStringOrNumberAsText(row.product_group_name)),
       done: Number(done) === 1
     }
-    collectJsonItems(collector, list, [item])
+    collectImportedJsonItems(collector, list, [item])
   }
   return 'read'
 }

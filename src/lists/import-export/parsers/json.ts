@@ -1,14 +1,20 @@
 import type { ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, type ImportCollector } from './collector.ts'
-import { collectJsonItems, filterJsonObjects, isJsonObject, type JsonObject, pickText } from './json-items.ts'
-import { collectOtherAppLists } from './json-other-apps.ts'
+import {
+  collectImportedJsonItems,
+  filterJsonObjects,
+  firstStringOrNumberAsText,
+  isJsonObject,
+  type JsonObject
+} from './json-items.ts'
+import { collectListsFromOtherAppJson } from './json-other-apps.ts'
 
 /**
  * Parses our own JSON formats: list exports, responses of the API and `GET /carrinho/`, and the account's data export.
  */
 
 /** Parses the lists in a JSON text. Returns undefined if the text is not JSON. */
-export function parseJsonLists(source: string): ParsedFile | ParseFailure | undefined {
+export function parseJsonImport(source: string): ParsedFile | ParseFailure | undefined {
   const trimmed = source.trimStart()
   if (!/^[{[]/.test(trimmed)) return undefined
   // `[Padaria]` and `[ ] leite` are plain text, not broken JSON.
@@ -23,7 +29,7 @@ export function parseJsonLists(source: string): ParsedFile | ParseFailure | unde
   const root = Array.isArray(json) ? (hasItems(json[0]) ? { lists: json } : { items: json }) : json
   const collector = createImportCollector()
   if (!isJsonObject(root)) return { why: { key: 'file.noLists' } }
-  const outcome = collectOtherAppLists(root, collector) ?? collectOwnLists(root, collector)
+  const outcome = collectListsFromOtherAppJson(root, collector) ?? collectOwnLists(root, collector)
   return outcome === 'read' ? collector.result() : { why: { key: outcome } }
 }
 
@@ -51,9 +57,18 @@ function collectOwnLists(root: JsonObject, collector: ImportCollector): 'read' |
   if (items && lists.some(({ id }) => id !== undefined)) return collectAccountExport(lists, items, collector)
   for (const list of lists) {
     if (!Array.isArray(list.items)) continue
-    collectJsonItems(collector, collector.addList(pickText(list.name), list.isTemplate === true), list.items)
+    collectImportedJsonItems(
+      collector,
+      collector.addList(firstStringOrNumberAsText(list.name), list.isTemplate === true),
+      list.items
+    )
   }
-  if (items) collectJsonItems(collector, collector.addList(pickText(root.name), root.isTemplate === true), items)
+  if (items)
+    collectImportedJsonItems(
+      collector,
+      collector.addList(firstStringOrNumberAsText(root.name), root.isTemplate === true),
+      items
+    )
   // `GET /carrinho/` paginates long lists.
   if (typeof root.next === 'string') collector.reportWarning(root.next, { key: 'file.part' })
   return items !== undefined || lists.some(hasItems) ? 'read' : 'file.noLists'
@@ -72,13 +87,16 @@ function collectAccountExport(
   for (const { id, name, isTemplate, firstOf, removedAt } of lists) {
     // A deleted list has no items.
     if (removedAt) continue
-    byId.set(typeof firstOf === 'number' ? 0 : id, collector.addList(pickText(name), Boolean(isTemplate)))
+    byId.set(
+      typeof firstOf === 'number' ? 0 : id,
+      collector.addList(firstStringOrNumberAsText(name), Boolean(isTemplate))
+    )
   }
   for (const item of items) {
     const id = isJsonObject(item) ? item.listId : 0
     const list = byId.get(id) ?? collector.addList('')
     byId.set(id, list)
-    collectJsonItems(collector, list, [item])
+    collectImportedJsonItems(collector, list, [item])
   }
   return 'read'
 }

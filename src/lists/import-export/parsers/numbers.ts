@@ -1,5 +1,5 @@
-import { isAmbiguousNumber, isValidQuantity, QUANTITY_SCALE } from '../../items/quantity.ts'
-import type { DecimalSeparator, ImportOptions } from '../types.ts'
+import { hasAmbiguousDecimalSeparator, isValidQuantity, QUANTITY_SCALE } from '../../items/quantity.ts'
+import type { DecimalSeparator, ImportParseOptions } from '../types.ts'
 
 /** Parses numbers in the notations that spreadsheets use in different locales. */
 
@@ -12,13 +12,13 @@ export const extractLeadingNumber = (cell: string): string => LEADING_NUMBER.exe
 function detectDecimalSeparator(text: string): DecimalSeparator | undefined {
   const separators = text.match(/[.,]/g) ?? []
   const last = separators.at(-1)
-  if (last === undefined || isAmbiguousNumber(text)) return undefined
+  if (last === undefined || hasAmbiguousDecimalSeparator(text)) return undefined
   const isGrouping = separators.length > 1 && separators[0] === last
   return (last === ',') === isGrouping ? 'point' : 'comma'
 }
 
 /** The decimal separator of an imported file, and how it was determined. */
-export interface NumberNotation {
+export interface DecimalNotation {
   decimal: DecimalSeparator
   /** Where the separator comes from: an unambiguous number in the file, the user's choice, or a heuristic. */
   source: 'file' | 'person' | 'guess'
@@ -33,18 +33,18 @@ const SMALL_UNITS = new Set(['g', 'ml'])
  * separator.
  * @param delimiter the character between cells
  */
-export function detectNumberNotation(
+export function detectDecimalNotation(
   amounts: readonly { number: string; unit: string | undefined }[],
   delimiter: string,
-  { decimal: chosen }: ImportOptions
-): NumberNotation {
+  { decimal: chosen }: ImportParseOptions
+): DecimalNotation {
   const detected = new Set(amounts.flatMap(({ number }) => detectDecimalSeparator(number) ?? []))
   const [only] = detected
   if (only && detected.size === 1) return { decimal: only, source: 'file' }
   if (chosen) return { decimal: chosen, source: 'person' }
   let pointVotes = 0
   for (const { number, unit = '' } of amounts) {
-    if (!isAmbiguousNumber(number) || !(LARGE_UNITS.has(unit) || SMALL_UNITS.has(unit))) continue
+    if (!hasAmbiguousDecimalSeparator(number) || !(LARGE_UNITS.has(unit) || SMALL_UNITS.has(unit))) continue
     pointVotes += number.includes('.') === LARGE_UNITS.has(unit) ? 1 : -1
   }
   const isPoint = pointVotes === 0 ? delimiter === ',' : pointVotes > 0
@@ -63,8 +63,12 @@ interface ParsedNumber {
 }
 
 /** Parses a spreadsheet number into thousandths. Returns undefined if it is not a valid quantity. */
-export function parseCellNumber(text: string, notation: NumberNotation, delimiter: string): ParsedNumber | undefined {
-  const isAmbiguousText = isAmbiguousNumber(text)
+export function parseQuantityCell(
+  text: string,
+  notation: DecimalNotation,
+  delimiter: string
+): ParsedNumber | undefined {
+  const isAmbiguousText = hasAmbiguousDecimalSeparator(text)
   const decimal = detectDecimalSeparator(text) ?? notation.decimal
   const normalised = text.replace(decimal === 'comma' ? /[.\s'’]/g : /[,\s'’]/g, '').replace(',', '.')
   const exact = Number(normalised) * QUANTITY_SCALE

@@ -1,25 +1,25 @@
-import { MAX_ITEMS } from '../../items/schema.ts'
+import { MAX_ITEMS_PER_LIST } from '../../items/schema.ts'
 import {
-  type ImportOptions,
+  type ImportParseOptions,
+  MAX_IMPORT_BYTES,
   MAX_IMPORT_LINES,
   MAX_IMPORT_MB,
-  MAX_IMPORT_SIZE,
   type ParsedFile,
   type ParseFailure
 } from '../types.ts'
-import { TOO_MANY_ITEMS, toListName } from './collector.ts'
-import { parseJsonLists } from './json.ts'
-import { parsePlainText } from './plain-text.ts'
-import { type Sheet, splitSheets } from './sheets.ts'
-import { detectTable } from './table.ts'
-import { parseTable } from './table-rows.ts'
+import { sanitizeListName, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { parseJsonImport } from './json.ts'
+import { parsePlainTextImport } from './plain-text.ts'
+import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
+import { detectImportTable } from './table.ts'
+import { parseListsFromTable } from './table-rows.ts'
 
 /** Matches Markdown code fences, which often surround pasted CSV or JSON. */
 const CODE_FENCE = /^```.*$/gm
 
 /** Parses the lists in an imported text, detecting its format from the content. */
-export function parseLists(text: string, options: ImportOptions = {}): ParsedFile | ParseFailure {
-  if (text.length > MAX_IMPORT_SIZE) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
+export function parseImportText(text: string, options: ImportParseOptions = {}): ParsedFile | ParseFailure {
+  if (text.length > MAX_IMPORT_BYTES) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
   const normalised = trimEmptyRows(
     text
       .replace(/^\ufeff/, '')
@@ -32,14 +32,14 @@ export function parseLists(text: string, options: ImportOptions = {}): ParsedFil
     return { why: { key: 'file.tooManyLines', params: { max: MAX_IMPORT_LINES } } }
   if (/^\s*<(?:!doctype|html|\?xml|div|ul|table)\b/i.test(normalised)) return { why: { key: 'file.page' } }
   if (/^\{\\rtf/.test(normalised)) return { why: { key: 'file.document' } }
-  return parseSheets(splitSheets(normalised), options)
+  return parseSheets(splitTextIntoWorksheets(normalised), options)
 }
 
-function parseSheet(text: string, options: ImportOptions): ParsedFile | ParseFailure {
-  const json = parseJsonLists(text)
+function parseSheet(text: string, options: ImportParseOptions): ParsedFile | ParseFailure {
+  const json = parseJsonImport(text)
   if (json) return json
-  const table = detectTable(text) ?? detectTable(unquoteRows(text))
-  return table ? parseTable(table, options) : parsePlainText(text, options)
+  const table = detectImportTable(text) ?? detectImportTable(unquoteRows(text))
+  return table ? parseListsFromTable(table, options) : parsePlainTextImport(text, options)
 }
 
 const QUOTED_LINE = /^"(?:[^"]|"")*"$/
@@ -56,7 +56,7 @@ function unquoteRows(text: string): string {
 }
 
 /** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */
-function parseSheets(sheets: readonly Sheet[], options: ImportOptions): ParsedFile | ParseFailure {
+function parseSheets(sheets: readonly WorksheetText[], options: ImportParseOptions): ParsedFile | ParseFailure {
   const combined: ParsedFile = { lists: [], unread: [], doubts: [] }
   const failures: ParseFailure[] = []
   for (const { name, text } of sheets) {
@@ -66,14 +66,16 @@ function parseSheets(sheets: readonly Sheet[], options: ImportOptions): ParsedFi
       combined.unread.push({ text: name, why: result.why })
       continue
     }
-    combined.lists.push(...result.lists.map(list => ({ ...list, name: list.name || toListName(name) })))
+    combined.lists.push(...result.lists.map(list => ({ ...list, name: list.name || sanitizeListName(name) })))
     for (const remark of result.unread) combined.unread.push(remark)
     combined.doubts.push(...result.doubts)
     if (result.decimal) combined.decimal = result.decimal
   }
   const [first] = failures
   if (first && failures.length === sheets.length) return first
-  return combined.lists.reduce((sum, { items }) => sum + items.length, 0) > MAX_ITEMS ? TOO_MANY_ITEMS : combined
+  return combined.lists.reduce((sum, { items }) => sum + items.length, 0) > MAX_ITEMS_PER_LIST
+    ? TOO_MANY_ITEMS_FAILURE
+    : combined
 }
 
 /** Removes trailing rows that contain only delimiters, which spreadsheets save for rows that were once edited. */

@@ -1,13 +1,13 @@
-import { foldText, hasVisibleCharacters, MAX_TEXT_LENGTH } from '../../../shared/text.ts'
-import { MAX_ITEMS } from '../../items/schema.ts'
-import { findColumnByHeader } from '../../quick-entry/cells.ts'
-import { MAX_LINE_LENGTH, NOTE_LINE, parseQuickEntryText } from '../../quick-entry/entries.ts'
+import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import { MAX_ITEMS_PER_LIST } from '../../items/schema.ts'
+import { findColumnKindByHeader } from '../../quick-entry/cells.ts'
+import { ITEM_NOTE_LINE_REGEX, MAX_QUICK_ENTRY_LINE_LENGTH, parseQuickEntryText } from '../../quick-entry/entries.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
-import { parseHeading } from '../../quick-entry/shops.ts'
-import type { ImportOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import { createImportCollector, type ImportCollector, TOO_MANY_ITEMS } from './collector.ts'
-import { createHeadingDetector, type ImportHeading, labelToNote } from './headings.ts'
-import { isTemplateLine } from './template-line.ts'
+import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
+import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { createImportCollector, type ImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { createImportHeadingDetector, type ImportHeading, importedLabelToNote } from './headings.ts'
+import { isTemplateListMarker } from './template-line.ts'
 
 /** Parses lists with one item per line, in plain text or Markdown. */
 
@@ -19,17 +19,20 @@ function isFarTooLong(line: string): boolean {
   const [item = '', ...shops] = line.split(' @')
   // A quoted name may contain anything, and its own quotes are doubled.
   const isQuoted = line.includes('"')
-  const maxLength = (isQuoted ? 2 * MAX_TEXT_LENGTH : MAX_TEXT_LENGTH) + MAX_DECORATION_LENGTH
+  const maxLength = (isQuoted ? 2 * MAX_TEXT_FIELD_LENGTH : MAX_TEXT_FIELD_LENGTH) + MAX_DECORATION_LENGTH
   return (
-    line.length > MAX_TEXT_LENGTH &&
-    (line.length > MAX_LINE_LENGTH || item.length > maxLength || (shops.length > 9 && !isQuoted))
+    line.length > MAX_TEXT_FIELD_LENGTH &&
+    (line.length > MAX_QUICK_ENTRY_LINE_LENGTH || item.length > maxLength || (shops.length > 9 && !isQuoted))
   )
 }
-/** The characters allowed for an amount, a checkbox and a bullet. */
+/** How many characters of a line are allowed for its amount, checkbox and bullet. */
 const MAX_DECORATION_LENGTH = 60
 
 const MAX_PARSE_ROUNDS = 10
-/** With more ignored texts than this, such as the senders in a chat, their line numbers are not looked up. */
+/**
+ * The maximum number of ignored texts, such as the senders in a chat, for which line numbers are looked up. With more,
+ * none is looked up.
+ */
 const MAX_LINE_LOOKUPS = 50
 
 /** The lines below one heading. `from` is the index of the first line. */
@@ -48,12 +51,12 @@ function parseBlock(
 ): { entries: ParsedLine[]; title: string } {
   const remaining = lines.map((line, index) => {
     if (!isFarTooLong(line)) return line
-    reportSkipped(line, { key: 'field.tooLong', params: { max: MAX_TEXT_LENGTH } }, from + index + 1)
+    reportSkipped(line, { key: 'field.tooLong', params: { max: MAX_TEXT_FIELD_LENGTH } }, from + index + 1)
     return ''
   })
   // Dropping a line may leave its heading empty, which is an error in the next round.
   for (let round = 0; round < MAX_PARSE_ROUNDS && remaining.some(hasVisibleCharacters); round += 1) {
-    const result = parseQuickEntryText(remaining.join('\n'), { maxLines: MAX_ITEMS })
+    const result = parseQuickEntryText(remaining.join('\n'), { maxLines: MAX_ITEMS_PER_LIST })
     if (result.ok) {
       const [first = '', ...others] = result.ignored
       const title = remaining.find(hasVisibleCharacters)?.trim().startsWith(first) ? first : ''
@@ -84,7 +87,7 @@ function extractNotes(lines: string[], from: number): Map<number, string> {
   const notes = new Map<number, string[]>()
   let lastItemIndex = -1
   for (const [index, line] of lines.entries()) {
-    const note = NOTE_LINE.exec(line)?.[1]
+    const note = ITEM_NOTE_LINE_REGEX.exec(line)?.[1]
     if (note === undefined || lastItemIndex < 0) {
       if (hasVisibleCharacters(line)) lastItemIndex = index
       continue
@@ -99,17 +102,19 @@ function extractNotes(lines: string[], from: number): Map<number, string> {
 
 /** Returns whether a line is a column header such as `Artigo`, rather than a list title such as `Compras`. */
 const isHeader = (line: string): boolean =>
-  line.length <= MAX_TEXT_LENGTH && findColumnByHeader(line) === 'name' && parseHeading(line.trim(), true) === undefined
+  line.length <= MAX_TEXT_FIELD_LENGTH &&
+  findColumnKindByHeader(line) === 'name' &&
+  parseQuickEntryHeading(line.trim(), true) === undefined
 
-export function parsePlainText(text: string, { shops = [] }: ImportOptions): ParsedFile | ParseFailure {
-  const knownShops = new Set(shops.map(foldText))
+export function parsePlainTextImport(text: string, { shops = [] }: ImportParseOptions): ParsedFile | ParseFailure {
+  const knownShops = new Set(shops.map(foldCaseAndAccents))
   const lines = text.split('\n')
-  if (countItemLines(lines) > MAX_ITEMS) return TOO_MANY_ITEMS
+  if (countItemLines(lines) > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
   const header = lines.findIndex(hasVisibleCharacters)
   // Drops the header of a spreadsheet with a single column.
   if (isHeader(lines[header] ?? '') && header < lines.length - 1) lines[header] = ''
   const collector = createImportCollector()
-  const headingAt = createHeadingDetector(lines, name => knownShops.has(foldText(name)))
+  const headingAt = createImportHeadingDetector(lines, name => knownShops.has(foldCaseAndAccents(name)))
   let list: ListData | undefined
   let heading: ImportHeading | undefined
   let block: Block = { from: 0, lines: [] }
@@ -118,7 +123,7 @@ export function parsePlainText(text: string, { shops = [] }: ImportOptions): Par
     const notes = extractNotes(block.lines, block.from)
     const { entries, title } = parseBlock(block, collector)
     const { kind, text: headingText = '' } = heading ?? {}
-    const label = kind === 'label' ? labelToNote(headingText) : ''
+    const label = kind === 'label' ? importedLabelToNote(headingText) : ''
     if (title && list) collector.reportSkipped(title, { key: 'file.aside' })
     for (const { name, thousandths, unit, shop, note, done, line } of entries) {
       list ??= collector.addList(title)
@@ -142,14 +147,14 @@ export function parsePlainText(text: string, { shops = [] }: ImportOptions): Par
       if (hasVisibleCharacters(note)) collector.reportSkipped(note, { key: 'file.aside' }, line + 1)
   }
   for (const [index, line] of lines.entries()) {
-    if (collector.isFull()) return TOO_MANY_ITEMS
+    if (collector.isFull()) return TOO_MANY_ITEMS_FAILURE
     const next = headingAt(index)
     if (next) {
       flushBlock()
       block = { from: index + 1, lines: [] }
       heading = next
       if (next.kind === 'list') list = collector.addList(next.text)
-    } else if (list?.items.length === 0 && heading?.kind === 'list' && isTemplateLine(line)) {
+    } else if (list?.items.length === 0 && heading?.kind === 'list' && isTemplateListMarker(line)) {
       list.isTemplate = true
       block.lines.push('')
     } else block.lines.push(line)

@@ -1,12 +1,12 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
-import type { ImportOptions, ParsedFile, ParseFailure } from '../types.ts'
-import { parseLists } from './parse.ts'
+import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import { parseImportText } from './parse.ts'
 
 const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
 /**
- * Text up to the size of an ordinary form is parsed on the main thread, because starting a worker takes a quarter of a
- * second.
+ * The maximum length of a text that is parsed on the main thread: the size of an ordinary form. Starting a worker takes
+ * a quarter of a second.
  */
 const MAX_INLINE_LENGTH = 64_000
 /** How many large imports may be queued for parsing. Each stays in memory, even if its client has disconnected. */
@@ -16,14 +16,14 @@ let queued = 0
 let queueTail: Promise<unknown> = Promise.resolve()
 
 /**
- * Runs `parseLists`, for large texts in a worker thread and one at a time. Returns `busy` if the queue is full. A large
- * file takes seconds to parse, and a load balancer marks a server that is unresponsive for so long as down.
+ * Runs `parseImportText`, for large texts in a worker thread and one at a time. Returns `busy` if the queue is full. A
+ * large file takes seconds to parse, and a load balancer marks a server that is unresponsive for so long as down.
  */
-export async function parseListsQueued(
+export async function parseImportTextQueued(
   text: string,
-  options: ImportOptions
+  options: ImportParseOptions
 ): Promise<ParsedFile | ParseFailure | 'busy'> {
-  if (text.length <= MAX_INLINE_LENGTH) return parseLists(text, options)
+  if (text.length <= MAX_INLINE_LENGTH) return parseImportText(text, options)
   if (queued >= MAX_QUEUED_IMPORTS) return 'busy'
   queued += 1
   const message = queueTail.then(() => once(new Worker(WORKER_URL, { workerData: [text, options] }), 'message'))

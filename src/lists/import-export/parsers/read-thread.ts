@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads'
-import { parseLists } from './parse.ts'
+import { parseImportText } from './parse.ts'
 
-// A worker thread that parses one file and exits. `parseListsQueued` starts it.
+// A worker thread that parses one file and exits. `parseImportTextQueued` starts it.
 
-parentPort?.postMessage(parseLists(...(workerData as Parameters<typeof parseLists>)))
+parentPort?.postMessage(parseImportText(...(workerData as Parameters<typeof parseImportText>)))

@@ -2,18 +2,19 @@
 
 const SHEET_HEADER = /(?:^|\n)\f([^\f\n]*)\f\n/
 
-export const formatSheet = (name: string, text: string): string => `\f${name.replace(/[\f\n]/g, ' ')}\f\n${text}`
+export const encodeWorksheetAsText = (name: string, text: string): string =>
+  `\f${name.replace(/[\f\n]/g, ' ')}\f\n${text}`
 
 /** Matches the default names that spreadsheet applications give to sheets. */
 const DEFAULT_SHEET_NAME = /^(?:sheet|folha|hoja|planilha|página|tabelle|feuil)[ _]?\d*$/i
 
-export interface Sheet {
+export interface WorksheetText {
   /** Empty if the text is not a workbook, or the sheet has a default name. */
   name: string
   text: string
 }
 
-export function splitSheets(text: string): Sheet[] {
+export function splitTextIntoWorksheets(text: string): WorksheetText[] {
   const [first = '', ...rest] = text.split(SHEET_HEADER)
   if (rest.length === 0) return [{ name: '', text }]
   const sheets = first.trim() === '' ? [] : [{ name: '', text: first }]

@@ -1,24 +1,29 @@
 import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { getFieldSpec, LATER_FIELD_KEYS } from '../../items/fields.ts'
-import { joinShops } from '../../shops/shop-names.ts'
-import type { ImportOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import { parseRowAmount, splitQuantityCells } from './amount-cells.ts'
-import { createImportCollector, type ImportCollector, MAX_SCANNED_LENGTH, TOO_MANY_ITEMS } from './collector.ts'
-import { labelToNote } from './headings.ts'
-import { detectNumberNotation } from './numbers.ts'
-import type { CellGetter, ImportColumn, ImportTable } from './table.ts'
-import { createTickParser, parseTickCell } from './ticks.ts'
+import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { joinShopNames } from '../../shops/shop-names.ts'
+import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { parseImportRowAmount, splitRowQuantityAndUnit } from './amount-cells.ts'
+import {
+  createImportCollector,
+  type ImportCollector,
+  MAX_IMPORT_VALUE_LENGTH,
+  TOO_MANY_ITEMS_FAILURE
+} from './collector.ts'
+import { importedLabelToNote } from './headings.ts'
+import { detectDecimalNotation } from './numbers.ts'
+import type { DetectedImportTable, ImportColumnKind, ImportRowCellGetter } from './table.ts'
+import { createBoughtColumnParser, parseBoughtCell } from './ticks.ts'
 
 /** Converts the rows of a table into lists. */
 
 /** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
 const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
-const cleanCell = (cell: string): string => cell.slice(0, MAX_SCANNED_LENGTH).trim().replace(FORMULA_ESCAPE, '')
+const cleanCell = (cell: string): string => cell.slice(0, MAX_IMPORT_VALUE_LENGTH).trim().replace(FORMULA_ESCAPE, '')
 
 /** Columns that hold no item data. */
-const NON_ITEM_COLUMNS = new Set<ImportColumn | undefined>(['list', 'template', 'number', 'nothing', 'count'])
+const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing', 'count'])
 /** Columns whose cells go into the note unchanged. A label, such as a Koffan section, names a place within the shop. */
-const NOTE_COLUMNS = new Set<ImportColumn | undefined>(['note', 'label'])
+const NOTE_COLUMNS = new Set<ImportColumnKind | undefined>(['note', 'label'])
 
 /** Matches the name cell of a spreadsheet's total row. */
 const TOTAL_LABEL = /^(?:sub-?)?(?:total|totais|totales|soma|suma|sum)(?: geral| general)?:?$/i
@@ -43,13 +48,13 @@ function extractTitle(rows: readonly string[][], { reportSkipped }: ImportCollec
 }
 
 /** Creates functions that read a row's cells by column. */
-function createCellReaders({ names, columns }: ImportTable) {
-  const columnIndexes = new Map<ImportColumn, number>()
+function createCellReaders({ names, columns }: DetectedImportTable) {
+  const columnIndexes = new Map<ImportColumnKind, number>()
   for (const [index, column] of columns.entries())
     if (column && !columnIndexes.has(column)) columnIndexes.set(column, index)
   return {
     cellGetter:
-      (row: readonly string[]): CellGetter =>
+      (row: readonly string[]): ImportRowCellGetter =>
       column =>
         row[columnIndexes.get(column) ?? -1] ?? '',
 
@@ -57,12 +62,12 @@ function createCellReaders({ names, columns }: ImportTable) {
      * Returns the cells that fit no item field, prefixed with their column's name. `unusedColumns` are item columns
      * whose content was not used.
      */
-    getNotes: (row: readonly string[], unusedColumns: readonly ImportColumn[]): string[] =>
+    getNotes: (row: readonly string[], unusedColumns: readonly ImportColumnKind[]): string[] =>
       row.flatMap((cell, index) => {
         const column = columns[index]
         if (cell === '' || NON_ITEM_COLUMNS.has(column)) return []
         if (NOTE_COLUMNS.has(column)) return cell
-        if (column === 'unsure') return parseTickCell(cell) ? '?' : []
+        if (column === 'unsure') return parseBoughtCell(cell) ? '?' : []
         const isUsed =
           column && column !== 'other' && columnIndexes.get(column) === index && !unusedColumns.includes(column)
         return isUsed ? [] : names[index] ? `${names[index]}: ${cell}` : cell
@@ -84,20 +89,23 @@ function createLabelTracker({ reportSkipped }: ImportCollector) {
     },
     use(): string {
       label.isUsed = true
-      return labelToNote(label.text)
+      return importedLabelToNote(label.text)
     }
   }
 }
 
-export function parseTable(table: ImportTable, options: ImportOptions): ParsedFile | ParseFailure {
+export function parseListsFromTable(
+  table: DetectedImportTable,
+  options: ImportParseOptions
+): ParsedFile | ParseFailure {
   const { start, names, columns, delimiter } = table
   const { cellGetter, getNotes } = createCellReaders(table)
   const rows = table.rows.slice(start).map(row => row.map(cleanCell))
   const amounts = rows
     .map(cellGetter)
-    .flatMap(getCell => (/[.,]/.test(getCell('quantity')) ? splitQuantityCells(getCell) : []))
-  const notation = detectNumberNotation(amounts, delimiter, options)
-  const isTicked = createTickParser(rows.map(row => cellGetter(row)('done')))
+    .flatMap(getCell => (/[.,]/.test(getCell('quantity')) ? splitRowQuantityAndUnit(getCell) : []))
+  const notation = detectDecimalNotation(amounts, delimiter, options)
+  const isTicked = createBoughtColumnParser(rows.map(row => cellGetter(row)('done')))
   const collector = createImportCollector()
   const { reportSkipped, reportWarning } = collector
   const title = extractTitle(table.rows.slice(0, Math.max(0, start - 1)), collector)
@@ -105,8 +113,8 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
   const label = createLabelTracker(collector)
   let hasAmbiguousNumber = false
 
-  const collectItem = (row: readonly string[], getCell: CellGetter, text: string, line: number) => {
-    const { unusedColumns, warning, isAmbiguous, ...item } = parseRowAmount(getCell, notation, delimiter)
+  const collectItem = (row: readonly string[], getCell: ImportRowCellGetter, text: string, line: number) => {
+    const { unusedColumns, warning, isAmbiguous, ...item } = parseImportRowAmount(getCell, notation, delimiter)
     const done = isTicked(getCell('done'))
     if (isAmbiguous) hasAmbiguousNumber = true
     if (warning) reportWarning(text, { key: warning }, line)
@@ -117,9 +125,10 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
       ...getNotes(row, done === undefined ? [...unusedColumns, 'done'] : unusedColumns),
       label.use()
     ].filter(Boolean)
-    const shop = item.shop && getCell('shop') ? joinShops([item.shop, getCell('shop')]) : item.shop || getCell('shop')
+    const shop =
+      item.shop && getCell('shop') ? joinShopNames([item.shop, getCell('shop')]) : item.shop || getCell('shop')
     const laterFields = Object.fromEntries(
-      LATER_FIELD_KEYS.map(key => [getFieldSpec(key).form.field, getCell(key) || undefined])
+      POST_V1_ITEM_FIELD_KEYS.map(key => [getItemFieldSpec(key).form.field, getCell(key) || undefined])
     )
     collector.addItem(
       getList(getCell),
@@ -131,7 +140,7 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
   }
 
   for (const [index, row] of rows.entries()) {
-    if (collector.isFull()) return TOO_MANY_ITEMS
+    if (collector.isFull()) return TOO_MANY_ITEMS_FAILURE
     const line = start + index + 1
     const getCell = cellGetter(row)
     const filled = row.filter(Boolean)
@@ -161,10 +170,10 @@ export function parseTable(table: ImportTable, options: ImportOptions): ParsedFi
  * Creates a function that returns a row's list, by name. Our own exports number the lists if several have the same
  * name.
  */
-function createListLookup({ addList }: ImportCollector, title: string): (getCell: CellGetter) => ListData {
+function createListLookup({ addList }: ImportCollector, title: string): (getCell: ImportRowCellGetter) => ListData {
   const listsByKey = new Map<string, ListData>()
   return getCell => {
-    const isTemplate = parseTickCell(getCell('template')) !== false
+    const isTemplate = parseBoughtCell(getCell('template')) !== false
     const key = JSON.stringify([getCell('number'), getCell('list'), isTemplate])
     const found = listsByKey.get(key) ?? addList(getCell('list') || title, isTemplate)
     listsByKey.set(key, found)

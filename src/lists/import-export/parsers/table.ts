@@ -1,18 +1,26 @@
 import Papa from 'papaparse'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { foldText } from '../../../shared/text.ts'
-import { getFieldSpec, type ItemFieldKey, LATER_FIELD_KEYS } from '../../items/fields.ts'
-import { findColumnByHeader, guessColumns, type ItemColumn } from '../../quick-entry/cells.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { getItemFieldSpec, type ItemFieldKey, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { findColumnKindByHeader, guessPastedColumnKinds, type PastedColumnKind } from '../../quick-entry/cells.ts'
 
 /** Detects whether a text is a table saved by a spreadsheet, and what its columns contain. */
 
 /** The meaning of a column in an imported table: a field of an item or of its list. */
-export type ImportColumn = ItemColumn | ItemFieldKey | 'list' | 'template' | 'number' | 'label' | 'unsure' | 'nothing'
+export type ImportColumnKind =
+  | PastedColumnKind
+  | ItemFieldKey
+  | 'list'
+  | 'template'
+  | 'number'
+  | 'label'
+  | 'unsure'
+  | 'nothing'
 
 /** Returns a row's cell in the given column, or an empty string if it has none. */
-export type CellGetter = (column: ImportColumn) => string
+export type ImportRowCellGetter = (column: ImportColumnKind) => string
 
-export interface ImportTable {
+export interface DetectedImportTable {
   delimiter: string
   /** All rows, including the header. Index 0 is line 1. */
   rows: string[][]
@@ -20,7 +28,7 @@ export interface ImportTable {
   start: number
   /** The cells of the header. */
   names: readonly string[]
-  columns: readonly (ImportColumn | undefined)[]
+  columns: readonly (ImportColumnKind | undefined)[]
 }
 
 const DELIMITERS = ['\t', ';', ',', '|']
@@ -35,7 +43,7 @@ const SAMPLE_ROWS = 60
 const MAX_CELLS = 100
 
 /** Folded header names that occur only in files, including Koffan's. A section is a place within a shop, not a shop. */
-const FILE_COLUMNS = new Map<string, ImportColumn>([
+const FILE_COLUMNS = new Map<string, ImportColumnKind>([
   ...['lista', 'nome da lista', 'list', 'list name', 'nombre de la lista'].map(name => [name, 'list'] as const),
   ...['modelo', 'template', 'plantilla'].map(name => [name, 'template'] as const),
   ...['n.o da lista', 'list no', 'n.o de la lista'].map(name => [name, 'number'] as const),
@@ -45,21 +53,22 @@ const FILE_COLUMNS = new Map<string, ImportColumn>([
   ['item completed', 'done'],
   ['item uncertain', 'unsure'],
   ['list icon', 'nothing'],
-  ...LATER_FIELD_KEYS.flatMap(key =>
+  ...POST_V1_ITEM_FIELD_KEYS.flatMap(key =>
     SUPPORTED_LANGUAGES.map(
-      language => [foldText(getTranslatorForLanguage(language)(getFieldSpec(key).columnTitle)), key] as const
+      language =>
+        [foldCaseAndAccents(getTranslatorForLanguage(language)(getItemFieldSpec(key).columnTitle)), key] as const
     )
   )
 ])
 
-function mapHeaderColumns(names: readonly string[]): (ImportColumn | undefined)[] {
+function mapHeaderColumns(names: readonly string[]): (ImportColumnKind | undefined)[] {
   const folded = names.map(name =>
-    foldText(name)
+    foldCaseAndAccents(name)
       .replaceAll('_', ' ')
       .replace(/[.:?]$/, '')
   )
   const fileColumns = folded.map(name => FILE_COLUMNS.get(name))
-  const itemColumns = names.map(findColumnByHeader)
+  const itemColumns = names.map(findColumnKindByHeader)
   // `Lista` may also be the header of the item names.
   const hasName =
     itemColumns.some((column, index) => column === 'name' && fileColumns[index] === undefined) ||
@@ -73,14 +82,14 @@ function mapHeaderColumns(names: readonly string[]): (ImportColumn | undefined)[
   )
 }
 
-const resolveFileColumn = (column: ImportColumn | undefined, hasList: boolean): ImportColumn | undefined =>
+const resolveFileColumn = (column: ImportColumnKind | undefined, hasList: boolean): ImportColumnKind | undefined =>
   column === 'template' && !hasList ? 'other' : column
 
 /** Marks name columns without letters as row numbers, if there are several name columns. */
 const markRowNumberColumns = (
-  columns: readonly (ImportColumn | undefined)[],
+  columns: readonly (ImportColumnKind | undefined)[],
   rows: readonly string[][]
-): (ImportColumn | undefined)[] =>
+): (ImportColumnKind | undefined)[] =>
   columns.map((column, index) =>
     column === 'name' &&
     columns.lastIndexOf('name') !== columns.indexOf('name') &&
@@ -112,16 +121,16 @@ const isHeader = (row: readonly string[], delimiter: string): boolean => {
 const isMarkdownLine = ([first = '']: readonly string[]): boolean => /^\s*(?:#{1,6}(?:\s|$)|[-*+>]\s)/.test(first)
 
 /** Guesses each column's meaning by a majority of the rows, for a table without a header. */
-function voteOnColumns(rows: readonly string[][]): (ImportColumn | undefined)[] {
-  const votes: Map<ImportColumn, number>[] = []
+function voteOnColumns(rows: readonly string[][]): (ImportColumnKind | undefined)[] {
+  const votes: Map<ImportColumnKind, number>[] = []
   for (const row of rows) {
-    for (const [index, column] of guessColumns(row).entries()) {
-      const counts = votes[index] ?? new Map<ImportColumn, number>()
+    for (const [index, column] of guessPastedColumnKinds(row).entries()) {
+      const counts = votes[index] ?? new Map<ImportColumnKind, number>()
       votes[index] = counts
       if (column) counts.set(column, (counts.get(column) ?? 0) + 1)
     }
   }
-  const taken = new Set<ImportColumn>()
+  const taken = new Set<ImportColumnKind>()
   return votes.map(counts => {
     const [winner] = [...counts].filter(([column]) => !taken.has(column)).sort(([, a], [, b]) => b - a)
     if (winner) taken.add(winner[0])
@@ -136,7 +145,7 @@ function voteOnColumns(rows: readonly string[][]): (ImportColumn | undefined)[] 
 function guessHeaderlessColumns(
   sample: readonly string[][],
   delimiter: string
-): (ImportColumn | undefined)[] | undefined {
+): (ImportColumnKind | undefined)[] | undefined {
   const rows = sample.filter(row => row.some(cell => cell.trim() !== ''))
   const [first] = rows
   if (!first || rows.length < 2 || first.length < 2 || first.length > MAX_CELLS) return undefined
@@ -151,7 +160,7 @@ function guessHeaderlessColumns(
 const SEP_DIRECTIVE = /^sep=(.)\n/i
 
 /** Detects and parses a table in a text with `\n` line endings. Returns undefined if the text is not a table. */
-export function detectTable(text: string): ImportTable | undefined {
+export function detectImportTable(text: string): DetectedImportTable | undefined {
   const [, declared] = SEP_DIRECTIVE.exec(text) ?? []
   const lines = text.slice(0, 200_000).split('\n', SAMPLE_ROWS)
   const samples = (declared ? [declared] : DELIMITERS)

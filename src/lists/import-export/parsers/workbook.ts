@@ -1,10 +1,10 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import { type CellValue, readXlsx, streamXlsxRows } from 'hucre/xlsx'
 import Papa from 'papaparse'
-import { MAX_ITEMS } from '../../items/schema.ts'
-import { MAX_IMPORT_LINES, MAX_IMPORT_SIZE, type ParseFailure } from '../types.ts'
-import { TOO_MANY_ITEMS } from './collector.ts'
-import { formatSheet } from './sheets.ts'
+import { MAX_ITEMS_PER_LIST } from '../../items/schema.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, type ParseFailure } from '../types.ts'
+import { TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { encodeWorksheetAsText } from './sheets.ts'
 
 /** Converts an .xlsx workbook to text, as if its cells had been copied from the spreadsheet. */
 
@@ -12,13 +12,13 @@ import { formatSheet } from './sheets.ts'
 const MAX_UNCOMPRESSED_BYTES = 24 * 1024 * 1024
 /** How many rows are read before yielding to other requests. */
 const ROWS_PER_YIELD = 200
-/** Columns beyond these are ignored. */
+/** The maximum number of cells that are read per row. Further columns are ignored. */
 const MAX_CELLS = 100
 
 /** The rows allowed in addition to the items: a title, a header and any text below the items. */
 const MAX_NON_ITEM_ROWS = 100
 
-/** The number of sheets is limited because the library rereads a workbook's shared parts for each sheet. */
+/** The maximum number of visible sheets in a workbook. The library rereads a workbook's shared parts for each sheet. */
 const MAX_SHEETS = 50
 
 const ZIP_ENTRY_SIGNATURE = Buffer.from('PK\x01\x02', 'latin1')
@@ -38,7 +38,7 @@ function sumUncompressedSizes(bytes: Buffer): number {
 
 export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: string } | ParseFailure> {
   const uncompressedBytes = sumUncompressedSizes(bytes)
-  if (uncompressedBytes > MAX_UNCOMPRESSED_BYTES) return TOO_MANY_ITEMS
+  if (uncompressedBytes > MAX_UNCOMPRESSED_BYTES) return TOO_MANY_ITEMS_FAILURE
   try {
     const visibleSheets: { name: string; index: number }[] = []
     await readXlsx(bytes, {
@@ -48,16 +48,16 @@ export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: stri
       }
     })
     if (visibleSheets.length > MAX_SHEETS || visibleSheets.length * uncompressedBytes > 2 * MAX_UNCOMPRESSED_BYTES)
-      return TOO_MANY_ITEMS
+      return TOO_MANY_ITEMS_FAILURE
     let length = 0
     const sheets: string[] = []
     for (const { name, index } of visibleSheets) {
       const rows = await readSheetRows(bytes, index)
-      if (!rows) return TOO_MANY_ITEMS
+      if (!rows) return TOO_MANY_ITEMS_FAILURE
       // Any number of cells may refer to one long text.
       for (const row of rows) for (const cell of row) length += cell.length + 1
-      if (length > MAX_IMPORT_SIZE) return TOO_MANY_ITEMS
-      if (rows.length > 0) sheets.push(formatSheet(name, formatRows(rows)))
+      if (length > MAX_IMPORT_BYTES) return TOO_MANY_ITEMS_FAILURE
+      if (rows.length > 0) sheets.push(encodeWorksheetAsText(name, formatRows(rows)))
     }
     return sheets.length > 0 ? { text: sheets.join('\n') } : { why: { key: 'file.empty' } }
   } catch {
@@ -78,7 +78,7 @@ async function readSheetRows(bytes: Buffer, sheet: number): Promise<string[][] |
     const cells = values.slice(0, MAX_CELLS).map(formatCell)
     if (!cells.some(Boolean)) continue
     filled += 1
-    if (index >= MAX_IMPORT_LINES || filled > MAX_ITEMS + MAX_NON_ITEM_ROWS) return undefined
+    if (index >= MAX_IMPORT_LINES || filled > MAX_ITEMS_PER_LIST + MAX_NON_ITEM_ROWS) return undefined
     while (rows.length < index) rows.push([''])
     rows.push(cells)
   }

@@ -1,19 +1,19 @@
 import Papa from 'papaparse'
 import { getTranslatorForLanguage, type Language, type MessageKey } from '../../../i18n/index.ts'
 import {
-  CORE_FIELD_KEYS,
+  buildRecordFromItemFields,
   type EditableItem,
-  formatFieldValue,
+  formatItemFieldValue,
   type ItemFieldKey,
-  LATER_FIELD_KEYS,
-  mapItemFields,
-  withFieldDefaults
+  POST_V1_ITEM_FIELD_KEYS,
+  V1_ITEM_FIELD_KEYS,
+  withItemFieldDefaults
 } from '../../items/fields.ts'
 import type { ListData } from '../types.ts'
 
 /** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
 
-/** Spreadsheets expect semicolons where the comma is the decimal separator. */
+/** The CSV delimiter for each language. Spreadsheets expect semicolons where the comma is the decimal separator. */
 const DELIMITERS = { pt: ';', en: ',', es: ';' } as const
 
 /**
@@ -24,25 +24,28 @@ const FORMULA_START = /^'*[=+\-@\t\r＝＋－＠]/
 const escapeFormula = (text: string): string => (FORMULA_START.test(text) ? `'${text}` : text)
 
 function formatCell(key: ItemFieldKey, item: EditableItem, language: Language): string {
-  const text = formatFieldValue(key, item[key], language)
+  const text = formatItemFieldValue(key, item[key], language)
   // A quantity gets four decimals where three could be mistaken for thousands.
   return key === 'thousandths' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
 }
 
-/** Later fields come last, so that the other columns keep their positions. */
-const COLUMNS = [...CORE_FIELD_KEYS, 'done', 'list', 'template', 'number', ...LATER_FIELD_KEYS] as const
+/**
+ * The columns that a CSV export can have, in order. Fields added after release 1.0 come last, so that the other columns
+ * keep their positions.
+ */
+const COLUMNS = [...V1_ITEM_FIELD_KEYS, 'done', 'list', 'template', 'number', ...POST_V1_ITEM_FIELD_KEYS] as const
 type CsvColumn = (typeof COLUMNS)[number]
 type CsvRow = Partial<Record<CsvColumn, string>>
 
 const COLUMN_TITLES = {
-  ...(mapItemFields((key, { columnTitle }) => [key, columnTitle]) as Record<ItemFieldKey, MessageKey>),
+  ...(buildRecordFromItemFields((key, { columnTitle }) => [key, columnTitle]) as Record<ItemFieldKey, MessageKey>),
   done: 'file.column.done',
   list: 'file.column.list',
   template: 'file.column.template',
   number: 'file.column.number'
 } satisfies Record<CsvColumn, MessageKey>
 
-export function formatCsv(lists: readonly ListData[], language: Language): string {
+export function formatListsAsCsv(lists: readonly ListData[], language: Language): string {
   const t = getTranslatorForLanguage(language)
   const keys = lists.map(({ name, isTemplate }) => `${name} ${isTemplate}`)
   // List numbers distinguish lists with the same name, and keep an unnamed, empty list from becoming an empty row.
@@ -56,9 +59,9 @@ export function formatCsv(lists: readonly ListData[], language: Language): strin
   const rows = lists.flatMap(({ name, isTemplate, items }, index) => {
     const listCells: CsvRow = { list: escapeFormula(name), template: isTemplate ? 'x' : '', number: String(index + 1) }
     const itemRows = items.map((item): CsvRow => {
-      const fields = withFieldDefaults(item)
+      const fields = withItemFieldDefaults(item)
       return {
-        ...mapItemFields(key => [key, formatCell(key, fields, language)]),
+        ...buildRecordFromItemFields(key => [key, formatCell(key, fields, language)]),
         done: item.done ? 'x' : '',
         ...listCells
       }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
+import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('strips checkboxes in any notation and keeps their ticked state', () => {
   const ticked =
@@ -16,12 +16,12 @@ test('strips checkboxes in any notation and keeps their ticked state', () => {
   ] as const) {
     for (const line of lines.split('|')) {
       // Numbers are stripped only from lines that are numbered in sequence.
-      const [entry] = parseEntriesOrFail(/1\./.test(line) ? `${line}\n2. pão` : line)
+      const [entry] = parseQuickEntryOrFail(/1\./.test(line) ? `${line}\n2. pão` : line)
       assert.deepEqual([entry?.name, entry?.done], ['leite', done], line)
     }
   }
-  assertParses('- [x] 2 kg laranjas @Lidl', '2 kg|laranjas|Lidl')
-  assert.deepEqual(getParseErrors('- [ ]\n☐\n✓\n•'), ['1 field.required'])
+  assertQuickEntryParsesTo('- [x] 2 kg laranjas @Lidl', '2 kg|laranjas|Lidl')
+  assert.deepEqual(getQuickEntryErrorsOrFail('- [ ]\n☐\n✓\n•'), ['1 field.required'])
 })
 
 test('parses a checkbox before or after the shop', () => {
@@ -35,11 +35,11 @@ test('parses a checkbox before or after the shop', () => {
     [unticked, false]
   ] as const) {
     for (const line of lines.split('|')) {
-      const [entry] = parseEntriesOrFail(line)
+      const [entry] = parseQuickEntryOrFail(line)
       assert.deepEqual([entry?.name, entry?.shop, entry?.done], ['leite', 'Lidl', done], line)
     }
   }
-  assertParses(
+  assertQuickEntryParsesTo(
     '@Pingo Doce: [x] 2 kg laranjas\n@Pingo Doce [x] 3x leite',
     '2 kg|laranjas|Pingo Doce',
     '3|leite|Pingo Doce'
@@ -53,21 +53,21 @@ test('parses a checkbox before or after the shop', () => {
       ['pão', 'Lidl', false]
     ]
   )
-  assert.deepEqual(getParseErrors('@Lidl: [x]\n@Lidl: -\n@Lidl ☐\n@Lidl [x]'), [
+  assert.deepEqual(getQuickEntryErrorsOrFail('@Lidl: [x]\n@Lidl: -\n@Lidl ☐\n@Lidl [x]'), [
     '1 quick.onlyShop',
     '2 quick.onlyShop',
     '3 quick.onlyShop',
     '4 quick.onlyShop'
   ])
   for (const line of ['@Lidl: [x]leite', '@Lidl: [x](leite)']) {
-    const [entry] = parseEntriesOrFail(line)
+    const [entry] = parseQuickEntryOrFail(line)
     assert.deepEqual([entry?.name, entry?.done], [line.slice(7), false])
   }
 })
 
 test('keeps text that only looks like a checkbox', () => {
   for (const name of ['[x]leite', '[leite]', '(leite)', 'X leite', '[x](leite)', 'o leite', '❌ leite', '~10 ovos']) {
-    const [entry] = parseEntriesOrFail(name)
+    const [entry] = parseQuickEntryOrFail(name)
     assert.deepEqual([entry?.name, entry?.done], [name, false], name)
   }
 })

@@ -2,19 +2,24 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import {
-  formatAmount,
-  formatParsableAmount,
+  formatQuantityWithUnit,
+  formatRoundTripQuantity,
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   QUANTITY_SCALE
 } from '../../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatListAsText, formatQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
-import { joinShops } from '../../../../src/lists/shops/shop-names.ts'
-import { countCodePoints, hasVisibleCharacters, MAX_TEXT_LENGTH, stripInvisible } from '../../../../src/shared/text.ts'
+import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
+import { joinShopNames } from '../../../../src/lists/shops/shop-names.ts'
+import {
+  countCodePoints,
+  hasVisibleCharacters,
+  MAX_TEXT_FIELD_LENGTH,
+  stripInvisible
+} from '../../../../src/shared/text.ts'
 import { fc } from '../../../helper/fast-check.ts'
-import { scaledCaseCount } from '../../../helper/quick-run.ts'
-import { assertParses, parseEntriesOrFail } from './entry-helpers.ts'
+import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
+import { assertQuickEntryParsesTo, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 const piece = fc.constantFrom(
   ...'2 |1,5|½|3x|x3|×| kg |g|L| |de |@|@Lidl|@Lidl: |Lidl:|1.500 |01,500|\u200d|\u200f|"|(|)|(2 kg)|leite|meio |quilo |dúzia |# |- [x] |✓|☐ | ✅|~|~~|( ) |1. |\n|\t|\u00a0|\u200b|\ue000|  > '.split(
@@ -33,17 +38,17 @@ test('any text parses to items within the field limits, or to errors', () => {
       if (!result.ok) return assert.ok(result.errors.length > 0)
       assert.ok(result.entries.length > 0)
       for (const { name, thousandths, unit, shop, note } of result.entries) {
-        assert.ok(hasVisibleCharacters(name) && countCodePoints(name) <= MAX_TEXT_LENGTH)
+        assert.ok(hasVisibleCharacters(name) && countCodePoints(name) <= MAX_TEXT_FIELD_LENGTH)
         assert.equal(name, stripInvisible(name).trim())
         assert.ok(Number.isInteger(thousandths) && thousandths > 0 && thousandths <= MAX_QUANTITY * QUANTITY_SCALE)
         assert.ok(
           countCodePoints(unit) <= MAX_UNIT_LENGTH &&
-            countCodePoints(shop) <= MAX_TEXT_LENGTH &&
+            countCodePoints(shop) <= MAX_TEXT_FIELD_LENGTH &&
             countCodePoints(note) <= 500
         )
       }
     }),
-    { numRuns: scaledCaseCount(5000) }
+    { numRuns: reduceCaseCountInQuickRun(5000) }
   )
 })
 
@@ -69,7 +74,7 @@ test('quick entry loses no word: each is in an item or reported as skipped', () 
         assert.ok(parsedText.includes(token), `${token} of ${JSON.stringify(input)}`)
       }
     }),
-    { numRuns: scaledCaseCount(5000) }
+    { numRuns: reduceCaseCountInQuickRun(5000) }
   )
 })
 
@@ -88,20 +93,20 @@ test('parsed items survive formatting and parsing again', () => {
       )
       // A shop with a check mark or an at sign can only come from a heading, never from a line.
       for (const item of items.filter(({ shop }) => !/[@☑✅✔✓🗹🗸]/u.test(shop))) {
-        const [entry] = parseEntriesOrFail(formatQuickEntry(item, language))
+        const [entry] = parseQuickEntryOrFail(formatItemAsQuickEntry(item, language))
         const { name, thousandths, unit, shop, done } = item
         assert.deepEqual(entry && [entry.name, entry.thousandths, entry.unit, entry.shop, entry.done], [
           name,
           thousandths,
           unit,
           // A heading keeps its spaces, a line does not.
-          joinShops([shop]).replace(/\s+/g, ' '),
+          joinShopNames([shop]).replace(/\s+/g, ' '),
           done
         ])
       }
     }),
     {
-      numRuns: scaledCaseCount(5000),
+      numRuns: reduceCaseCountInQuickRun(5000),
       examples: [
         ['2 @2 ✓ ✅', 'pt'],
         ['@Lidl: 2 "a" @b', 'es']
@@ -121,14 +126,17 @@ test('parses a formatted quantity and unit before or after the name, with a shop
       letters,
       fc.constantFrom(...SUPPORTED_LANGUAGES),
       (name, thousandths, unit, shop, language) => {
-        const number = formatParsableAmount(thousandths, unit, language).split(' ')[0]
+        const number = formatRoundTripQuantity(thousandths, unit, language).split(' ')[0]
         for (const line of [
           `${number} ${unit} ${name}`,
           `${number}${unit} ${name}`,
           `${name} ${number} ${unit}`,
           `${name} (${number} ${unit})`
         ]) {
-          assertParses(`${line} @${shop}`, `${formatAmount(thousandths, unit, 'pt')}|${name}|${shop}`)
+          assertQuickEntryParsesTo(
+            `${line} @${shop}`,
+            `${formatQuantityWithUnit(thousandths, unit, 'pt')}|${name}|${shop}`
+          )
         }
       }
     )

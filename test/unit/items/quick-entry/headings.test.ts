@@ -1,32 +1,32 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
+import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('a shop on the line overrides the heading', () => {
-  assertParses('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
+  assertQuickEntryParsesTo('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
 })
 
 test('a line ending in a colon sets the shop for the lines below', () => {
-  assertParses('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
-  assertParses(
+  assertQuickEntryParsesTo('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
+  assertQuickEntryParsesTo(
     'sal\nPingo Doce :\n- leite\n\n@Aldi:\npão @Talho\novos',
     '|sal',
     '|leite|Pingo Doce',
     '|pão|Talho',
     '|ovos|Aldi'
   )
-  assertParses('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
-  assertParses('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
-  assertParses('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
-  assertParses('# Lidl\nleite\n## Fruta\nuvas', '|leite|Lidl', '|uvas|Fruta')
-  assertParses('# Sábado\n## Lidl\nleite\nFruta:\nuvas', '|leite|Lidl', '|uvas|Fruta')
-  assertParses('"Lidl:"\nleite', '|Lidl:', '|leite')
-  assertParses('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
+  assertQuickEntryParsesTo('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
+  assertQuickEntryParsesTo('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
+  assertQuickEntryParsesTo('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
+  assertQuickEntryParsesTo('# Lidl\nleite\n## Fruta\nuvas', '|leite|Lidl', '|uvas|Fruta')
+  assertQuickEntryParsesTo('# Sábado\n## Lidl\nleite\nFruta:\nuvas', '|leite|Lidl', '|uvas|Fruta')
+  assertQuickEntryParsesTo('"Lidl:"\nleite', '|Lidl:', '|leite')
+  assertQuickEntryParsesTo('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
   for (const title of ['Lista:', 'LISTA DE COMPRAS:', '🛒 Compras:', 'Shopping list:', 'Lista de la compra :']) {
-    assertParses(`${title}\nleite\nLidl:\npão`, '|leite', '|pão|Lidl')
-    assertParses(`${title}\nLidl:\npão\n${title}\nsal`, '|pão|Lidl', '|sal')
+    assertQuickEntryParsesTo(`${title}\nleite\nLidl:\npão`, '|leite', '|pão|Lidl')
+    assertQuickEntryParsesTo(`${title}\nLidl:\npão\n${title}\nsal`, '|pão|Lidl', '|sal')
   }
-  assertParses('Ingredientes:\nsal', '|sal')
+  assertQuickEntryParsesTo('Ingredientes:\nsal', '|sal')
 })
 
 test('skips a list title in the first line, with or without a colon', () => {
@@ -38,14 +38,14 @@ test('skips a list title in the first line, with or without a colon', () => {
     'LISTA DO LIDL',
     'Shopping list for Sunday'
   ]) {
-    assertParses(`${title}\n✅ leite\n✅ pão`, '|leite', '|pão')
-    assert.ok(parseEntriesOrFail(`${title}\n✅ leite\n✅ pão`).every(({ done }) => !done))
+    assertQuickEntryParsesTo(`${title}\n✅ leite\n✅ pão`, '|leite', '|pão')
+    assert.ok(parseQuickEntryOrFail(`${title}\n✅ leite\n✅ pão`).every(({ done }) => !done))
   }
-  assertParses('Compras', '|Compras')
-  assertParses('leite\nCompras', '|leite', '|Compras')
-  assertParses('Lista de leite, pão\nsal', '|Lista de leite, pão', '|sal')
-  assertParses('"Compras"\nleite', '|Compras', '|leite')
-  assertParses('- Compras\n- leite', '|Compras', '|leite')
+  assertQuickEntryParsesTo('Compras', '|Compras')
+  assertQuickEntryParsesTo('leite\nCompras', '|leite', '|Compras')
+  assertQuickEntryParsesTo('Lista de leite, pão\nsal', '|Lista de leite, pão', '|sal')
+  assertQuickEntryParsesTo('"Compras"\nleite', '|Compras', '|leite')
+  assertQuickEntryParsesTo('- Compras\n- leite', '|Compras', '|leite')
 })
 
 test('a heading with no items below it is an error', () => {
@@ -63,10 +63,10 @@ test('a heading with no items below it is an error', () => {
   }
   for (const [text, lines] of Object.entries(errorLines)) {
     assert.deepEqual(
-      getParseErrors(text),
+      getQuickEntryErrorsOrFail(text),
       lines.map(line => `${line} quick.onlyShop`),
       text
     )
   }
-  assert.deepEqual(getParseErrors(`${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
+  assert.deepEqual(getQuickEntryErrorsOrFail(`${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
 })

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { assertParses, summariseEntry } from './entry-helpers.ts'
+import { assertQuickEntryParsesTo, formatParsedLineForTest } from './entry-helpers.ts'
 
 const getAlternatives = (text: string): string[] => {
   const result = parseQuickEntryText(text)
   assert.ok(result.ok, text)
-  return result.alternatives.map(summariseEntry)
+  return result.alternatives.map(formatParsedLineForTest)
 }
 
 test('a line with three or more names is split, with one item as the alternative', () => {
@@ -18,13 +18,18 @@ test('a line with three or more names is split, with one item as the alternative
     ['tomates, aguacates e higos', 'tomates', 'aguacates', 'higos'],
     ['leite,pão,ovos', 'leite', 'pão', 'ovos']
   ] as const) {
-    assertParses(text, ...items.map(item => `|${item}`))
+    assertQuickEntryParsesTo(text, ...items.map(item => `|${item}`))
     assert.deepEqual(getAlternatives(text), [`|${text}`])
   }
-  assertParses('2 kg batatas, cebolas e 3 alhos @Lidl', '2 kg|batatas', '|cebolas', '3|alhos|Lidl')
-  assertParses('@Lidl: 2 kg batatas, cebolas e 3 alhos', '2 kg|batatas|Lidl', '|cebolas|Lidl', '3|alhos|Lidl')
-  assertParses('Leite: 2 L, Pão: 1, Ovos: 12', '2 l|Leite', '|Pão', '12|Ovos')
-  assertParses('Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
+  assertQuickEntryParsesTo('2 kg batatas, cebolas e 3 alhos @Lidl', '2 kg|batatas', '|cebolas', '3|alhos|Lidl')
+  assertQuickEntryParsesTo(
+    '@Lidl: 2 kg batatas, cebolas e 3 alhos',
+    '2 kg|batatas|Lidl',
+    '|cebolas|Lidl',
+    '3|alhos|Lidl'
+  )
+  assertQuickEntryParsesTo('Leite: 2 L, Pão: 1, Ovos: 12', '2 l|Leite', '|Pão', '12|Ovos')
+  assertQuickEntryParsesTo('Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
 })
 
 test('an ambiguous pair stays one item, with two items as the alternative', () => {
@@ -37,7 +42,7 @@ test('an ambiguous pair stays one item, with two items as the alternative', () =
     ['leite, Mimosa', 'leite', 'Mimosa'],
     ['toalhas grandes de banho azuis, cortinas', 'toalhas grandes de banho azuis', 'cortinas']
   ] as const) {
-    assertParses(text, `|${text}`)
+    assertQuickEntryParsesTo(text, `|${text}`)
     assert.deepEqual(
       getAlternatives(text),
       items.map(item => `|${item}`)
@@ -46,7 +51,7 @@ test('an ambiguous pair stays one item, with two items as the alternative', () =
 })
 
 test('a long line is split into all the items that it names', () => {
-  assertParses(
+  assertQuickEntryParsesTo(
     'pão, ovos, manteiga, arroz, 2 kg laranjas @Mercado, meio quilo de carne picada, uma dúzia de iogurtes, detergente da loiça, azeite e 6 latas de atum',
     '|pão',
     '|ovos',
@@ -75,7 +80,7 @@ test('a quantity in words starts a new item, in every language', () => {
     ['leche, media docena de huevos, pan', '|leche', '6|huevos', '|pan'],
     ['leche, tres cuartos de kilo de jamón, medio pollo', '|leche', '0,75 kg|jamón', '|medio pollo']
   ] as const) {
-    assertParses(text, ...items)
+    assertQuickEntryParsesTo(text, ...items)
   }
 })
 
@@ -91,12 +96,12 @@ test('two short comma-separated names are split, with one item as the alternativ
     ['leite (2), pão (x3)', '2|leite', '3|pão'],
     ['azeite e 6 latas de atum', '|azeite', '6 latas|atum']
   ] as const) {
-    assertParses(text, ...items)
+    assertQuickEntryParsesTo(text, ...items)
     assert.deepEqual(getAlternatives(text), [`|${text}`])
   }
-  assertParses('2 leites, 3 pães', '2|leites', '3|pães')
-  assertParses('leite; pão; ovos', '|leite', '|pão', '|ovos')
-  assertParses('"leite, pão", fruta (maçã, pera), ovos', '|leite, pão', '|fruta (maçã, pera)', '|ovos')
+  assertQuickEntryParsesTo('2 leites, 3 pães', '2|leites', '3|pães')
+  assertQuickEntryParsesTo('leite; pão; ovos', '|leite', '|pão', '|ovos')
+  assertQuickEntryParsesTo('"leite, pão", fruta (maçã, pera), ovos', '|leite, pão', '|fruta (maçã, pera)', '|ovos')
 })
 
 test('there is no alternative for a single product, and no splitting in multi-line text', () => {
@@ -120,5 +125,5 @@ test('there is no alternative for a single product, and no splitting in multi-li
   ]) {
     assert.deepEqual(getAlternatives(text), [], text)
   }
-  assertParses('leite, pão e ovos\nsal', '|leite, pão e ovos', '|sal')
+  assertQuickEntryParsesTo('leite, pão e ovos\nsal', '|leite, pão e ovos', '|sal')
 })

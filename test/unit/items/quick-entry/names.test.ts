@@ -1,8 +1,8 @@
 import { test } from 'node:test'
-import { assertEachParses, assertParses } from './entry-helpers.ts'
+import { assertEachQuickEntryParsesTo, assertQuickEntryParsesTo } from './entry-helpers.ts'
 
 test('quotes delimit the name, and emphasis markers are stripped', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     '2 “19 Crimes”': '2|19 Crimes',
     '„7 vidas“ x2': '2|7 vidas',
     '"7 vidas": 2': '2|7 vidas',
@@ -33,7 +33,7 @@ const ambiguousNames = (
 ).split('|')
 
 test('an ambiguous line is kept whole as the name', () => {
-  assertEachParses(Object.fromEntries(ambiguousNames.map(name => [name, `|${name}`])))
+  assertEachQuickEntryParsesTo(Object.fromEntries(ambiguousNames.map(name => [name, `|${name}`])))
 })
 
 test('a product name that starts with a unit word is not split into unit and name', () => {
@@ -45,6 +45,6 @@ test('a product name that starts with a unit word is not split into unit and nam
     'bottle caps',
     'rolos de primavera'
   ]) {
-    assertParses(`2 ${name}`, `2|${name}`)
+    assertQuickEntryParsesTo(`2 ${name}`, `2|${name}`)
   }
 })

@@ -1,38 +1,43 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MAX_LINE_LENGTH, MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/quick-entry/entries.ts'
-import { MAX_TEXT_LENGTH } from '../../../../src/shared/text.ts'
-import { assertParses, getParseErrors, parseEntriesOrFail } from './entry-helpers.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH, MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/quick-entry/entries.ts'
+import { MAX_TEXT_FIELD_LENGTH } from '../../../../src/shared/text.ts'
+import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('parses a list copied from Mealie', () => {
-  assertParses(
+  assertQuickEntryParsesTo(
     '# Fruta\n- [ ] 2 kg laranjas\n- [x] maçãs\n\n# Talho\n- [ ] frango\n- [ ] \n',
     '2 kg|laranjas|Fruta',
     '|maçãs|Fruta',
     '|frango|Talho'
   )
   assert.deepEqual(
-    parseEntriesOrFail('- [ ] a b\n- [x] c d\n☐ e f\n☑ g h\n[X] i j').map(({ done }) => done),
+    parseQuickEntryOrFail('- [ ] a b\n- [x] c d\n☐ e f\n☑ g h\n[X] i j').map(({ done }) => done),
     [false, true, false, true, true]
   )
 })
 
 test('parses plain, bulleted and numbered lines with any line ending', () => {
-  assertParses('leite\r\npão\rovos\u2028sal\n', '|leite', '|pão', '|ovos', '|sal')
-  assertParses('* leite\n• pão\n– 2 ovos', '|leite', '|pão', '2|ovos')
-  assertParses('1. leite\n2. 2 kg arroz\n3) 7up', '|leite', '2 kg|arroz', '|7up')
-  assertParses('# Lidl\n1. leite\n# Talho\n1. frango\n2. peru', '|leite|Lidl', '|frango|Talho', '|peru|Talho')
+  assertQuickEntryParsesTo('leite\r\npão\rovos\u2028sal\n', '|leite', '|pão', '|ovos', '|sal')
+  assertQuickEntryParsesTo('* leite\n• pão\n– 2 ovos', '|leite', '|pão', '2|ovos')
+  assertQuickEntryParsesTo('1. leite\n2. 2 kg arroz\n3) 7up', '|leite', '2 kg|arroz', '|7up')
+  assertQuickEntryParsesTo(
+    '# Lidl\n1. leite\n# Talho\n1. frango\n2. peru',
+    '|leite|Lidl',
+    '|frango|Talho',
+    '|peru|Talho'
+  )
 })
 
 test('keeps leading numbers that do not number the lines', () => {
-  assertParses('1. FC Porto cachecol', '|1. FC Porto cachecol')
-  assertParses('2. leite\n3. pão', '|2. leite', '|3. pão')
-  assertParses('1. leite\npão', '|1. leite', '|pão')
+  assertQuickEntryParsesTo('1. FC Porto cachecol', '|1. FC Porto cachecol')
+  assertQuickEntryParsesTo('2. leite\n3. pão', '|2. leite', '|3. pão')
+  assertQuickEntryParsesTo('1. leite\npão', '|1. leite', '|pão')
 })
 
 test('strips the direction marks that chat apps prepend', () => {
   for (const mark of ['\u200e', '\u200f', ' \u200e ', '\u202a\u200e']) {
-    const [entry] = parseEntriesOrFail(`${mark}2 kg arroz`)
+    const [entry] = parseQuickEntryOrFail(`${mark}2 kg arroz`)
     assert.deepEqual([entry?.name, entry?.thousandths, entry?.unit], ['arroz', 2000, 'kg'])
   }
 })
@@ -52,15 +57,15 @@ test('strips invisible characters at any position', () => {
       `${char}Lidl:${char}\n\r${char}~~${char}2 kg "${char}arroz${char}"${char}~~`,
       `2 kg arroz @Lidl,${char}Lidl${char},${char}`
     ]) {
-      assertParses(line, '2 kg|arroz|Lidl')
+      assertQuickEntryParsesTo(line, '2 kg|arroz|Lidl')
     }
-    const [entry] = parseEntriesOrFail(`leite\n  >${char} ${char}meio gordo${char}`)
+    const [entry] = parseQuickEntryOrFail(`leite\n  >${char} ${char}meio gordo${char}`)
     assert.deepEqual([entry?.name, entry?.note], ['leite', 'meio gordo'])
-    assert.deepEqual(getParseErrors(`- ${char}`), ['1 field.required'])
+    assert.deepEqual(getQuickEntryErrorsOrFail(`- ${char}`), ['1 field.required'])
   }
   // Invisible characters that a script needs are kept: between letters, or at the end of a word.
   for (const name of ['می\u200cخواهم', 'क्\u200dष', 'אב\u200fג', 'അവന്\u200d', '👩\u200d🍳', '❤️'])
-    assertParses(name, `|${name}`)
+    assertQuickEntryParsesTo(name, `|${name}`)
 })
 
 test('rejects a line that is only a shop, is empty, is too long or has control characters', () => {
@@ -76,21 +81,21 @@ test('rejects a line that is only a shop, is empty, is too long or has control c
     '\n\n# Lidl\n',
     '- @Lidl'
   ]) {
-    assert.match(getParseErrors(line).join(), /^\d quick\.onlyShop$/, line)
+    assert.match(getQuickEntryErrorsOrFail(line).join(), /^\d quick\.onlyShop$/, line)
   }
   for (const line of ['', ' ', '\n\n', '-', '- [ ]', '\u200b']) {
-    assert.deepEqual(getParseErrors(line), ['1 field.required'], JSON.stringify(line))
+    assert.deepEqual(getQuickEntryErrorsOrFail(line), ['1 field.required'], JSON.stringify(line))
   }
-  assert.deepEqual(getParseErrors('a'.repeat(MAX_LINE_LENGTH + 1)), ['1 field.tooLong'])
-  assert.deepEqual(getParseErrors('a'.repeat(MAX_TEXT_LENGTH + 1)), ['1 field.tooLong'])
-  assert.deepEqual(getParseErrors(`leite @${'a'.repeat(MAX_TEXT_LENGTH + 1)}`), ['1 field.tooLong'])
-  assert.deepEqual(getParseErrors('lei\u0000te'), ['1 field.controlCharacters'])
-  assert.deepEqual(getParseErrors('leite @Li\u0007dl'), ['1 field.controlCharacters'])
-  assertParses('🥛'.repeat(MAX_TEXT_LENGTH), `|${'🥛'.repeat(MAX_TEXT_LENGTH)}`)
+  assert.deepEqual(getQuickEntryErrorsOrFail('a'.repeat(MAX_QUICK_ENTRY_LINE_LENGTH + 1)), ['1 field.tooLong'])
+  assert.deepEqual(getQuickEntryErrorsOrFail('a'.repeat(MAX_TEXT_FIELD_LENGTH + 1)), ['1 field.tooLong'])
+  assert.deepEqual(getQuickEntryErrorsOrFail(`leite @${'a'.repeat(MAX_TEXT_FIELD_LENGTH + 1)}`), ['1 field.tooLong'])
+  assert.deepEqual(getQuickEntryErrorsOrFail('lei\u0000te'), ['1 field.controlCharacters'])
+  assert.deepEqual(getQuickEntryErrorsOrFail('leite @Li\u0007dl'), ['1 field.controlCharacters'])
+  assertQuickEntryParsesTo('🥛'.repeat(MAX_TEXT_FIELD_LENGTH), `|${'🥛'.repeat(MAX_TEXT_FIELD_LENGTH)}`)
 })
 
 test('rejects the whole paste and reports each invalid line', () => {
-  assert.deepEqual(getParseErrors(`leite\n@Lidl\n\npão\n${'a'.repeat(141)}\n\u0001`), [
+  assert.deepEqual(getQuickEntryErrorsOrFail(`leite\n@Lidl\n\npão\n${'a'.repeat(141)}\n\u0001`), [
     '2 quick.onlyShop',
     '5 field.tooLong',
     '6 field.controlCharacters'
@@ -99,10 +104,12 @@ test('rejects the whole paste and reports each invalid line', () => {
 
 test(`a paste may have at most ${MAX_QUICK_ENTRY_LINES} non-empty lines`, () => {
   const lines = Array.from({ length: MAX_QUICK_ENTRY_LINES }, (_, index) => `artigo ${index}`)
-  assert.equal(parseEntriesOrFail(lines.join('\n\n')).length, MAX_QUICK_ENTRY_LINES)
-  assert.deepEqual(getParseErrors([...lines, 'leite'].join('\n')), [`${MAX_QUICK_ENTRY_LINES + 1} quick.tooManyLines`])
+  assert.equal(parseQuickEntryOrFail(lines.join('\n\n')).length, MAX_QUICK_ENTRY_LINES)
+  assert.deepEqual(getQuickEntryErrorsOrFail([...lines, 'leite'].join('\n')), [
+    `${MAX_QUICK_ENTRY_LINES + 1} quick.tooManyLines`
+  ])
   assert.deepEqual(
-    parseEntriesOrFail('leite\n\npão').map(({ line }) => line),
+    parseQuickEntryOrFail('leite\n\npão').map(({ line }) => line),
     [1, 3]
   )
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assertEachParses, parseEntriesOrFail } from './entry-helpers.ts'
+import { assertEachQuickEntryParsesTo, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('parses a quantity before the name, with or without a unit', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     '2kg laranjas': '2 kg|laranjas',
     '2 Kg de laranjas': '2 kg|laranjas',
     '2 quilos de laranjas': '2 kg|laranjas',
@@ -42,7 +42,7 @@ test('parses a quantity before the name, with or without a unit', () => {
 })
 
 test('parses a quantity after the name', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     leite: '|leite',
     'água 1.500 ml': '1500 ml|água',
     'leite 1.000 l': '1 l|leite',
@@ -71,7 +71,7 @@ test('parses a quantity after the name', () => {
 })
 
 test('parses number words in every language', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     'meio quilo de fiambre': '0,5 kg|fiambre',
     'Meio litro de natas': '0,5 l|natas',
     'um quilo e meio de carne': '1,5 kg|carne',
@@ -114,7 +114,7 @@ test('parses number words in every language', () => {
 })
 
 test('strips a leading verb such as “buy”', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     'comprar café': '|café',
     'Comprar 2 kg laranjas @Lidl': '2 kg|laranjas|Lidl',
     'trazer pão': '|pão',
@@ -125,7 +125,7 @@ test('strips a leading verb such as “buy”', () => {
 })
 
 test('parses a container word as the unit', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     '1.5 pacotes de massa': '1,5 pacotes|massa',
     'arroz (2 pacotes)': '2 pacotes|arroz',
     '1 caixa ovos': '1 caixa|ovos',
@@ -140,7 +140,7 @@ test('parses a container word as the unit', () => {
 })
 
 test('strips separators between the name and the quantity', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     'Leite: 2 L': '2 l|Leite',
     'Leite:2L': '2 l|Leite',
     'Leite – 2 L': '2 l|Leite',
@@ -184,7 +184,7 @@ test('strips separators between the name and the quantity', () => {
 })
 
 test('reports which fields were explicit, so that the others can be filled in', () => {
-  const explicitParts = (text: string) => parseEntriesOrFail(text)[0]?.explicit
+  const explicitParts = (text: string) => parseQuickEntryOrFail(text)[0]?.explicit
   assert.deepEqual(explicitParts('leite'), { quantity: false, unit: false, shop: false })
   assert.deepEqual(explicitParts('1 leite'), { quantity: true, unit: false, shop: false })
   assert.deepEqual(explicitParts('1 kg arroz @Lidl'), { quantity: true, unit: true, shop: true })

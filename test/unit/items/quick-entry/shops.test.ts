@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { splitShops } from '../../../../src/lists/shops/shop-names.ts'
-import { assertEachParses, summariseEntry } from './entry-helpers.ts'
+import { splitShopNames } from '../../../../src/lists/shops/shop-names.ts'
+import { assertEachQuickEntryParsesTo, formatParsedLineForTest } from './entry-helpers.ts'
 
 test('parses an @shop before or after the item', () => {
-  assertEachParses({
+  assertEachQuickEntryParsesTo({
     '2 kg laranjas @Pingo Doce': '2 kg|laranjas|Pingo Doce',
     'farinha (2.000 gramas) @Lidl': '2000 g|farinha|Lidl',
     'farinha @Lidl 1.000 g': '1000 g|farinha|Lidl',
@@ -44,7 +44,9 @@ test('a line may start with a known @shop without a colon', () => {
   const shops = ['Lidl', 'Pingo Doce', 'Pingo', '24h']
   const parse = (text: string) => {
     const result = parseQuickEntryText(text, { shops })
-    return result.ok ? result.entries.map(summariseEntry).join() : result.errors.map(({ error }) => error.key).join()
+    return result.ok
+      ? result.entries.map(formatParsedLineForTest).join()
+      : result.errors.map(({ error }) => error.key).join()
   }
   assert.equal(parse('@Lidl pão'), '|pão|Lidl')
   assert.equal(parse('@lídl 2 pães'), '2|pães|lídl')
@@ -59,7 +61,9 @@ test('a known shop needs no at sign, in every language', () => {
   const shops = ['Continente', 'Lidl', 'Tesco', 'Mercadona', '']
   const parse = (text: string) => {
     const result = parseQuickEntryText(text, { shops })
-    return result.ok ? result.entries.map(summariseEntry).join() : result.errors.map(({ error }) => error.key).join()
+    return result.ok
+      ? result.entries.map(formatParsedLineForTest).join()
+      : result.errors.map(({ error }) => error.key).join()
   }
   const expected = {
     'detergente da loiça no Continente': '|detergente da loiça|Continente',
@@ -84,7 +88,7 @@ test('a known shop needs no at sign, in every language', () => {
 test('a shop applies to the item before it and ends at the next comma, unless another shop follows', () => {
   const parse = (text: string, ...shops: string[]) => {
     const result = parseQuickEntryText(text, { shops })
-    return result.ok ? result.entries.map(summariseEntry) : result.errors.map(({ error }) => error.key)
+    return result.ok ? result.entries.map(formatParsedLineForTest) : result.errors.map(({ error }) => error.key)
   }
   const rows: [string, string[], ...string[]][] = [
     ['alface, tomate @Mercado, pepino', [], '|alface', '|tomate|Mercado', '|pepino'],
@@ -108,6 +112,6 @@ test('a shop applies to the item before it and ends at the next comma, unless an
 })
 
 test('shops are split at commas and deduplicated, ignoring case and accents', () => {
-  assert.deepEqual(splitShops('Lidl, Pingo Doce,lidl ,, LÍDL'), ['Lidl', 'Pingo Doce'])
-  assert.deepEqual(splitShops(' , '), [])
+  assert.deepEqual(splitShopNames('Lidl, Pingo Doce,lidl ,, LÍDL'), ['Lidl', 'Pingo Doce'])
+  assert.deepEqual(splitShopNames(' , '), [])
 })
