@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url'
 const portsScript = fileURLToPath(new URL('../../scripts/ports.mjs', import.meta.url))
 /** Allocates more ports than one block holds, some concurrently, and prints them while the process is still running. */
 const ALLOCATE_PORTS_SCRIPT = `
-  const { freePort } = await import(${JSON.stringify(portsScript)})
+  const { reserveFreePort } = await import(${JSON.stringify(portsScript)})
   const taken = []
-  for (let n = 0; n < 30; n++) taken.push(...(await Promise.all([1, 2, 3, 4, 5].map(freePort))))
+  for (let n = 0; n < 30; n++) taken.push(...(await Promise.all([1, 2, 3, 4, 5].map(reserveFreePort))))
   console.log(taken.join(' '))
   await new Promise(resolve => setTimeout(resolve, 1_000_000))
 `
