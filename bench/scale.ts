@@ -44,7 +44,9 @@ const LOGINS_PER_ROUND = 4
  * The length of one sample of idle streams. It equals their heartbeat interval, so that every sample includes one
  * heartbeat per stream.
  */
-const IDLE_SAMPLE_MS = 3000
+/** The length of one idle sample: the interval of a stream's heartbeats. */
+const IDLE_SAMPLE_MS = 3_000
+const IDLE_SAMPLES = 7
 
 const ENGINES = [
   { key: 'mariadb', name: 'MariaDB', urlVariable: 'CARRINHO_TEST_MARIADB', open: openMariadbSeeder },
@@ -214,7 +216,13 @@ async function measureRequests(deployment: Deployment, shoppers: SimulatedBrowse
 /** Measures opening a stream and keeping it open, which costs heartbeats and a share of the poll for list versions. */
 async function measureStreams(deployment: Deployment, browsers: SimulatedBrowser[]): Promise<Sample> {
   const streamMinutes = (browsers.length * IDLE_SAMPLE_MS) / 60_000
-  const measureIdle = () => measureCost(deployment, streamMinutes, () => sleep(IDLE_SAMPLE_MS))
+  // The median of several samples, because one garbage collection costs more than the streams do.
+  const measureIdle = async (): Promise<OperationCpuCost> => {
+    const costs: OperationCpuCost[] = []
+    while (costs.length < IDLE_SAMPLES)
+      costs.push(await measureCost(deployment, streamMinutes, () => sleep(IDLE_SAMPLE_MS)))
+    return { webMs: median(costs.map(cost => cost.webMs)), databaseMs: median(costs.map(cost => cost.databaseMs)) }
+  }
   const baseline = await measureIdle()
   const cookies = browsers.map(({ cookie }) => cookie)
   let closeStreams = () => {}
