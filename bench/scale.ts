@@ -44,7 +44,6 @@ const LOGINS_PER_ROUND = 4
  * The length of one sample of idle streams. It equals their heartbeat interval, so that every sample includes one
  * heartbeat per stream.
  */
-/** The length of one idle sample: the interval of a stream's heartbeats. */
 const IDLE_SAMPLE_MS = 3_000
 const IDLE_SAMPLES = 7
 

@@ -10,6 +10,7 @@ import { requireLogin } from './http/auth/require-login.ts'
 import { registerSessions } from './http/auth/session.ts'
 import { createLogThrottle } from './http/logging/log-throttle.ts'
 import { type PrometheusMetrics, registerMetrics } from './http/logging/metrics.ts'
+import { registerRequestLog } from './http/logging/request-log.ts'
 import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body-parser.ts'
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
 import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
@@ -71,7 +72,7 @@ function createFastify({ config, serverState, logger }: AppDeps): FastifyInstanc
   const { headersMs, requestMs, readMs } = config.clientLimits
   const app: FastifyInstance = Fastify({
     logger: logger ?? false,
-    logController: new LogController({ disableRequestLogging: true }), // context.ts logs one line per request
+    logController: new LogController({ disableRequestLogging: true }), // request-log.ts logs one line per request
     trustProxy: config.trustProxy.length > 0 ? config.trustProxy : false,
     genReqId: createRequestIdGenerator(config.trustProxy),
     bodyLimit: MAX_REQUEST_BODY_BYTES,
@@ -111,7 +112,8 @@ function createFastify({ config, serverState, logger }: AppDeps): FastifyInstanc
 function registerRequestPlugins(app: FastifyInstance, { config, serverState, store }: AppDeps): void {
   const { logThrottled } = app
   registerForwardedHeaders(app, { config })
-  registerRequestContext(app, { config, serverState, store, logThrottled })
+  registerRequestContext(app, { config, serverState, store })
+  registerRequestLog(app, { config, logThrottled })
   registerHistoryReadLimit(app)
   registerInterimResponses(app, { config, serverState })
   const logFailure = createRequestErrorLogger(logThrottled)

@@ -9,7 +9,7 @@ import { groupAttemptsIntoWrites, type WriteWithRetries } from './writes.ts'
 export const EXACTLY_ONCE_WRITE_KINDS = ['add', 'tick', 'adjust', 'clear', 'undo'] as const
 
 /** A list's version and a summary of its rows in the `changes` table, as read from one database node. */
-export interface ListChangeLogStats {
+export interface ChangeLogAuditSnapshot {
   /** The owner's e-mail address. */
   owner: string
   version: number
@@ -43,7 +43,7 @@ export interface ChangeLogCheckResult {
  * one.
  */
 export function checkChangeLogConsistency(
-  lists: readonly ListChangeLogStats[],
+  lists: readonly ChangeLogAuditSnapshot[],
   history: readonly RequestRecord[],
   runId: string
 ): ChangeLogCheckResult {

@@ -1,4 +1,4 @@
-import { EXACTLY_ONCE_WRITE_KINDS, type ListChangeLogStats } from '../checker/change-versions.ts'
+import { type ChangeLogAuditSnapshot, EXACTLY_ONCE_WRITE_KINDS } from '../checker/change-versions.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
 import { findPostgresPrimaries } from './postgres.ts'
@@ -50,7 +50,7 @@ export async function findUpToDateDatabaseNodes(context: ScenarioContext): Promi
 export async function readListChangeLogStats(
   { lab }: ScenarioContext,
   host: LabHostName
-): Promise<ListChangeLogStats[]> {
+): Promise<ChangeLogAuditSnapshot[]> {
   const output = isPostgresHost(host)
     ? await lab.exec(host, [
         'psql',
@@ -83,6 +83,6 @@ export async function readListChangeLogStats(
         ...takeFields(COUNT_COLUMNS),
         kinds: takeFields(EXACTLY_ONCE_WRITE_KINDS),
         owner: fields.join(' ')
-      } as ListChangeLogStats
+      } as ChangeLogAuditSnapshot
     })
 }

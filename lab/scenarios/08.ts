@@ -17,8 +17,9 @@ import { checkFaultSurvived, checkForgedHeadersDropped, checkScenarioGuarantees 
 import { checkPostgresRestartRecovery } from '../trials/postgres-starts.ts'
 import { isWorkloadWriteKind } from '../workload/history.ts'
 
-/** The latency targets for the death of the primary and of a pgpool. */
+/** The latency target for the death of the primary. */
 const PRIMARY_FAILOVER_TARGET_MS = 8_000
+/** The latency target for the death of a pgpool. */
 const PGPOOL_FAILOVER_TARGET_MS = 3_000
 
 export const scenario: LabScenario = {

@@ -23,10 +23,12 @@ import {
   hasVisibleCharacters,
   isTextTooLongToClean
 } from '../shared/text.ts'
-import { findPasswordWeakness, type OwnerNameAndEmail } from './passwords/policy.ts'
-
-const MIN_PASSWORD_LENGTH = 8
-const MAX_PASSWORD_LENGTH = 256
+import {
+  findPasswordWeakness,
+  MAX_PASSWORD_LENGTH,
+  MIN_PASSWORD_LENGTH,
+  type OwnerNameAndEmail
+} from './passwords/policy.ts'
 
 const email = customTextField({ label: 'label.email', maxLength: MAX_EMAIL_LENGTH })
 const password = secretTextField({ label: 'label.password' })

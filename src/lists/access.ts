@@ -50,13 +50,14 @@ const ROLES_ASCENDING: readonly ListRole[] = ['reader', 'writer', 'owner']
 export const hasRole = (role: ListRole, required: ListRole): boolean =>
   ROLES_ASCENDING.indexOf(role) >= ROLES_ASCENDING.indexOf(required)
 
-export const isFirstList = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
+/** Returns whether an id stands for the list that every account starts with, and that `/carrinho` shows. */
+export const isFirstListId = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
 
 type ListRefParams = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
 
 /** Builds the SQL condition that selects the referenced list from `lists`. Deleted lists do not match. */
 export const matchesListSql = ({ ownerId, id }: ListRefParams): SQL | undefined =>
-  isFirstList(id)
+  isFirstListId(id)
     ? eq(lists.firstOf, ownerId)
     : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
 

@@ -1,7 +1,7 @@
 import type { DbSession } from '../store/db-session.ts'
 import { Rollback } from '../store/errors.ts'
 import type { ListChangeKind } from '../store/tables.ts'
-import { isFirstList, type ListAccess, type ListRole } from './access.ts'
+import { isFirstListId, type ListAccess, type ListRole } from './access.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
@@ -108,7 +108,7 @@ export function createListService({ lists, changes, history, members }: ListStor
     async find(db: DbSession, list: ListAccess): Promise<ListSummary | undefined> {
       const found = await lists.find(db, list)
       if (found) return toSummary(found, list)
-      return isFirstList(list.id) ? getPlaceholderSummary(db, list.ownerId) : undefined
+      return isFirstListId(list.id) ? getPlaceholderSummary(db, list.ownerId) : undefined
     },
 
     /**

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkChangeLogConsistency, type ListChangeLogStats } from '../../lab/checker/change-versions.ts'
+import { type ChangeLogAuditSnapshot, checkChangeLogConsistency } from '../../lab/checker/change-versions.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
 
 const RUN = 'r1'
-const list = (overrides: Partial<ListChangeLogStats> = {}): ListChangeLogStats => ({
+const list = (overrides: Partial<ChangeLogAuditSnapshot> = {}): ChangeLogAuditSnapshot => ({
   owner: `c01.${RUN}@example.org`,
   version: 3,
   changes: 3,
@@ -26,7 +26,7 @@ const add = (item: string, outcome: RequestRecord['outcome'] = 'ok', who = 'c01'
   outcome
 })
 const additions = [add('a'), add('b')]
-const findProblems = (overrides: Partial<ListChangeLogStats>, history: readonly RequestRecord[] = additions) =>
+const findProblems = (overrides: Partial<ChangeLogAuditSnapshot>, history: readonly RequestRecord[] = additions) =>
   checkChangeLogConsistency([list(overrides)], history, RUN).problems
 
 test("checkChangeLogConsistency accepts consecutive versions from 1 that add up to the list's items", () => {

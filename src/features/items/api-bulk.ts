@@ -27,10 +27,10 @@ import { computeSha256Digest } from '../../shared/crypto.ts'
 import type {
   AddedItemJson,
   AddItemsBody,
-  ClearItemsBody,
   CopyItemsBody,
   FillFromListBody,
-  MoveItemsBody
+  MoveItemsBody,
+  RemoveTickedItemsBody
 } from './api-schema.ts'
 
 /** Keeps a malformed id as it is, so that the response reports it as missing. */
@@ -136,7 +136,7 @@ export function registerBulkItemApiRoutes(
     }
   )
 
-  registerOperation<ClearItemsBody>(
+  registerOperation<RemoveTickedItemsBody>(
     'clear',
     {
       operationId: 'clearItems',

@@ -210,4 +210,4 @@ export type AddItemsBody = Static<typeof itemsToAddSchema>
 export type MoveItemsBody = Static<typeof moveSchema>
 export type CopyItemsBody = Static<typeof copySchema>
 export type FillFromListBody = Static<typeof fillSchema>
-export type ClearItemsBody = Static<typeof clearSchema>
+export type RemoveTickedItemsBody = Static<typeof clearSchema>

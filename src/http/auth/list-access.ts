@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { hasRole, isFirstList, type ListAccess, type ListId, type ListRole } from '../../lists/access.ts'
+import { hasRole, isFirstListId, type ListAccess, type ListId, type ListRole } from '../../lists/access.ts'
 import { isIdempotencyKeyUsed } from '../../lists/changes/change-log.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { ListInfo } from '../../lists/items/service.ts'
@@ -87,7 +87,7 @@ export async function checkListAccess(request: FastifyRequest, id: ListId): Prom
 
 /** Returns false if the request's list has been deleted. */
 export const requestListStillExists = async ({ db, list }: FastifyRequest): Promise<boolean> =>
-  isFirstList(list.id) || (await memberQueries.findListId(db, list)) !== undefined
+  isFirstListId(list.id) || (await memberQueries.findListId(db, list)) !== undefined
 
 /** Checks the caller's access to the list and sets `request.list` before each handler of this scope. */
 export function requireListAccess(scope: FastifyInstance, urlScheme?: ListUrlScheme): void {

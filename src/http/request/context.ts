@@ -7,7 +7,6 @@ import type { Config } from '../../config/config.ts'
 import { clientDisconnectedError, retryOnOtherServerError } from '../../shared/errors.ts'
 import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import type { LogThrottle } from '../logging/log-throttle.ts'
 import { hasSentInterim } from '../response/interim-responses.ts'
 import { HSTS_HEADER_VALUES, SECURITY_HEADERS } from '../response/security-headers.ts'
 import { isHttps } from './cookies.ts'
@@ -17,21 +16,10 @@ declare module 'fastify' {
   interface FastifyRequest {
     /** This request's database session. */
     db: DbSession
-    /** The code of the error with which the request was rejected or failed, for the log. */
-    errorCode: string | undefined
   }
 }
 
 const isRead = ({ method }: FastifyRequest) => method === 'GET' || method === 'HEAD'
-
-/**
- * Returns the path without any link token, which would grant access to readers of the log. Also covers requests that
- * matched no route.
- */
-function getLogPath({ url, routeOptions }: FastifyRequest): string {
-  if (routeOptions.url?.includes(':token')) return routeOptions.url
-  return (url.split('?', 1)[0] ?? '/').replace(/\/(p|convite|recuperar|invitations)\/+[^/]+/gi, '/$1/:token')
-}
 
 /**
  * Creates Fastify's request id generator. It uses a valid `X-Request-Id` from a trusted load balancer, and a new UUID
@@ -47,21 +35,14 @@ export function createRequestIdGenerator(trustProxy: string[]): (raw: IncomingMe
 }
 
 /**
- * Gives every request a database session, adds the security and diagnostic response headers (web server, request id,
- * database node and time), and writes the request log.
+ * Gives every request a database session, and adds the security and diagnostic response headers (web server, request id,
+ * database node and time).
  */
 export function registerRequestContext(
   app: FastifyInstance,
-  {
-    config,
-    serverState,
-    store,
-    logThrottled
-  }: { config: Config; serverState: ServerState; store: Database; logThrottled: LogThrottle }
+  { config, serverState, store }: { config: Config; serverState: ServerState; store: Database }
 ): void {
   app.decorateRequest('db')
-  app.decorateRequest('errorCode', undefined)
-  const logsEveryRequest = config.logLevel === 'debug' || config.logLevel === 'trace'
   const strictTransport = HSTS_HEADER_VALUES[config.hsts]
   /**
    * Requests in flight. When only a peer can reach the database, they are aborted so that the load balancer retries
@@ -107,30 +88,6 @@ export function registerRequestContext(
       if (node !== undefined) reply.header('x-database-node', node.replace(/[^\x20-\x7e]/g, '?'))
       reply.header('server-timing', `db;dur=${databaseMs.toFixed(1)};desc="${roundTrips} round trips"`)
     }
-    done()
-  })
-
-  app.addHook('onResponse', (request, reply, done) => {
-    const { node, roundTrips, databaseMs } = request.db
-    // Successful requests are left to the load balancer's log, which has the same request id.
-    const { statusCode: status } = reply
-    if (status < 400 && !logsEveryRequest) return done()
-    const write = () =>
-      request.log[status < 400 ? 'debug' : 'info'](
-        {
-          method: request.method,
-          path: getLogPath(request),
-          status,
-          code: request.errorCode,
-          ms: Math.round(reply.elapsedTime * 10) / 10,
-          ...(roundTrips > 0 ? { db: { node, ms: Math.round(databaseMs * 10) / 10, roundTrips } } : {})
-        },
-        'request completed'
-      )
-    // Rejections can occur a thousand times a second, so throttle them.
-    if ((status >= 400 && status < 500) || status === 503 || status === 504)
-      logThrottled(`${status} ${request.errorCode ?? ''}`.trim(), write)
-    else write()
     done()
   })
 }

@@ -2,7 +2,7 @@ import { and, asc, count, eq, getTableColumns, inArray, type SQL, sql } from 'dr
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { items, lists } from '../../store/tables.ts'
-import { canWriteListSql, isFirstList, type ListRef, matchesListSql } from '../access.ts'
+import { canWriteListSql, isFirstListId, type ListRef, matchesListSql } from '../access.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../items/quantity.ts'
 import { dropConflictingUids } from '../items/uids.ts'
@@ -112,7 +112,7 @@ export const listWriter = {
    * @throws `Rollback` if a list does not exist, or the actor may not write to it
    */
   async lock(tx: Db, refs: readonly ListRef[], at: number): Promise<LockedList[]> {
-    const numericId = ({ id }: ListRef) => (isFirstList(id) ? 0 : id)
+    const numericId = ({ id }: ListRef) => (isFirstListId(id) ? 0 : id)
     const incrementVersion = async (ref: ListRef) => {
       const incremented = { version: sql`${lists.version} + 1` }
       const isWritable = and(matchesListSql(ref), canWriteListSql(tx, ref))
@@ -124,7 +124,7 @@ export const listWriter = {
       // When Galera's membership changes, a node may assign an id that is already taken, and an INSERT that ignores
       // duplicates does not report it. The next id is free.
       // https://mariadb.com/kb/en/galera-cluster-system-variables/#wsrep_drupal_282555_workaround
-      for (let attempt = 0; !isLocked && isFirstList(ref.id) && attempt < MAX_FIRST_LIST_ATTEMPTS; attempt++) {
+      for (let attempt = 0; !isLocked && isFirstListId(ref.id) && attempt < MAX_FIRST_LIST_ATTEMPTS; attempt++) {
         await insertFirstList(tx, ref.ownerId, at)
         isLocked = await incrementVersion(ref)
       }
@@ -147,7 +147,7 @@ export const listWriter = {
     for (let attempt = 0; attempt <= MAX_FIRST_LIST_ATTEMPTS; attempt++) {
       const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(matchesListSql(ref)))
       if (found) return found.id
-      if (!isFirstList(ref.id)) break
+      if (!isFirstListId(ref.id)) break
       await insertFirstList(tx, ref.ownerId, at)
     }
     throw new Rollback({ status: 'noList' })

@@ -3,7 +3,7 @@ import { type Db, definePrebuiltSqlQuery, padSqlParamsToPowerOfTwo } from '../..
 import { accounts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,
-  isFirstList,
+  isFirstListId,
   isListSharedSql,
   itemListIdSql,
   type ListAccess,
@@ -93,7 +93,7 @@ export function createItemQueries() {
       db: Db,
       list: ListAccess
     ): Promise<(ListWithItems & { isShared: boolean; orders: string[] }) | undefined> {
-      const rows = await pageQueries[isFirstList(list.id) ? 'first' : 'other'](db, { ...list })
+      const rows = await pageQueries[isFirstListId(list.id) ? 'first' : 'other'](db, { ...list })
       let listRow = findPlaceholderList(list)
       const found: Item[] = []
       const orders: string[] = []
@@ -141,7 +141,7 @@ export function createItemQueries() {
 
 /** Builds the SQL condition that an item is on this list. The query must join the list's row of `lists`. */
 const isOnList = ({ ownerId, id }: ListRef) =>
-  and(eq(items.accountId, ownerId), eq(items.listId, isFirstList(id) ? 0 : itemListIdSql))
+  and(eq(items.accountId, ownerId), eq(items.listId, isFirstListId(id) ? 0 : itemListIdSql))
 
 /**
  * Selects a list and its items in one statement, so that they are consistent. Either may be missing: a first list can
@@ -164,7 +164,8 @@ function toListWithItems(rows: JoinedRows, list: ListRef): ListWithItems | undef
   return row && { list: row, items: extractItems(rows) }
 }
 
-const findPlaceholderList = ({ ownerId, id }: ListRef) => (isFirstList(id) ? placeholderFirstList(ownerId) : undefined)
+const findPlaceholderList = ({ ownerId, id }: ListRef) =>
+  isFirstListId(id) ? placeholderFirstList(ownerId) : undefined
 
 const listKeys = Object.keys(getTableColumns(lists))
 const itemKeys = Object.keys(ITEM_SELECT_COLUMNS)
@@ -185,7 +186,7 @@ const buildPageQuery = (id: 'first' | Placeholder) =>
   definePrebuiltSqlQuery(db => {
     const list = { ownerId: sql.placeholder('ownerId'), id }
     const itemListId = db.select({ place: itemListIdSql }).from(lists).where(matchesListSql(list))
-    const belongsToList = and(eq(items.accountId, list.ownerId), eq(items.listId, isFirstList(id) ? 0 : itemListId))
+    const belongsToList = and(eq(items.accountId, list.ownerId), eq(items.listId, isFirstListId(id) ? 0 : itemListId))
     const listQuery = db
       .select(selectOnly(getTableColumns(lists), isListSharedSql(db)))
       .from(lists)

@@ -3,7 +3,7 @@ import { type Db, definePrebuiltSqlQuery, padSqlParamsToPowerOfTwo } from '../..
 import { accounts, invitations, type ListRole, lists, type MemberRole, members } from '../../store/tables.ts'
 import {
   createOwnerListAccess,
-  isFirstList,
+  isFirstListId,
   isInvitationValidSql,
   type ListAccess,
   type ListId,
@@ -72,7 +72,7 @@ export const memberQueries = {
    * later query or transaction finds nothing.
    */
   async resolveAccess(db: Db, accountId: number, id: ListId): Promise<ListAccess> {
-    if (isFirstList(id)) return createOwnerListAccess(accountId, id)
+    if (isFirstListId(id)) return createOwnerListAccess(accountId, id)
     return {
       ...createOwnerListAccess(accountId, id),
       ...((await memberQueries.findAccess(db, id, accountId)) ?? { isForeign: true })

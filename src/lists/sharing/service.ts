@@ -1,7 +1,7 @@
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
-import { isFirstList, type ListAccess } from '../access.ts'
+import { isFirstListId, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
@@ -31,7 +31,7 @@ export function createSharingService(store: ListStore, secrets: readonly string[
     async findMembers(db: DbSession, list: ListAccess): Promise<ListMember[] | undefined> {
       const id = await members.findListId(db, list)
       if (id !== undefined) return members.findByList(db, id)
-      if (!isFirstList(list.id)) return undefined
+      if (!isFirstListId(list.id)) return undefined
       // The first list has no row yet, so it has no members.
       const owner = await accounts.findIdentity(db, list.ownerId)
       return [{ id: list.ownerId, name: owner?.name ?? '', role: 'owner' }]

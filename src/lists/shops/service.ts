@@ -174,8 +174,8 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     },
 
     /**
-     * Moves an item name within a shop, like `moveShop`. Returns `notThere` for an unknown shop, and `tooManyShops` if
-     * the account has reached MAX_SHOPS_WITH_SORT_ORDER.
+     * Moves an item name within a shop's order, and discards the shop's recorded trips. Returns `notThere` for an
+     * unknown shop, and `tooManyShops` if it has no stored order and the account is at MAX_SHOPS_WITH_SORT_ORDER.
      */
     async moveName(
       db: DbSession,

@@ -86,7 +86,7 @@ interface Evidence {
   recent: readonly number[]
   /** A matrix with a row for each name a: the weight for a coming before b, or negative if it comes after. */
   net: Float64Array
-  /** A matrix of whether two names were ever on the same trip. */
+  /** A matrix of whether any trip had one of two names before the other. */
   isKnown: Uint8Array
 }
 

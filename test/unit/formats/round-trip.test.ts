@@ -8,6 +8,7 @@ import {
   type ExportFormat,
   serializeListsForExport
 } from '../../../src/lists/import-export/writers/write.ts'
+import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
@@ -37,10 +38,22 @@ const asWritten = (lists: ListData[], format: ExportFormat): ListData[] =>
         items: fileList.items.map(fileItem => ({ ...fileItem, unit: inflectUnit(fileItem.thousandths, fileItem.unit) }))
       }))
 
+/** Fills in the fields that a file may omit. test/http/item-fields.test.ts takes each of those through the formats. */
+const withAllFields = (lists: ListData[]): ListData[] =>
+  lists.map(({ items, ...fileList }) => ({
+    ...fileList,
+    items: items.map(fileItem => ({ ...fileItem, ...withItemFieldDefaults(fileItem) }))
+  }))
+
 function assertRoundTrips(lists: ListData[], format: ExportFormat, language: Language): void {
   const file = serializeListsForExport(lists, format, language)
-  const expected = { lists: asWritten(lists, format), unread: [], doubts: [] }
-  assert.deepEqual(parseImportText(file), expected, `${format} ${language}\n${file}`)
+  const expected = { lists: withAllFields(asWritten(lists, format)), unread: [], doubts: [] }
+  const parsed = parseImportText(file)
+  assert.deepEqual(
+    'lists' in parsed ? { ...parsed, lists: withAllFields(parsed.lists) } : parsed,
+    expected,
+    `${format} ${language}\n${file}`
+  )
 }
 
 test('export and import round-trip names that look like syntax, in every format and language', () => {

@@ -13,7 +13,10 @@ import { collectListsFromOtherAppJson } from './json-other-apps.ts'
  * Parses our own JSON formats: list exports, responses of the API and `GET /carrinho/`, and the account's data export.
  */
 
-/** Parses the lists in a JSON text. Returns undefined if the text is not JSON. */
+/**
+ * Parses the lists in a JSON object or array. Returns a failure for text that looks like one but is broken, and
+ * undefined for any other text.
+ */
 export function parseJsonImport(source: string): ParsedFile | ParseFailure | undefined {
   const trimmed = source.trimStart()
   if (!/^[{[]/.test(trimmed)) return undefined

@@ -2,7 +2,8 @@ import Papa from 'papaparse'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { getItemFieldSpec, type ItemFieldKey, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { findColumnKindByHeader, guessPastedColumnKinds, type PastedColumnKind } from '../../quick-entry/cells.ts'
+import { guessPastedColumnKinds } from '../../quick-entry/cells.ts'
+import { findColumnKindByHeader, type PastedColumnKind } from '../../quick-entry/column-headers.ts'
 
 /** Detects whether a text is a table saved by a spreadsheet, and what its columns contain. */
 
