@@ -60,7 +60,7 @@ x-db-balancer: &db-balancer
 
 x-web: &web
   <<: *host
-  # lab/faults/next-release.ts changes the image during a rollout.
+  # lab/faults/migration-rollout.ts changes the image during a rollout.
   image: ${WEB_IMAGE:-carrinho-web}
   pull_policy: never
   # Needed to mount the shared storage in scenario 09. The defaults grant nothing extra.

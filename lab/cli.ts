@@ -5,7 +5,7 @@ import { regenerateScenarioReport, writeLabMarkdownReport, writeLabOverviewPage 
 import { listenForInterruptSignal } from './runner/interrupt.ts'
 import { LabCluster, REPO_ROOT_DIR } from './runner/lab.ts'
 import { isLabHostName } from './runner/network.ts'
-import { getLabCertTrustInstructions, getPublishedLabEndpoints } from './runner/published.ts'
+import { getLabCertTrustInstructions, getPublishedLabEndpoints } from './runner/published-endpoints.ts'
 import { runScenario } from './runner/run.ts'
 import { getLabScenario, LAB_SCENARIOS } from './scenarios/index.ts'
 

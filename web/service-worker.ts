@@ -5,7 +5,7 @@ import { cacheAsset, fetchAssetCacheFirst, findCachedAsset } from './offline/ass
 import { clearPageCaches, findCachedPage, updateOfflinePageCache } from './offline/page-cache.ts'
 import { isPendingOutboxEntry } from './outbox/entry.ts'
 import { OfflineOutbox } from './outbox/outbox.ts'
-import { isStuckOutboxEntry } from './outbox/schedule.ts'
+import { isStuckOutboxEntry } from './outbox/send-order-and-retries.ts'
 import { OutboxStore } from './outbox/storage.ts'
 import { isSessionEndingPath } from './shared/account.ts'
 import { bufferHttpResponse, isOutageResponse, isOwnAppHtmlResponse, sleep } from './shared/request.ts'

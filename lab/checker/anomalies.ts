@@ -1,7 +1,7 @@
 import type { RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
 import { computePossibleItemStates, type ModelledItemState, type PossibleItemStatesAtTime } from './linearisations.ts'
-import { groupAttemptsIntoWrites, type WriteWithRetries } from './writes.ts'
+import { groupAttemptsIntoWrites, type WriteWithRetries } from './write-attempts.ts'
 
 /** All writes to one item, and the states that the item may have at each point in time. */
 export interface ItemStateTimeline {

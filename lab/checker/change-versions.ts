@@ -1,6 +1,6 @@
 import type { RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { groupAttemptsIntoWrites, type WriteWithRetries } from './writes.ts'
+import { groupAttemptsIntoWrites, type WriteWithRetries } from './write-attempts.ts'
 
 /**
  * The kinds of write for which each acknowledgement corresponds to exactly one change, however often the write was

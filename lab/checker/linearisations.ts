@@ -1,4 +1,4 @@
-import type { WriteWithRetries } from './writes.ts'
+import type { WriteWithRetries } from './write-attempts.ts'
 
 /** The state of an item on a list. Null means that the item is not on the list. */
 export type ModelledItemState = Readonly<{ quantity: number; done: boolean }> | null

@@ -4,7 +4,7 @@ import {
   type LiveUpdateRecord,
   type RequestRecord
 } from '../workload/history.ts'
-import type { TimeInterval } from './gaps.ts'
+import type { TimeInterval } from './availability-gaps.ts'
 import { groupBy } from './group.ts'
 
 export interface LiveUpdateDelays {

@@ -9,7 +9,7 @@ import {
 } from './anomalies.ts'
 import { groupBy } from './group.ts'
 import type { PossibleItemStatesAtTime } from './linearisations.ts'
-import { groupAttemptsIntoWrites } from './writes.ts'
+import { groupAttemptsIntoWrites } from './write-attempts.ts'
 
 /** The kind of an incorrect read. `stale` means that the whole list had the observed state at an earlier time. */
 type ReadAnomalyKind = ItemAnomalyKind | 'stale'

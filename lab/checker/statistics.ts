@@ -1,6 +1,6 @@
 import { getWorkloadListOwner, isWorkloadWriteKind, type RequestRecord } from '../workload/history.ts'
 import { groupBy } from './group.ts'
-import { groupAttemptsIntoWrites } from './writes.ts'
+import { groupAttemptsIntoWrites } from './write-attempts.ts'
 
 export interface RequestOutcomeCounts {
   total: number

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
-import { createHostFreezeFault } from './freeze.ts'
-import { createHostKillFault } from './kill.ts'
+import { createHostFreezeFault } from './host-freeze.ts'
+import { createHostKillFault } from './host-kill.ts'
 
 /**
  * The time for which the arbitrator is frozen: longer than evs.suspect_timeout plus evs.inactive_timeout in

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { LabHostName } from '../runner/network.ts'
-import { createNetworkCutFault } from './cut.ts'
 import { areHostsHealthy, type FaultFactory } from './fault.ts'
-import { createHostKillFault } from './kill.ts'
+import { createHostKillFault } from './host-kill.ts'
+import { createNetworkCutFault } from './network-cut.ts'
 
 /** The time for which the node is cut off, while the other node and the arbitrator acknowledge writes without it. */
 const PARTITION_MS = 6_000

@@ -1,7 +1,7 @@
 import type { LabCluster } from '../runner/lab.ts'
 import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
-import { createHostKillFault } from './kill.ts'
+import { createHostKillFault } from './host-kill.ts'
 
 /**
  * Returns all hosts except `client`, which runs the workload, and `door`, which forwards this computer's ports to the

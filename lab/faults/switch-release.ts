@@ -1,7 +1,7 @@
 import type { LabCluster } from '../runner/lab.ts'
 import type { LabHostName } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
-import { createRollingRestartFault } from './rolling.ts'
+import { createRollingRestartFault } from './rolling-restart.ts'
 
 const readCurrentRelease = async (lab: LabCluster, host: LabHostName) =>
   (await lab.exec(host, ['sh', '-c', 'basename "$(readlink /srv/web/current)"'])).trim()

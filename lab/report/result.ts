@@ -1,4 +1,3 @@
-import { checkWriteDurability, type WriteDurabilityCounts } from '../checker/ledger.ts'
 import { checkReadConsistency, type ReadConsistencyReport } from '../checker/reads.ts'
 import {
   countRequestsByOutcome,
@@ -7,6 +6,7 @@ import {
   type RequestOutcomeCounts,
   type SessionContinuityStats
 } from '../checker/statistics.ts'
+import { checkWriteDurability, type WriteDurabilityCounts } from '../checker/write-durability.ts'
 import type { RequestRecord } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 

@@ -1,4 +1,4 @@
-import { findLongestStorageOutage, groupFileOperations } from '../checker/files.ts'
+import { findLongestStorageOutage, groupFileOperations } from '../checker/file-durability.ts'
 import type { RequestRecord } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 import type { FaultImpactRecord } from './result.ts'

@@ -8,11 +8,11 @@ import {
   findLongestCustomerWait,
   type SteadyStateStats,
   type TimeInterval
-} from '../checker/gaps.ts'
+} from '../checker/availability-gaps.ts'
 import { type LiveUpdateDelays, measureLiveUpdateDelays } from '../checker/live-updates.ts'
 import { countSuccessesPerHost } from '../checker/statistics.ts'
 import type { Fault } from '../faults/index.ts'
-import { startPacketCapture } from '../probes/capture.ts'
+import { startPacketCapture } from '../probes/packet-capture.ts'
 import {
   doesCheckFailScenario,
   type FaultImpactRecord,
@@ -23,11 +23,11 @@ import {
 } from '../report/result.ts'
 import type { LiveUpdateRecord, RequestRecord, ShopperWorkloadOptions } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
-import { startWorkloadProcess } from './customers.ts'
 import { LAB_HOST_POLL_INTERVAL_MS, type LabCluster } from './lab.ts'
 import type { LabHostName } from './network.ts'
 import { CLUSTER_STATE_WAIT_TIMEOUT_MS, HOST_RECOVERY_TIMEOUT_MS } from './timeouts.ts'
 import { pollUntil } from './waiting.ts'
+import { startWorkloadProcess } from './workload-process.ts'
 
 /** The threshold for the number of requests that overlap a fault. A fault that overlaps fewer proves nothing. */
 export const MIN_REQUESTS_PER_FAULT = 100

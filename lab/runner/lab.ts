@@ -12,7 +12,7 @@ import {
   type LabHostName,
   WEB_VIRTUAL_IP_OCTET
 } from './network.ts'
-import { getPublishedLabEndpoints } from './published.ts'
+import { getPublishedLabEndpoints } from './published-endpoints.ts'
 import {
   DOCKER_COMPOSE_TIMEOUT_MS,
   HOST_RECOVERY_TIMEOUT_MS,

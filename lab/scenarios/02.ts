@@ -1,4 +1,4 @@
-import { findLongestAvailabilityGap } from '../checker/gaps.ts'
+import { findLongestAvailabilityGap } from '../checker/availability-gaps.ts'
 import { median } from '../checker/statistics.ts'
 import { parseVrrpAdverts, type VrrpAdvert } from '../checker/vrrp.ts'
 import { createHaproxyStopFault } from '../faults/index.ts'

@@ -3,7 +3,7 @@ import { orUndefined } from '../runner/context.ts'
 import type { LabScenario } from '../runner/scenario.ts'
 import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultCausedTotalOutage, checkScenarioGuarantees } from '../trials/common-checks.ts'
-import { runConcurrentWritersTrial } from '../trials/writers.ts'
+import { runConcurrentWritersTrial } from '../trials/concurrent-writers.ts'
 
 /**
  * The minimum share of one customer's responses that each database node must serve. HAProxy balances connections, not

@@ -1,5 +1,5 @@
-import type { FailedRequestAllowance } from '../checker/failures.ts'
-import { findLongestAvailabilityGap } from '../checker/gaps.ts'
+import { findLongestAvailabilityGap } from '../checker/availability-gaps.ts'
+import type { FailedRequestAllowance } from '../checker/failed-request-allowance.ts'
 import { median } from '../checker/statistics.ts'
 import { createHaproxyStopFault, createHostKillFault } from '../faults/index.ts'
 import type { FaultImpactRecord } from '../report/result.ts'

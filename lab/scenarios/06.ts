@@ -1,4 +1,4 @@
-import { checkLoadDistribution } from '../checker/shares.ts'
+import { checkLoadDistribution } from '../checker/load-distribution.ts'
 import { countSuccessesPerHost } from '../checker/statistics.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'

@@ -1,4 +1,4 @@
-import { type FileDurabilityReport, findLongestStorageOutage, groupFileOperations } from '../checker/files.ts'
+import { type FileDurabilityReport, findLongestStorageOutage, groupFileOperations } from '../checker/file-durability.ts'
 import { median } from '../checker/statistics.ts'
 import {
   createHostFreezeFault,

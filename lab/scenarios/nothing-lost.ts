@@ -21,9 +21,9 @@ import { waitForGaleraClusterSize } from '../probes/galera.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
 import type { LabScenario } from '../runner/scenario.ts'
+import { runConcurrentWritersTrial } from '../trials/concurrent-writers.ts'
 import { type FaultTrial, runFaultTrials } from '../trials/trials.ts'
 import { createVirtualIpHolderFinder, WEB_TIER_FAULT_TRIALS } from '../trials/web-trials.ts'
-import { runConcurrentWritersTrial } from '../trials/writers.ts'
 
 const findDatabaseBalancer = createVirtualIpHolderFinder('databaseVirtualAddress', ['haproxy03', 'haproxy04'])
 /**

@@ -1,8 +1,12 @@
 import { checkChangeLogConsistency } from '../checker/change-versions.ts'
-import { areFailuresWithinAllowance, describeFailedRequests, type FailedRequestAllowance } from '../checker/failures.ts'
-import { checkWriteDurability, hasEnoughItemsToVerify } from '../checker/ledger.ts'
+import {
+  areFailuresWithinAllowance,
+  describeFailedRequests,
+  type FailedRequestAllowance
+} from '../checker/failed-request-allowance.ts'
 import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
 import { describeWriteCountsByKind, measureSessionContinuity, median } from '../checker/statistics.ts'
+import { checkWriteDurability, hasEnoughItemsToVerify } from '../checker/write-durability.ts'
 import { findUpToDateDatabaseNodes, readListChangeLogStats } from '../probes/change-versions.ts'
 import type { FaultImpactRecord } from '../report/result.ts'
 import { MIN_REQUESTS_PER_FAULT, type ScenarioContext } from '../runner/context.ts'

@@ -1,7 +1,7 @@
-import { checkWriteDurability } from '../checker/ledger.ts'
 import { sumMetricByLabel } from '../checker/metrics.ts'
 import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
 import { measureSessionContinuity, quantile } from '../checker/statistics.ts'
+import { checkWriteDurability } from '../checker/write-durability.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
 import { WRITES_VIA_ALL_HOSTS_TIMEOUT_MS } from '../runner/timeouts.ts'

@@ -1,5 +1,8 @@
-import { areFailuresWithinAllowance, describeFailedRequests, type FailedRequestAllowance } from '../checker/failures.ts'
-import { checkWriteDurability } from '../checker/ledger.ts'
+import {
+  areFailuresWithinAllowance,
+  describeFailedRequests,
+  type FailedRequestAllowance
+} from '../checker/failed-request-allowance.ts'
 import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
 import {
   countAcknowledgedWrites,
@@ -9,6 +12,7 @@ import {
   measureSessionContinuity,
   median
 } from '../checker/statistics.ts'
+import { checkWriteDurability } from '../checker/write-durability.ts'
 import type { Fault } from '../faults/index.ts'
 import { MachineStallMonitor } from '../probes/machine-watch.ts'
 import { isPostgresHost } from '../probes/postgres-query.ts'

@@ -1,5 +1,5 @@
 import { FileStoreError, type FileStoreFailureReason } from './errors.ts'
-import type { FileJobName, JobInput, JobResult, PictureRejectionReason, ScaledPicture } from './jobs.ts'
+import type { FileJobName, JobInput, JobResult, PictureRejectionReason, ScaledPicture } from './worker-messages.ts'
 import { createFileWorkerPool, type FileWorkerPool } from './worker-pool.ts'
 
 /** The timeout for writing and listing files, as a multiple of the read timeout. */

@@ -1,6 +1,6 @@
 import sharp from 'sharp'
 import { hashFileContent } from './folder.ts'
-import type { PictureRejectionReason, ScaledPicture } from './jobs.ts'
+import type { PictureRejectionReason, ScaledPicture } from './worker-messages.ts'
 
 /**
  * The maximum number of pixels in an uploaded picture: enough for 50-megapixel cameras. The limit bounds memory use,

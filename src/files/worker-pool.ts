@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { FileStoreError } from './errors.ts'
-import type { FileJobName, FileWorkerReply, JobInput, JobResult } from './jobs.ts'
+import type { FileJobName, FileWorkerReply, JobInput, JobResult } from './worker-messages.ts'
 
 const WORKER_SCRIPT = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? './worker.ts' : './worker.js', import.meta.url)

@@ -6,7 +6,7 @@ import {
   storeFilesByHash,
   writeMarkerAndFindMissingPeers
 } from './folder.ts'
-import type { FileJobName, FileWorkerReply, JobInput, JobMessage, JobResult } from './jobs.ts'
+import type { FileJobName, FileWorkerReply, JobInput, JobMessage, JobResult } from './worker-messages.ts'
 
 // A child process that runs a web server's file jobs one at a time. If the disk hangs, only this process hangs.
 

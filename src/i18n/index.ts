@@ -170,7 +170,7 @@ const getTimeZoneName = (language: Language, date: Date): string =>
 
 /**
  * Returns the template helper that renders a `<time>` element. Scripts convert it to the reader's time zone
- * (web/shared/times.ts).
+ * (web/shared/local-times.ts).
  */
 export const createTimeElementFormatter =
   (language: Language) =>

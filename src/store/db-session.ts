@@ -2,10 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { databaseReadOnlyError, databaseUnavailableError, storageFullError } from '../shared/errors.ts'
 import type { QueryResult } from './connection.ts'
 import { Db, Transaction } from './db.ts'
+import type { DbDeadlineAndStats } from './deadline-and-stats.ts'
 import type { DatabaseDialect, UniqueConstraintKind } from './dialect.ts'
 import { getErrorCodeOrName } from './errors.ts'
 import type { StoreEventListener } from './events.ts'
-import type { DbDeadlineAndStats } from './query-context.ts'
 
 export type { Db } from './db.ts'
 

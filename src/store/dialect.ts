@@ -1,9 +1,9 @@
 import type { SchemaInspection } from './adoption/inspection.ts'
 import type { DbNodeInfo, QueryResult } from './connection.ts'
 import type { EngineSpecificSql, SqlRunnerFn } from './db.ts'
+import type { DbDeadlineAndStats } from './deadline-and-stats.ts'
 import type { DbErrorCategory } from './errors.ts'
 import type { DbPoolGauges } from './pool/types.ts'
-import type { DbDeadlineAndStats } from './query-context.ts'
 
 /** The unique keys whose violation callers handle. */
 export type UniqueConstraintKind = 'email' | 'change'

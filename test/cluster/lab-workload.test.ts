@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkWriteDurability } from '../../lab/checker/ledger.ts'
 import { measureLiveUpdateDelays } from '../../lab/checker/live-updates.ts'
 import { checkReadConsistency, describeReadConsistency } from '../../lab/checker/reads.ts'
 import { describeWriteCountsByKind, median } from '../../lab/checker/statistics.ts'
-import { groupAttemptsIntoWrites } from '../../lab/checker/writes.ts'
+import { groupAttemptsIntoWrites } from '../../lab/checker/write-attempts.ts'
+import { checkWriteDurability } from '../../lab/checker/write-durability.ts'
 import { SimulatedCustomer } from '../../lab/workload/customer.ts'
 import { isWorkloadWriteKind, type LiveUpdateRecord, type RequestRecord } from '../../lab/workload/history.ts'
 import {

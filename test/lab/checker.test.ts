@@ -3,14 +3,14 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { test } from 'node:test'
-import { areFailuresWithinAllowance } from '../../lab/checker/failures.ts'
 import {
   didRequestReachDatabase,
   findGapsOutsideFaults,
   findLongestAvailabilityGap,
   findLongestCustomerWait
-} from '../../lab/checker/gaps.ts'
-import { checkLoadDistribution } from '../../lab/checker/shares.ts'
+} from '../../lab/checker/availability-gaps.ts'
+import { areFailuresWithinAllowance } from '../../lab/checker/failed-request-allowance.ts'
+import { checkLoadDistribution } from '../../lab/checker/load-distribution.ts'
 import { computeRegressionSlope } from '../../lab/checker/slope.ts'
 import {
   countListsWrittenViaManyHosts,

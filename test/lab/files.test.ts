@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkFileDurability, findLongestStorageOutage, groupFileOperations } from '../../lab/checker/files.ts'
+import {
+  checkFileDurability,
+  findLongestStorageOutage,
+  groupFileOperations
+} from '../../lab/checker/file-durability.ts'
 import { renderScenarioTimelineSvg } from '../../lab/report/timeline.ts'
 import type { FileOperationRecord } from '../../lab/workload/storage.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkWriteDurability, hasEnoughItemsToVerify } from '../../lab/checker/ledger.ts'
+import { checkWriteDurability, hasEnoughItemsToVerify } from '../../lab/checker/write-durability.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
 import { chooseNextShopperAction, MAX_WORKLOAD_LIST_ITEMS } from '../../lab/workload/shopping.ts'
 import { createSeededTestRandom } from '../helper/seed.ts'

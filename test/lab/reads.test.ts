@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkWriteDurability } from '../../lab/checker/ledger.ts'
 import { checkReadConsistency } from '../../lab/checker/reads.ts'
+import { checkWriteDurability } from '../../lab/checker/write-durability.ts'
 import type { RequestRecord } from '../../lab/workload/history.ts'
 
 /** Builds a request that takes 5 ms. The customers `c01` and `c01/2` share a list. */

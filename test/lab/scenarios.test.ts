@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { LabCluster, readEnvFile } from '../../lab/runner/lab.ts'
 import { isLabHostName, LAST_IP_OCTET_BY_HOST } from '../../lab/runner/network.ts'
-import { getLabCertTrustInstructions, getPublishedLabEndpoints } from '../../lab/runner/published.ts'
+import { getLabCertTrustInstructions, getPublishedLabEndpoints } from '../../lab/runner/published-endpoints.ts'
 import { LAB_SCENARIOS } from '../../lab/scenarios/index.ts'
 
 const resolvePath = (relative: string) => fileURLToPath(new URL(`../../${relative}`, import.meta.url))

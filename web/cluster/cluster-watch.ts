@@ -1,9 +1,9 @@
 import { querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
+import { createServerBadgeAssigner, indexToBadgeLetter, indexToBadgeNumber } from './badge-assignment.ts'
 import type { ClusterPageFault } from './fault-list.ts'
 import { integerFormatter } from './formats.ts'
-import { createProbeOutageDetector, createServerAbsenceDetector, type ProbeOutagePeriod } from './gaps.ts'
-import { createServerBadgeAssigner, indexToBadgeLetter, indexToBadgeNumber } from './marks.ts'
+import { createProbeOutageDetector, createServerAbsenceDetector, type ProbeOutagePeriod } from './outage-detection.ts'
 import { type ClusterProbeRecord, type RespondingClusterHosts, startClusterPageProbes } from './prober.ts'
 
 /** The response time above which a probe counts as part of a gap, because a user notices it. */

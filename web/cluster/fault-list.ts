@@ -1,7 +1,7 @@
 import { createElement, querySelectorOrThrow } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import { timeOfDayFormatter } from './formats.ts'
-import { LEDGER_VERDICT_SYMBOLS, type LedgerVsListComparison, toLedgerComparisonCounts } from './ledger.ts'
+import { LEDGER_VERDICT_SYMBOLS, type LedgerVsListComparison, toLedgerComparisonCounts } from './test-write-ledger.ts'
 
 const MAX_FAULTS = 6
 

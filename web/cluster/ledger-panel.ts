@@ -2,13 +2,13 @@ import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '..
 import { type MessageKey, t } from '../shared/texts.ts'
 import type { ClusterPageFault } from './fault-list.ts'
 import { integerFormatter, timeOfDayFormatter } from './formats.ts'
-import { LEDGER_VERDICT_SYMBOLS, toLedgerComparisonCounts } from './ledger.ts'
 import {
   type ClusterPageTestWriter,
   createClusterPageTestWriter,
   type TestWriterViewState,
   type TimestampedLedgerComparison
 } from './ledger-writer.ts'
+import { LEDGER_VERDICT_SYMBOLS, toLedgerComparisonCounts } from './test-write-ledger.ts'
 
 const MAX_LISTED_ITEMS = 6
 

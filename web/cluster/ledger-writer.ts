@@ -4,6 +4,13 @@
 import { sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import type { ClusterPageFault } from './fault-list.ts'
+import type { ClusterPageLoginSession } from './session-panel.ts'
+import {
+  type ClusterPageJsonResponse,
+  fetchFormFieldsFromPage,
+  fetchJsonForClusterPage,
+  postFormExpectingJson
+} from './site-requests.ts'
 import {
   createTestWriteLedger,
   findItemsWithLedgerPrefix,
@@ -15,14 +22,7 @@ import {
   reconcileLedgerWithList,
   shouldNextTestWriteRemove,
   type TestWriteLedger
-} from './ledger.ts'
-import type { ClusterPageLoginSession } from './session-panel.ts'
-import {
-  type ClusterPageJsonResponse,
-  fetchFormFieldsFromPage,
-  fetchJsonForClusterPage,
-  postFormExpectingJson
-} from './site-forms.ts'
+} from './test-write-ledger.ts'
 
 const WRITE_INTERVAL_MS = 500
 const CLEAN_INTERVAL_MS = 100

@@ -1,7 +1,7 @@
 import { querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import { createServerBadgeElement } from './badge.ts'
-import type { ServerBadge } from './marks.ts'
+import type { ServerBadge } from './badge-assignment.ts'
 import type { RespondingClusterHosts } from './prober.ts'
 
 /** Shows the path of the latest request: virtual IP address, load balancer, web server, database node. */

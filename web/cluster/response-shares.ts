@@ -1,8 +1,8 @@
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import { createServerBadgeElement } from './badge.ts'
+import type { ServerBadge } from './badge-assignment.ts'
 import { integerFormatter, percentFormatter } from './formats.ts'
-import type { ServerBadge } from './marks.ts'
 
 interface Tally {
   mark: ServerBadge

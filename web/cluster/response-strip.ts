@@ -1,5 +1,5 @@
 import { createElement } from '../shared/dom.ts'
-import type { ServerBadge } from './marks.ts'
+import type { ServerBadge } from './badge-assignment.ts'
 
 /**
  * The number of probes that the strip shows. They cover half a minute: three lines of 40 on a wide screen, six of 20 on

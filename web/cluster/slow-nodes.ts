@@ -1,6 +1,6 @@
 import { querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { fetchJsonForClusterPage } from './site-forms.ts'
+import { fetchJsonForClusterPage } from './site-requests.ts'
 
 const POLL_INTERVAL_MS = 5_000
 

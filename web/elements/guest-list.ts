@@ -1,6 +1,6 @@
 import { mustFollowOutboxEntry } from '../outbox/dependencies.ts'
-import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/effects.ts'
 import { createOutboxEntry, isCompletedOutboxEntry } from '../outbox/entry.ts'
+import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/optimistic-row-states.ts'
 import { onOutboxChange, pageOutbox, pageRequestedAt, pruneCompletedOutboxEntries } from '../outbox/page-outbox.ts'
 import { parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'

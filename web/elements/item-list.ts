@@ -1,5 +1,5 @@
-import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/effects.ts'
 import { getOutboxEntryListVersion, isPendingOutboxEntry, type OutboxEntry } from '../outbox/entry.ts'
+import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/optimistic-row-states.ts'
 import {
   hasMemoryOnlyOutboxEntries,
   isPageFromOfflineCache,
@@ -10,14 +10,14 @@ import {
   redirectToLoginWithOutboxState
 } from '../outbox/page-outbox.ts'
 import { readAccountIdFromPage } from '../shared/account.ts'
+import type { ListIdAndVersion } from '../shared/connectivity-check.ts'
 import { createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
-import type { ListIdAndVersion } from '../shared/probe.ts'
 import { sleep, withJitter } from '../shared/request.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
 import { ItemActionsPanel } from './item-panel.ts'
 import { findEnclosingRowElement, findRowQuantityButton, restoreRowFocus } from './item-rows.ts'
 import { ListUserActionHandler } from './list-actions.ts'
-import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page.ts'
+import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refresh.ts'
 import {
   applyOutboxEntriesToListDom,
   markRowsWithUnsentChanges,

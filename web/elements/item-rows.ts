@@ -1,8 +1,8 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
 import { formatItemQuantityLabel } from '../../src/lists/items/quantity.ts'
-import { parseQuantityLabel } from '../outbox/effects.ts'
 import type { ItemRowTargetState } from '../outbox/entry.ts'
+import { parseQuantityLabel } from '../outbox/optimistic-row-states.ts'
 import { createElement } from '../shared/dom.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
 

@@ -1,11 +1,11 @@
 import { MAX_QUANTITY, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
-import { getRowStatesToUndoEntry } from '../outbox/effects.ts'
 import {
   createOutboxEntry,
   getOutboxEntryListVersion,
   type OutboxEntry,
   type OutboxEntryContent
 } from '../outbox/entry.ts'
+import { getRowStatesToUndoEntry } from '../outbox/optimistic-row-states.ts'
 import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../outbox/page-outbox.ts'
 import type { JsonObject } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'

@@ -2,10 +2,10 @@
 
 import { isPendingOutboxEntry, type OutboxEntry } from '../outbox/entry.ts'
 import { onOutboxChange, pageOutbox, pageOutboxStore, redirectToLoginWithOutboxState } from '../outbox/page-outbox.ts'
-import { isStuckOutboxEntry, isTooOldToSendUnconfirmed } from '../outbox/schedule.ts'
+import { isStuckOutboxEntry, isTooOldToSendUnconfirmed } from '../outbox/send-order-and-retries.ts'
 import { isSharedComputer } from '../shared/account.ts'
+import type { ConnectivityAndLoginState } from '../shared/connectivity-check.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
-import type { ConnectivityAndLoginState } from '../shared/probe.ts'
 import { getPageLocale, t } from '../shared/texts.ts'
 import type { ToastFollowUpButton } from './list-actions.ts'
 

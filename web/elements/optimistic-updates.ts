@@ -1,6 +1,5 @@
 // Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
-import { getOptimisticRowUpdates, type OptimisticRowUpdate } from '../outbox/effects.ts'
 import {
   getOutboxEntryItemIds,
   getOutboxEntryListVersion,
@@ -8,6 +7,7 @@ import {
   isTemporaryItemId,
   type OutboxEntry
 } from '../outbox/entry.ts'
+import { getOptimisticRowUpdates, type OptimisticRowUpdate } from '../outbox/optimistic-row-states.ts'
 import { createElement, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import {

@@ -1,5 +1,5 @@
 import { onOutboxChange, pageOutbox } from '../outbox/page-outbox.ts'
-import { isTooOldToSendUnconfirmed } from '../outbox/schedule.ts'
+import { isTooOldToSendUnconfirmed } from '../outbox/send-order-and-retries.ts'
 import { setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 

@@ -1,5 +1,5 @@
-import { isImeComposing } from '../shared/composing.ts'
 import { createNonSubmitButton } from '../shared/dom.ts'
+import { isImeComposing } from '../shared/ime-composition.ts'
 
 /** Wraps a quantity field, and steps its value within its limits with − and + buttons and the arrow keys. */
 class QuantityStepper extends HTMLElement {

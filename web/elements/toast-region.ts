@@ -1,5 +1,5 @@
-import { isImeComposing } from '../shared/composing.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
+import { isImeComposing } from '../shared/ime-composition.ts'
 import { t } from '../shared/texts.ts'
 
 const VISIBLE_MS = 8_000

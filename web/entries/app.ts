@@ -15,7 +15,7 @@ import { isPageFromOfflineCache, startSendingOutbox } from '../outbox/page-outbo
 import { subscribeToListUpdates } from '../shared/live-updates.ts'
 import '../shared/menus.ts'
 import { registerServiceWorker } from '../shared/register-worker.ts'
-import '../shared/times.ts'
+import '../shared/local-times.ts'
 
 function hasLegacyOutbox(): boolean {
   try {

@@ -2,8 +2,8 @@
 // the id of the first item that it adds.
 
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
-import { getRowStatesToUndoEntry } from './effects.ts'
 import { type AddedItemResult, getOutboxEntryItemIds, getOutboxEntryListVersion, type OutboxEntry } from './entry.ts'
+import { getRowStatesToUndoEntry } from './optimistic-row-states.ts'
 
 export const refersToOutboxEntry = ({ fields }: OutboxEntry, key: string): boolean =>
   Object.values(fields).some(value => value.includes(key))

@@ -11,7 +11,7 @@ import {
   INITIAL_OUTBOX_RETRY_MS,
   isStuckOutboxEntry,
   MAX_OUTBOX_RETRY_MS
-} from './schedule.ts'
+} from './send-order-and-retries.ts'
 import type { OutboxStore } from './storage.ts'
 import { discardOutboxEntries, recordOutboxEntryOutcome, resolveRefsToSettledOutboxEntries } from './transitions.ts'
 import { type CsrfTokenHolder, postOutboxEntry } from './transport.ts'

@@ -1,6 +1,6 @@
 import { isSharedComputer, readAccountIdFromPage, redirectToLogin, setCsrfTokenInAllForms } from '../shared/account.ts'
-import type { RenderedListStamp } from './effects.ts'
 import { isCompletedOutboxEntry, type OutboxEntry } from './entry.ts'
+import type { RenderedListStamp } from './optimistic-row-states.ts'
 import { MAX_PENDING_OUTBOX_ENTRIES, OfflineOutbox } from './outbox.ts'
 import { OutboxStore } from './storage.ts'
 

@@ -1,5 +1,5 @@
-import { OutboxIndexedDbConnection } from './database.ts'
 import { isCompletedOutboxEntry, isPendingOutboxEntry, type OutboxEntry } from './entry.ts'
+import { OutboxIndexedDbConnection } from './indexed-db-connection.ts'
 
 type Entries = readonly OutboxEntry[]
 /** Entries by idempotency key. Null stands for a deletion. */

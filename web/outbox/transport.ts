@@ -1,4 +1,4 @@
-import { checkConnectivityAndLogin } from '../shared/probe.ts'
+import { checkConnectivityAndLogin } from '../shared/connectivity-check.ts'
 import {
   type BufferedHttpResponse,
   fetchBufferedWithTimeout,

@@ -1,4 +1,8 @@
-import { type ConnectivityAndLoginState, checkConnectivityAndLogin, type ListIdAndVersion } from './probe.ts'
+import {
+  type ConnectivityAndLoginState,
+  checkConnectivityAndLogin,
+  type ListIdAndVersion
+} from './connectivity-check.ts'
 import { withJitter } from './request.ts'
 
 /**

@@ -21,7 +21,7 @@ import {
   applyEmailTypoChoice,
   findEmailTypoToConfirm,
   toEmailTypoErrors
-} from '../../http/response/email-confirmation.ts'
+} from '../../http/response/email-typo-prompt.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 

@@ -1,12 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
-import { ApiProblem } from '../../http/api/problem.ts'
 import {
   apiWriteHeadersSchema,
   emptyQueryStringSchema,
   getIdempotencyKey,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { ApiProblem } from '../../http/api/problem.ts'
 import {
   getPublicItemId,
   listPathParamsSchema,

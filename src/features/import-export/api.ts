@@ -1,8 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
+import {
+  apiWriteHeadersSchema,
+  getIdempotencyKey,
+  setHeaderIfReplayed
+} from '../../http/api/etag-and-idempotency-headers.ts'
 import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../http/api/problem.ts'
-import { apiWriteHeadersSchema, getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/request.ts'
 import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
 import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'

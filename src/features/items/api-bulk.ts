@@ -1,12 +1,12 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { TSchema } from 'typebox'
-import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   apiWriteHeadersSchema,
   emptyQueryStringSchema,
   getIdempotencyKey,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   createItemNotFoundProblem,
   listPathParamsSchema,

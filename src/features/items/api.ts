@@ -1,6 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   apiReadHeadersSchema,
   apiWriteHeadersSchema,
@@ -12,7 +11,8 @@ import {
   requiredIfMatchHeadersSchema,
   sendWithEtag,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   API_ITEMS_ROUTE,
   API_SINGLE_ITEM_ROUTE,

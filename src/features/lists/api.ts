@@ -1,8 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import { API_PREFIX } from '../../http/api/plugin.ts'
-import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   apiReadHeadersSchema,
   apiWriteHeadersSchema,
@@ -13,7 +11,9 @@ import {
   requiredIfMatchHeadersSchema,
   sendWithEtag,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { API_PREFIX } from '../../http/api/plugin.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import { listPathParamsSchema, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { toBaseListJson, toIsoTimestampOrNull, toListJson } from '../../http/api/resources/list.ts'
 import {

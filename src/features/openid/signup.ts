@@ -13,7 +13,7 @@ import {
   applyEmailTypoChoice,
   findEmailTypoToConfirm,
   toEmailTypoErrors
-} from '../../http/response/email-confirmation.ts'
+} from '../../http/response/email-typo-prompt.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
 import { buildLoginPageUrl, type OpenIdDeps, redirectWithLoginError, rejectStaleOpenIdStep } from './flow.ts'

@@ -1,8 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { FileStoreError } from '../../files/errors.ts'
-import type { PictureRejectionReason } from '../../files/jobs.ts'
-import { ApiProblem, type ApiProblemCode } from '../../http/api/problem.ts'
+import type { PictureRejectionReason } from '../../files/worker-messages.ts'
 import {
   apiReadHeadersSchema,
   emptyQueryStringSchema,
@@ -12,7 +11,8 @@ import {
   parseIfMatch,
   sendWithEtag,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { ApiProblem, type ApiProblemCode } from '../../http/api/problem.ts'
 import {
   API_SINGLE_ITEM_ROUTE,
   createItemNotFoundProblem,
@@ -38,8 +38,8 @@ import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
 import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/pictures/hashes.ts'
-import { toPictureStorageError } from '../../lists/pictures/problems.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
+import { toPictureStorageError } from '../../lists/pictures/storage-errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 
 const PICTURES_PATH = `${API_SINGLE_ITEM_ROUTE}/pictures`

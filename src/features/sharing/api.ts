@@ -2,13 +2,13 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import type { Config } from '../../config/config.ts'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import { ApiProblem } from '../../http/api/problem.ts'
 import {
   apiWriteHeadersSchema,
   emptyQueryStringSchema,
   getIdempotencyKey,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { ApiProblem } from '../../http/api/problem.ts'
 import { listPathParamsSchema, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
 import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'

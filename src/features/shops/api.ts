@@ -1,7 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   emptyQueryStringSchema,
   formatVersionEtag,
@@ -9,20 +8,25 @@ import {
   parseIfMatch,
   requiredIfMatchHeadersSchema,
   setHeaderIfReplayed
-} from '../../http/api/request.ts'
+} from '../../http/api/etag-and-idempotency-headers.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import { getPublicItemId, listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { groupItemsByShop } from '../../lists/shops/groups.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
-import { filterValidSortOrderNames, validateSortOrderName, validateSortOrderNames } from './api-names.ts'
 import {
   type setItemOrderBodySchema,
   type setShopOrderBodySchema,
   shopNameQuerySchema,
   shopOpenApiSchemas
 } from './api-schema.ts'
+import {
+  filterValidSortOrderNames,
+  validateSortOrderName,
+  validateSortOrderNames
+} from './sort-order-name-validation.ts'
 
 function parseShopParam(request: FastifyRequest): string {
   const { value, error } = validateSortOrderName((request.query as Static<typeof shopNameQuerySchema>).shop, true)

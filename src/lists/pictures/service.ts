@@ -1,6 +1,6 @@
 import type { FileStore } from '../../files/files.ts'
 import { hashFileContent } from '../../files/folder.ts'
-import type { PictureRejectionReason } from '../../files/jobs.ts'
+import type { PictureRejectionReason } from '../../files/worker-messages.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'

@@ -12,6 +12,7 @@ import {
   hasVisibleCharacters,
   stripInvisible
 } from '../../shared/text.ts'
+import { areLinesNumbered, ONLY_LIST_MARKERS_REGEX, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import {
   type PastedTableHeader,
   parsePastedTableHeader,
@@ -28,7 +29,6 @@ import {
   stripMarkersAndNumbering,
   validateItemNameAndShop
 } from './line.ts'
-import { areLinesNumbered, ONLY_LIST_MARKERS_REGEX, stripBulletsAndCheckboxes } from './marks.ts'
 import { parseQuickEntryHeading, type QuickEntryHeading } from './shops.ts'
 
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */

@@ -1,9 +1,9 @@
 import { stripInvisible } from '../../shared/text.ts'
 import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../items/quantity.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
+import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
 import { type ParsedLine, parseItemLine } from './line.ts'
-import { looksLikeNumberedLine } from './marks.ts'
 import { parseQuickEntryHeading } from './shops.ts'
 
 export type ItemToFormatAsText = Omit<ParsedLine, 'explicit' | 'line'>

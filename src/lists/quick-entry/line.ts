@@ -16,7 +16,7 @@ import {
   stripBulletsAndCheckboxes,
   stripLineNumbering,
   stripMarkdownEmphasis
-} from './marks.ts'
+} from './bullets-and-checkboxes.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
 import {
   extractLeadingShops,

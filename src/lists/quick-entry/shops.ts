@@ -2,7 +2,7 @@ import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from 
 import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
-import { LEADING_CHECKBOX_REGEX, stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './marks.ts'
+import { LEADING_CHECKBOX_REGEX, stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { AND_WORDS } from './words.ts'
 
 /** Finds shop names in quick-entry text, within a line and in headings. */

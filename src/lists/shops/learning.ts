@@ -2,14 +2,14 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
 import { ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './groups.ts'
+import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './item-order-from-trips.ts'
+import { splitShopNames } from './shop-names.ts'
 import {
   createShopSortOrderUpdater,
   dedupeNamesByFoldedText,
   parseShopSortOrderNames,
   parseStoredShoppingTrips
-} from './order-rows.ts'
-import { splitShopNames } from './shop-names.ts'
-import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './shop-order.ts'
+} from './sort-order-storage.ts'
 
 /** The maximum number of shops for which an account can store an order. */
 export const MAX_SHOPS_WITH_SORT_ORDER = 200

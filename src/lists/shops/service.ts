@@ -14,18 +14,18 @@ import {
   type ShopAndItemOrdering,
   serializeShopSortOrder
 } from './groups.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './item-order-from-trips.ts'
 import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
+import type { ShopSortOrderRow } from './queries.ts'
+import type { ReorderTarget } from './schema.ts'
+import { splitShopNames } from './shop-names.ts'
 import {
   createShopSortOrderUpdater,
   dedupeNamesByFoldedText,
   parseAppliedReorderRequests,
   parseShopSortOrderNames,
   removeNamesFromShopOrder
-} from './order-rows.ts'
-import type { ShopSortOrderRow } from './queries.ts'
-import type { ReorderTarget } from './schema.ts'
-import { splitShopNames } from './shop-names.ts'
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './shop-order.ts'
+} from './sort-order-storage.ts'
 
 /** How many recent requests an order stores to recognise retries. */
 const MAX_REQUESTS = 5

@@ -3,6 +3,7 @@ import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 import { NoConnection } from '../pool/errors.ts'
+import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
 import { isPreparedStatementLimitError } from './mysql-errors.ts'
 import {
   awaitMysqlResultWithTimeout,
@@ -11,8 +12,7 @@ import {
   openMysqlConnectionWithSocket,
   ROW_RETURNING_SQL_PATTERN,
   runUnpreparedMysqlQuery
-} from './mysql-link.ts'
-import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './server-connection.ts'
+} from './mysql-socket.ts'
 
 /**
  * Opens a MariaDB connection and configures its session.

@@ -10,7 +10,7 @@ import {
   type MysqlConnectionWithSocket,
   openMysqlConnectionWithSocket,
   runUnpreparedMysqlQuery
-} from './mysql-link.ts'
+} from './mysql-socket.ts'
 
 /** The timeout of one migration statement. Altering a large table is slow. */
 const STATEMENT_TIMEOUT_MS = 30 * 60_000

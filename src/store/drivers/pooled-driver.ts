@@ -1,12 +1,12 @@
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 import type { SqlRunnerFn } from '../db.ts'
+import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
 import type { CausalReadStats, DatabaseDialect } from '../dialect.ts'
 import { getErrorCodeOrName, Rollback } from '../errors.ts'
 import type { DbEventOrigin, StoreEventListener } from '../events.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { ConnectionPool } from '../pool/pool.ts'
-import type { DbDeadlineAndStats } from '../query-context.ts'
 
 /**
  * The connect timeout while searching for slow nodes. It is long because the connection may reach the slow node itself.

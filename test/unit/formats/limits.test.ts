@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import { detectImportTable } from '../../../src/lists/import-export/parsers/table.ts'
+import { detectImportTable } from '../../../src/lists/import-export/parsers/table-detection.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../../src/lists/import-export/types.ts'
 import { MAX_ITEMS_PER_LIST } from '../../../src/lists/items/schema.ts'
 import { listNameForm } from '../../../src/lists/schema.ts'

@@ -6,7 +6,7 @@ import {
   learnItemOrderFromTrips,
   MAX_ITEM_NAMES_PER_SHOP_ORDER,
   type ShoppingTrip
-} from '../../../src/lists/shops/shop-order.ts'
+} from '../../../src/lists/shops/item-order-from-trips.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createProbeOutageDetector, createServerAbsenceDetector } from '../../../web/cluster/gaps.ts'
+import { createProbeOutageDetector, createServerAbsenceDetector } from '../../../web/cluster/outage-detection.ts'
 
 interface Probe {
   sentAt: number

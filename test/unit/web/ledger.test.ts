@@ -9,7 +9,7 @@ import {
   reconcileLedgerWithList,
   shouldNextTestWriteRemove,
   type TestWriteLedger
-} from '../../../web/cluster/ledger.ts'
+} from '../../../web/cluster/test-write-ledger.ts'
 
 const rows = (...names: string[]): LegacyJsonListItem[] => names.map((tipo, index) => ({ id: index + 1, tipo }))
 

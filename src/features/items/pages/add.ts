@@ -15,8 +15,8 @@ import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/ent
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { encodePreLoginTicks } from '../forms/row-forms.ts'
 import { type AddItemsInput, buildAddItemsResponse } from '../presenters/add-response.ts'
+import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { type AddItemFormState, getAddItemFormState, type ListPageRenderer } from '../presenters/list-html.ts'
-import type { LegacyListJsonPresenter } from '../presenters/list-json.ts'
 
 /**
  * The two forms that add items: lines of text, or one item in separate fields. Without scripts the rows' checkboxes are

@@ -12,7 +12,7 @@ import { buildListUrlWithDraft } from '../forms/filter.ts'
 import { getRowButtonIdempotencyKey, itemRowButtonsForm } from '../forms/row-forms.ts'
 import { buildAddItemsResponse } from '../presenters/add-response.ts'
 import { FOLLOW_UP_BUTTON_TARGET, parseFollowUpButtonValue } from '../presenters/follow-up-actions.ts'
-import type { LegacyListJsonPresenter } from '../presenters/list-json.ts'
+import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 
 const followUpForm: AnyFormDefinition = {
   ...itemRowButtonsForm,

@@ -7,7 +7,7 @@ import type { ItemService } from '../../../lists/items/service.ts'
 import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { buildListUrlWithDraft } from '../forms/filter.ts'
 import { getRowButtonIdempotencyKey, isSubmittedFromListPage, itemRowButtonsForm } from '../forms/row-forms.ts'
-import type { LegacyListJsonPresenter } from '../presenters/list-json.ts'
+import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 
 /** Registers `/apagar_artigo`, the lab guide's route that removes an item from the first list. */
 export function registerLegacyRemoveItemRoute(

@@ -12,7 +12,7 @@ import {
   buildClearAutofilledShopButton,
   type FollowUpButtonContext
 } from './follow-up-actions.ts'
-import type { LegacyListJsonPresenter } from './list-json.ts'
+import type { LegacyListJsonPresenter } from './legacy-list-json.ts'
 
 export interface AddItemsInput extends QuickEntryParseInfo {
   items: readonly NewItem[]

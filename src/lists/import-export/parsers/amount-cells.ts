@@ -4,7 +4,7 @@ import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
 import type { ImportExportItem } from '../types.ts'
 import { type DecimalNotation, extractLeadingNumber, parseQuantityCell } from './numbers.ts'
-import type { ImportRowCellGetter } from './table.ts'
+import type { ImportRowCellGetter } from './table-detection.ts'
 
 /** Parses a row's quantity and unit. Either may be in the other's cell, or in the name cell. */
 

@@ -1,7 +1,6 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import type { ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'
-import { importedLabelToNote } from './headings.ts'
 import {
   collectImportedJsonItems,
   filterJsonObjects,
@@ -9,6 +8,7 @@ import {
   type JsonObject,
   joinItemNotes
 } from './json-items.ts'
+import { importedLabelToNote } from './text-headings.ts'
 
 /** Parses the JSON exports of other applications. Their sections and categories are places within a shop, not shops. */
 

@@ -11,7 +11,7 @@ import { sanitizeListName, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { parseJsonImport } from './json.ts'
 import { parsePlainTextImport } from './plain-text.ts'
 import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
-import { detectImportTable } from './table.ts'
+import { detectImportTable } from './table-detection.ts'
 import { parseListsFromTable } from './table-rows.ts'
 
 /** Matches Markdown code fences, which often surround pasted CSV or JSON. */

@@ -6,8 +6,8 @@ import type { ParsedLine } from '../../quick-entry/line.ts'
 import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, type ImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
-import { createImportHeadingDetector, type ImportHeading, importedLabelToNote } from './headings.ts'
 import { isTemplateListMarker } from './template-line.ts'
+import { createImportHeadingDetector, type ImportHeading, importedLabelToNote } from './text-headings.ts'
 
 /** Parses lists with one item per line, in plain text or Markdown. */
 

@@ -3,16 +3,16 @@ import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts
 import { joinShopNames } from '../../shops/shop-names.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { parseImportRowAmount, splitRowQuantityAndUnit } from './amount-cells.ts'
+import { createBoughtColumnParser, parseBoughtCell } from './bought-column.ts'
 import {
   createImportCollector,
   type ImportCollector,
   MAX_IMPORT_VALUE_LENGTH,
   TOO_MANY_ITEMS_FAILURE
 } from './collector.ts'
-import { importedLabelToNote } from './headings.ts'
 import { detectDecimalNotation } from './numbers.ts'
-import type { DetectedImportTable, ImportColumnKind, ImportRowCellGetter } from './table.ts'
-import { createBoughtColumnParser, parseBoughtCell } from './ticks.ts'
+import type { DetectedImportTable, ImportColumnKind, ImportRowCellGetter } from './table-detection.ts'
+import { importedLabelToNote } from './text-headings.ts'
 
 /** Converts the rows of a table into lists. */
 

@@ -1,7 +1,7 @@
 import type { Language } from '../../../i18n/index.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
-import { escapeMarkdownHeading } from '../parsers/headings.ts'
 import { formatTemplateListMarker } from '../parsers/template-line.ts'
+import { escapeMarkdownHeading } from '../parsers/text-headings.ts'
 import type { ListData } from '../types.ts'
 
 /** Writes lists as Markdown for reading and sharing, with a heading for each list and a subheading for each shop. */

@@ -1,5 +1,5 @@
 import type { FileOperationRecord } from '../workload/storage.ts'
-import { type AvailabilityGap, findGapsBetweenTimes } from './gaps.ts'
+import { type AvailabilityGap, findGapsBetweenTimes } from './availability-gaps.ts'
 
 /** The file operations of one writer or reader through one host. Gaps are measured per track. */
 export interface FileOperationSeries {

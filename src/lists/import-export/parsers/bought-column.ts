@@ -1,5 +1,5 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { stripBulletsAndCheckboxes } from '../../quick-entry/marks.ts'
+import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
 
 /** Folded words that spreadsheets and their users write for a bought item. */
 const TICKED_WORDS = new Set(

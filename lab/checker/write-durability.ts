@@ -1,7 +1,7 @@
 import { getWorkloadListOwner, type RequestRecord } from '../workload/history.ts'
 import { MAX_WORKLOAD_LIST_ITEMS } from '../workload/shopping.ts'
 import { buildItemTimelinesByList, findReadAnomalies } from './anomalies.ts'
-import { groupAttemptsIntoWrites } from './writes.ts'
+import { groupAttemptsIntoWrites } from './write-attempts.ts'
 
 export interface WriteDurabilityCounts {
   /** The number of items whose addition was acknowledged. */

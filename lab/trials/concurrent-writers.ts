@@ -1,6 +1,6 @@
-import { checkWriteDurability } from '../checker/ledger.ts'
 import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
 import { countListsWrittenViaManyHosts } from '../checker/statistics.ts'
+import { checkWriteDurability } from '../checker/write-durability.ts'
 import { diffGaleraConflictCounts, readGaleraConflictCounts } from '../probes/conflicts.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
