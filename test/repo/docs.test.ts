@@ -14,7 +14,7 @@ const listPages = (folder: string) =>
     .map(name => join(folder, name))
 
 /** The pages to check. Generated results, in docs/lab, are not among them. */
-const pages = [...listPages('.'), ...listPages('docs'), 'src/store/pool/README.md']
+const pages = [...listPages('.'), ...listPages('docs'), ...listPages('lab'), 'src/store/pool/README.md']
 
 const MAX_WORDS = 2500
 const PAGES_WITHOUT_WORD_LIMIT = ['CHANGELOG.md', 'docs/asvs.md']
