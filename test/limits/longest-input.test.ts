@@ -4,6 +4,8 @@ import { GCProfiler, getHeapStatistics } from 'node:v8'
 import { forEachWorstCaseInput } from '../helper/longest-inputs.ts'
 
 const MAX_MB = 50
+/** The text of an import is a file: 62 KB of short lines are up to 10,000 items, each of which is parsed and validated. */
+const MAX_IMPORT_MB = 200
 /** Background work in the same process can inflate a measurement, so the smallest of several is used. */
 const MAX_MEASUREMENTS = 10
 
@@ -21,15 +23,16 @@ async function measureAllocatedMb(send: () => Promise<void>): Promise<number> {
 }
 
 // `npm run bench -- inputs` measures the CPU time of the same requests.
-test('the longest worst-case input causes no server error and allocates at most 50 MB, in any field, parameter or header', async t => {
+test('the longest worst-case input causes no server error and allocates at most 50 MB in any field, parameter or header, and 200 MB as an import', async t => {
   const costly: string[] = []
   let largest = { mb: 0, label: '' }
   const inputCount = await forEachWorstCaseInput(t, async (label, prepare) => {
+    const maxMb = label.startsWith('POST /listas/importar text:') ? MAX_IMPORT_MB : MAX_MB
     let mb = Number.POSITIVE_INFINITY
-    for (let count = 0; count < MAX_MEASUREMENTS && mb > MAX_MB; count++) {
+    for (let count = 0; count < MAX_MEASUREMENTS && mb > maxMb; count++) {
       mb = Math.min(mb, await measureAllocatedMb(await prepare()))
     }
-    if (mb > MAX_MB) costly.push(`${Math.round(mb)} MB for ${label}`)
+    if (mb > maxMb) costly.push(`${Math.round(mb)} MB for ${label}`)
     if (mb > largest.mb) largest = { mb, label }
   })
   t.diagnostic(`${inputCount} inputs; largest allocation: ${Math.round(largest.mb)} MB for ${largest.label}`)
