@@ -14,7 +14,7 @@ import {
 } from '../../src/accounts/schema.ts'
 import { newApiTokenForm } from '../../src/accounts/tokens/schema.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
-import { VIEWS_FOLDER } from '../../src/http/response/views.ts'
+import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/views.ts'
 import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
@@ -342,7 +342,7 @@ forEachEngine('form field limits', engine => {
 })
 
 test('no template hard-codes a field limit', () => {
-  for (const file of readdirSync(VIEWS_FOLDER)) {
+  for (const file of listViewTemplatePaths()) {
     const text = readFileSync(join(VIEWS_FOLDER, file), 'utf8')
     assert.doesNotMatch(text, /\b(maxlength|minlength|pattern|min|max)=/, file)
   }
