@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { DatabaseSync } from '@photostructure/sqlite'
 import { readConfig } from '../../src/config/config.ts'
 import type { ChangeDetail } from '../../src/lists/changes/diff.ts'
+import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import { openStore } from '../../src/open-store.ts'
 import { advanceCountersAfterRestore } from '../../src/store/after-restore.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
@@ -98,11 +99,15 @@ export async function startSimulatedSite() {
     async recordChanges(work: () => Promise<void>): Promise<SimulationDbChange[]> {
       const [{ last = 0 } = {}] = query('select coalesce(max(rowid), 0) as last from changes')
       await work()
-      return query('select list_id, version, kind, detail from changes where rowid > ?', last).map(row => ({
+      return query('select list_id, version, kind, item_id, detail from changes where rowid > ?', last).map(row => ({
         listId: Number(row.list_id),
         version: Number(row.version),
         kind: String(row.kind),
-        detail: JSON.parse(String(row.detail ?? '{"items":[]}'))
+        detail: parseChangeDetail({
+          kind: String(row.kind),
+          itemId: row.item_id as number | null,
+          detail: row.detail as string | null
+        })
       }))
     },
 

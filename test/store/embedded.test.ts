@@ -28,9 +28,9 @@ const openEmbedded = async (t: TestCleanupScope, folder: string) => {
 
 /** Inserts rows one by one, with a WAL checkpoint after each. */
 const WRITER_SCRIPT = `
-  import { connect } from './src/store/drivers/sqlite-connection.ts'
+  import { connectSqlite } from './src/store/drivers/sqlite-connection.ts'
   const [file, name, count] = process.argv.slice(1)
-  const connection = connect(file, 60_000)
+  const connection = connectSqlite(file, 60_000)
   for (let n = 0; n < Number(count); n++) {
     connection.run(undefined, 'insert into rows (writer, n) values (?, ?)', [name, n], false)
     connection.exec('pragma wal_checkpoint(passive)')
