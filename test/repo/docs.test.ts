@@ -47,7 +47,8 @@ describe('documentation', () => {
       for (const [, path = ''] of read(page).matchAll(
         /`((?:src|web|test|docs|lab|bench|scripts|views|migrations)\/[\w./-]+)`/g
       )) {
-        assert.ok(existsSync(join(REPO_ROOT, path)), path)
+        // A lab run creates its reports.
+        if (!path.startsWith('lab/reports/')) assert.ok(existsSync(join(REPO_ROOT, path)), path)
       }
     })
   }
