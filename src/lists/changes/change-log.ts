@@ -30,8 +30,8 @@ export interface RecordedChange {
 
 /**
  * The outcome of a change request. `done`: this request applied the change. `already`: an identical earlier request
- * applied it. `reused`: the idempotency key was used for a different request. `noList`: the list does not exist. In the
- * last two cases nothing changed.
+ * applied it. `reused`: the idempotency key was used for a different request. `noList`: the list does not exist, or the
+ * actor may not write to it. In the last two cases nothing changed.
  */
 export type ChangeOutcome<Rejection extends { status: string } = never> =
   | ({ status: 'done' | 'already' } & RecordedChange)
@@ -62,8 +62,8 @@ export interface ListChangeEvent extends RecordedChange, Required<Omit<ChangeDra
 type ChangeListener = (change: ListChangeEvent) => void
 
 /**
- * Returns an idempotency key in the form that is stored. Browsers' keys fit the column; a longer key from an API client
- * is hashed.
+ * Returns an idempotency key in the form that is stored. Browsers' keys fit the column; an API client's key is hashed
+ * if it has more than 42 characters or any outside the base64url alphabet.
  */
 const toStoredKey = (operation: string): string =>
   /^[\w-]{1,42}$/.test(operation) ? operation : computeSha256Digest(operation)
@@ -303,7 +303,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
       }),
 
     /**
-     * Registers a listener that is called once after each change, but not for a retried request.
+     * Registers a listener that is called once after each change, but not for a retried request or a guest's change.
      * @param onError receives errors that the listener throws; the change stays committed
      */
     listen(listener: ChangeListener, onError: (error: unknown) => void = () => {}): void {

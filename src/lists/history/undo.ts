@@ -83,8 +83,8 @@ export function createUndoOperations({ accounts, changes, history, items, member
   }
 
   /**
-   * Returns the other list if a move is to be undone on both. Returns undefined if another user has already undone that
-   * side alone.
+   * Returns the other list if a move is to be undone on both. Returns undefined if the account cannot write to that
+   * list, or if that side has already been undone alone.
    */
   const findPairedList = async (db: Db, accountId: number, pair: MovePair): Promise<ListAccess | undefined> => {
     const access = await findWritable(db, accountId, pair.listId)
@@ -210,7 +210,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
 
     /**
      * Undoes the ticks from version `first` to version `last` as one change. Rejected if the range contains any other
-     * kind of change.
+     * kind of change that affects an item or the list's settings.
      */
     async undoTicks(
       db: DbSession,

@@ -71,8 +71,8 @@ export interface AddItemsResult {
 interface AddOptions {
   key?: string | undefined
   /**
-   * Merges an addition into an existing item with the same name, unit and shop: its quantity grows, and it is unticked
-   * if it was ticked.
+   * Merges an addition into an existing item with the same name, unit and shop: the quantities are summed. If the
+   * addition unticks the item, it replaces the quantity instead.
    */
   merge?: boolean
 }

@@ -152,7 +152,9 @@ export const POST_V1_ITEM_FIELD_KEYS = ITEM_FIELD_KEYS.filter(
   key => !V1_ITEM_FIELD_KEYS.some(coreKey => coreKey === key)
 )
 
-/** An item's fields as a client sent them: the core fields, and only those later fields that were in the request. */
+/**
+ * An item's fields as a client sent them: those of release 1.0, and only those later fields that were in the request.
+ */
 export type SubmittedItemFields = Pick<EditableItem, (typeof V1_ITEM_FIELD_KEYS)[number]> & Partial<EditableItem>
 
 /** An item's fields under their API names, with their API types. */

@@ -133,7 +133,7 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
     { merge, strict }: { merge: boolean; strict: boolean },
     readItems: (tx: Db, from: LockedList) => Promise<readonly Item[]>
   ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult | R> {
-    // The source list does not change, so reading it need not wait for its writers.
+    // The source list does not change, so its row in `lists` is read without a lock.
     const from = await items.findList(db, source)
     const outcome = await changes.applyToList<CopyRejection | NothingToDoResult | R>(
       db,

@@ -30,8 +30,8 @@ const DB_TIMEOUT_MS = 8000
 const BATCH_SIZE = 100
 
 /**
- * The reasons why an upload is rejected. `rejectedPictureProblem`: the file is not a usable picture. `tooManyPictures`:
- * the item already has the maximum.
+ * The reasons why an upload is rejected. `notTaken`: the file is not a usable picture. `tooManyPictures`: the item
+ * already has the maximum.
  */
 type AddPictureRejection =
   | ItemNotFound
@@ -80,7 +80,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
     /**
      * Adds a picture to an item, unless the item already has it. The files are written before any row refers to them;
      * the sweep deletes them if the change fails. A retry is resolved by its idempotency key, and needs neither the
-     * item nor the folder.
+     * item nor the folder if the original request added the picture.
      * @throws FileStoreError if the files could not be written
      */
     async add(

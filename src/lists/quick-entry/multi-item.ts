@@ -58,8 +58,8 @@ function appendDescription(part: string, description: string): string {
 }
 
 /**
- * Splits a part such as `pão e ovos` at the end of a line. Elsewhere, or after an unknown shop, it splits only before
- * an amount.
+ * Splits a part such as `pão e ovos` at the end of a line. Elsewhere, or after an unknown shop, it splits only if the
+ * second half starts with an amount or has a shop, or the first half has a known shop.
  */
 function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShopNameMap): string[] {
   const halves = part.split(AND_SEPARATOR)

@@ -90,7 +90,7 @@ export const PRODUCT_WORDS_BEFORE_NUMBER = new Set(
     'tamanho talla size numero number no nr tipo type fase etapa stage fator factor fps spf parte part volume vol'
   ).split(' ')
 )
-/** Products for which a pair is one item, such as socks, so "a pair of" does not double the quantity. */
+/** Products for which a pair is one item, such as socks, so `um par de meias` does not double the quantity. */
 export const ITEMS_SOLD_IN_PAIRS = new Set(
   (
     'meias peugas collants luvas sapatos sapatilhas tenis chinelos botas brincos pauzinhos ' +

@@ -5,7 +5,7 @@ import type { ListStore } from '../store.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 
 const MAX_RESULTS = 100
-/** The maximum number of items that one search scans, newest first. */
+/** The maximum number of items that one search scans, newest first. Own and shared lists are counted separately. */
 const MAX_SCANNED_ITEMS = 50_000
 const BATCH_SIZE = 2000
 

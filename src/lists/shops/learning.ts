@@ -28,7 +28,7 @@ export const canStoreShopSortOrder = (shop: string, known: readonly string[]): b
   known.includes(shop) ||
   known.filter(other => other !== ORDER_OF_SHOPS_ROW_KEY).length < MAX_SHOPS_WITH_SORT_ORDER
 
-/** A ticked item. An old change may lack some of these fields. */
+/** A ticked item from a `clear` change. An item that the change left on the list has none of these fields. */
 interface TickedItem {
   name?: string
   shop?: string

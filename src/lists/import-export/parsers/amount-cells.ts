@@ -6,7 +6,7 @@ import type { ImportExportItem } from '../types.ts'
 import { type DecimalNotation, extractLeadingNumber, parseQuantityCell } from './numbers.ts'
 import type { ImportRowCellGetter } from './table-detection.ts'
 
-/** Parses a row's quantity and unit. Either may be in the other's cell, or in the name cell. */
+/** Parses a row's quantity and unit. The unit may be in the quantity cell, and both may be in the name cell. */
 
 /** Splits a row's quantity into the number as written and its unit. The unit is undefined if it is invalid. */
 export function splitRowQuantityAndUnit(getCell: ImportRowCellGetter): { number: string; unit: string | undefined } {

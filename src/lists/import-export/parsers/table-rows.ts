@@ -75,7 +75,10 @@ function createCellReaders({ names, columns }: DetectedImportTable) {
   }
 }
 
-/** Tracks label rows: rows with a single word that applies to the rows below, such as Tandoor's categories. */
+/**
+ * Tracks label rows: rows with only a text in the quantity column, which applies to the rows below, such as Tandoor's
+ * categories.
+ */
 function createLabelTracker({ reportSkipped }: ImportCollector) {
   let label = { text: '', line: 0, isUsed: true }
   const close = () => {

@@ -51,9 +51,10 @@ function findNextNonEmptyLines(lines: readonly string[]): string[] {
 }
 
 /**
- * Creates a function that returns the heading at a line index, if any. A `#` heading followed by an empty line names a
- * list, as in our own exports. Without the empty line it is a Mealie label if the text has checkboxes, and otherwise a
- * shop, which is left to `parseQuickEntryText`.
+ * Creates a function that returns the heading at a line index, if any. `#` headings name lists if one is followed by an
+ * empty line or another heading, as in our own exports, or if a text with checkboxes has only one. In any other text
+ * with checkboxes, a heading is a known shop or a Mealie label. Otherwise it is a shop, which is left to
+ * `parseQuickEntryText`.
  * @param isShop returns whether a heading names a known shop
  */
 export function createImportHeadingDetector(lines: readonly string[], isShop: (name: string) => boolean) {
