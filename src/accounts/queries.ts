@@ -7,7 +7,9 @@ export interface AccountWithPassword {
   id: number
   name: string
   email: string
-  /** The stored value: an argon2id hash, a Werkzeug hash, or a legacy plaintext password. */
+  /**
+   * The stored value: an argon2id or Werkzeug hash, a legacy plaintext password, or a marker that no password matches.
+   */
   password: string
 }
 
@@ -163,7 +165,7 @@ export const accountQueries = {
     await db.delete(accounts).where(and(eq(accounts.id, id), eq(accounts.password, DELETED_ACCOUNT_PASSWORD_MARKER)))
   },
 
-  /** Counts all accounts, and those that cannot log in because they have a plaintext password or no login key. */
+  /** Counts all accounts, those with a plaintext password, which cannot log in, and those without a login key. */
   count: async (db: Db): Promise<{ accounts: number; plaintext: number; withoutKey: number }> => ({
     accounts: await countAccounts(db),
     plaintext: await countAccounts(db, and(...HASH_PATTERNS.map(pattern => notLike(accounts.password, pattern)))),

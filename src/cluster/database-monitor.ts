@@ -17,8 +17,8 @@ const WRITE_PROBE_TIMEOUT_MS = 3000
 
 const SILENCE_CHECK_INTERVAL_MS = 100
 /**
- * How long without a response before the database counts as silent. The pool's watchdog normally gets a response from
- * each node four times a second.
+ * How long without a response before the database counts as silent. The pool's node monitor normally gets a response
+ * from each node four times a second.
  */
 const SILENCE_THRESHOLD_MS = 350
 /** How long the database must be silent before the peers are checked. By then it has been polled once more. */

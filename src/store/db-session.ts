@@ -12,8 +12,8 @@ export type { Db } from './db.ts'
 const INITIAL_BACKOFF_MS = 15
 const MAX_BACKOFF_MS = 100
 /**
- * How long to retry when a node's storage is full: about ten attempts, each of which a load balancer may send to
- * another node.
+ * How long to retry when a node's storage is full: up to about twenty attempts, each of which a load balancer may send
+ * to another node.
  */
 const STORAGE_FULL_RETRY_MS = 1500
 const LAST_ATTEMPT_MARGIN_MS = 250
@@ -143,8 +143,8 @@ export class DbSession extends Db implements DbDeadlineAndStats {
   }
 
   /**
-   * Waits until commits by other requests are durable (see Dialect.awaitDurability). `withRetry` does this itself after
-   * an attempt with an unknown outcome.
+   * Waits until commits by other requests are durable (see DatabaseDialect.awaitDurability). `withRetry` does this
+   * itself after an attempt with an unknown outcome.
    * @throws AppError database_unavailable
    */
   async awaitDurability(): Promise<void> {

@@ -32,7 +32,7 @@ export class Rollback<R = unknown> extends Error {
   }
 }
 
-/** Returns the driver's error code, which drizzle hides under one or more causes. */
+/** Returns the driver's error code, from the error itself or from the first of its causes that has one. */
 export function findDbDriverErrorCode(error: unknown): string | number | undefined {
   for (let e = error; e instanceof Error; e = e.cause) {
     if ('errno' in e && typeof e.errno === 'number' && e.errno > 0) return e.errno

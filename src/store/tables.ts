@@ -3,9 +3,9 @@ import type { Language } from '../i18n/index.ts'
 
 /**
  * The application's tables, which the files in `migrations/` create. The legacy tables and columns (from the lab guide)
- * have their Portuguese names here and nowhere else. Timestamps are milliseconds since 1970. The tables are declared
- * once, with drizzle's types for PostgreSQL. The query builders for MariaDB and SQLite accept them, as they only need a
- * column's name and read numbers and texts in the same way.
+ * have Portuguese names, which are mapped to English ones here. Timestamps are milliseconds since 1970. The tables are
+ * declared once, with drizzle's types for PostgreSQL. The query builders for MariaDB and SQLite accept them, as they
+ * only need a column's name and read numbers and texts in the same way.
  */
 
 /** An integer column, for values up to 2^53. */
@@ -232,7 +232,7 @@ export const sessions = table('sessions', {
  */
 export const loginFailures = table('login_failures', {
   id: text('id').notNull(),
-  /** A digest of an account's e-mail address or of an IP address. */
+  /** A digest from `throttleSubjectBuilders`; in a slot of the mail rate limit, the mail's id. */
   subject: text('subject').notNull(),
   failedAt: number('failed_at').notNull()
 })
@@ -300,7 +300,7 @@ export const passwordResets = table('password_resets', {
   accountId: number('account_id').notNull(),
   createdAt: number('created_at').notNull(),
   expiresAt: number('expires_at').notNull(),
-  /** When the link was used, or was invalidated by a password change. */
+  /** When the link was used, or was invalidated by a change of the password or the e-mail address. */
   closedAt: number('closed_at')
 })
 

@@ -105,7 +105,7 @@ export const createTestWriteLedger = (mark: string): TestWriteLedger => ({
   staleReads: 0
 })
 
-/** Other rows were added by someone else, such as the presenter. */
+/** Other rows were added by a user, such as the presenter. */
 const isLedgerItem = (ledger: TestWriteLedger, { tipo }: LegacyJsonListItem): boolean =>
   tipo.startsWith(`${ledger.mark} `)
 

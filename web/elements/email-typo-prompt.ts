@@ -3,7 +3,7 @@ import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../s
 import { t } from '../shared/texts.ts'
 
 /**
- * Before a form is submitted, asks the user to confirm an e-mail address that looks mistyped, with a button for each
+ * Before a form is submitted, prompts the user to confirm an e-mail address that looks mistyped, with a button for each
  * choice.
  */
 class EmailTypoPrompt extends HTMLElement {
@@ -28,7 +28,7 @@ class EmailTypoPrompt extends HTMLElement {
     for (const address of suggestion === undefined ? [email] : [suggestion, email]) {
       const button = createNonSubmitButton('second', t('email.use', { email: address }), () => {
         input.value = address
-        // `submit()` leaves out the button's `ask` field, so the server does not ask again.
+        // `submit()` leaves out the button's `ask` field, so the server does not prompt again.
         form.submit()
       })
       button.setAttribute('aria-describedby', message.id)

@@ -14,9 +14,8 @@ interface ToastAction {
 }
 
 /**
- * The live region for a list page's messages, and the only place that screen readers listen to. It is at the window's
- * bottom edge, so that no control is covered and nothing moves under the user's thumb. A toast with Undo stays until
- * the next action.
+ * The live region for a list page's messages. It is at the window's bottom edge, so that no control is covered and
+ * nothing moves under the user's thumb. A toast with Undo stays until the next action.
  */
 class ToastRegion extends HTMLElement {
   private timer?: number

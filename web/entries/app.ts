@@ -1,4 +1,5 @@
-// Loaded on every page. All pages work without it: it avoids reloads, and retries when no server responds.
+// Loaded on every page except a guest link's. All pages work without it: it avoids reloads, and retries when no server
+// responds.
 
 import '../elements/toast-region.ts'
 import { restoreQuickEntryDraft } from '../elements/draft.ts'

@@ -42,8 +42,8 @@ export interface OutboxEntry {
   failures?: { count: number; at: number; reason: string }
   outcome?: OutboxEntryOutcome
   /**
-   * Why the entry was rejected, or what the user has to decide. Empty if it was not sent, because its item was not
-   * added.
+   * Why the entry was rejected, or what the user has to decide. Empty if the response had no message, or if the entry
+   * was not sent because its item was not added or cannot be identified.
    */
   refusal?: string
 }

@@ -19,7 +19,10 @@ export class OutboxIndexedDbConnection {
   isDisabled = false
   private connection?: Promise<Connection>
 
-  /** Returns the result of `work` once its transaction has committed, or undefined if that failed twice. */
+  /**
+   * Returns the result of `work` once its transaction has committed, or undefined if that failed twice or IndexedDB is
+   * disabled or unresponsive.
+   */
   async transact<Mode extends IDBTransactionMode, Result>(
     mode: Mode,
     work: (transaction: IDBPTransaction<Schema, ['entries'], Mode>) => Promise<Result>

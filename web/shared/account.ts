@@ -13,7 +13,7 @@ export const isSharedComputer = (): boolean => document.body.dataset.shared !== 
  */
 export const isSessionEndingPath = (path: string): boolean => ['/logout', '/conta/apagar'].includes(path)
 
-/** The longest `next` URL that the server accepts: load balancers reject longer ones. */
+/** The longest `next` URL to build, as in src/http/auth/require-login.ts: load balancers reject long URLs. */
 const MAX_NEXT_URL_LENGTH = 3_900
 
 /** How long a navigation to the login page counts as in progress. After that it may be requested again. */

@@ -20,7 +20,7 @@ export async function registerServiceWorker(loadLazyScripts: () => Promise<unkno
   await loadLazyScripts()
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (page && page.workerStart > 0) return
-  // This page and its assets loaded before there was a worker, so it is asked to cache them.
+  // This page and its assets loaded before there was a worker, so a message makes it cache them.
   const files = performance.getEntriesByType('resource').map(({ name }) => name)
   const assets = files.filter(name => name.startsWith(`${location.origin}/static/`))
   navigator.serviceWorker.controller?.postMessage({ page: location.href, assets })

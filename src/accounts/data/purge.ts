@@ -10,7 +10,7 @@ const LIST_BATCH_SIZE = 100
 const MAX_PURGE_ATTEMPTS = 5
 const RETRY_DELAY_MS = 500
 
-/** Deletes an account's sessions, tokens and memberships. Runs in the transaction that closes the account. */
+/** Deletes an account's rows in the tables marked `grantsAccess`. Runs in the transaction that closes the account. */
 export async function revokeAccountAccess({ accountData }: AccountStore, db: Db, accountId: number): Promise<void> {
   for (const table of ACCOUNT_TABLES) if (table.grantsAccess) await accountData.removeAll(db, table, accountId)
 }

@@ -5,8 +5,8 @@ import type { AccountStore } from '../store.ts'
 const RESET_LINK_TTL_MS = 60 * 60_000
 
 /**
- * The reason why a password reset link is no longer valid. `used` also applies if the password has since been set in
- * another way.
+ * The reason why a password reset link is no longer valid. `used` also applies if the password or the e-mail address
+ * has changed since.
  */
 export type InvalidResetLinkReason = 'used' | 'expired'
 

@@ -8,8 +8,8 @@ const BELOW_ANY_ID = -2_147_483_648
 
 export interface AccountAdoptionReport {
   /**
-   * The number of accounts that got their first login key, and so can now log in. Their rows were inserted by other
-   * means, such as the legacy application.
+   * The number of accounts that got their first login key. Their rows were inserted by other means, such as the legacy
+   * application.
    */
   adopted: number
   /**

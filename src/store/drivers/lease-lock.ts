@@ -13,7 +13,7 @@ const ACQUIRE_TIMEOUT_MS = 10 * 60_000
 /**
  * Runs `work` under a lock that holds across a Galera cluster. The lock is a row: GET_LOCK is local to a node, but two
  * inserts of one key conflict at certification. If the holder dies, its lease expires. The lease of a holder that is
- * merely slow may expire too, so the migrations' statements are safe to run concurrently.
+ * merely slow may expire too, so the migrations' statements must be safe to run concurrently.
  * @param report called once with a message if the wait takes longer than a second
  * @throws `CliError` when the lock was not free within ten minutes
  */

@@ -141,7 +141,7 @@ export class PooledDbDriver {
     return this.#probe(timeoutMs, (connection, ms) => connection.fetchNodeInfo(ms))
   }
 
-  /** Returns the members of a Dialect that this class implements. */
+  /** Returns the members of a DatabaseDialect that this class implements. */
   toDialectMethods() {
     return {
       run: this.run.bind(this),

@@ -10,7 +10,7 @@ const STATEMENT_TIMEOUT_MS = 30 * 60_000
 /** The longest waits for another migration to finish, and for other clients to release a table. */
 const MIGRATION_LOCK_TIMEOUT_MS = 10 * 60_000
 const TABLE_LOCK_TIMEOUT_MS = 60_000
-/** An arbitrary advisory lock id that no other application should use: "carrinho" on a telephone keypad. */
+/** An arbitrary advisory lock id that no other application should use. */
 const MIGRATION_LOCK_ID = 22_777_446
 
 export const createPostgresMigrator = (

@@ -106,7 +106,7 @@ function open(file: string, busyMs: number) {
     ensurePrivateDatabaseFile(file)
     assertDatabaseFilesWritable(file)
     const database = new DatabaseSync(file, { returnArrays: true, timeout: Math.max(5000, busyMs) })
-    // These pragmas apply per connection, not per file.
+    // Except for the journal mode, these pragmas apply per connection, not per file.
     database.exec('pragma journal_mode = wal')
     database.exec('pragma synchronous = full') // an acknowledged write survives a power cut,
     database.exec('pragma fullfsync = on') // on macOS, too, where a plain fsync leaves it in the drive's cache
