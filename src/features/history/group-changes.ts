@@ -29,7 +29,7 @@ const isSameGroup = (later: ChangeWithUndoFlag, earlier: ChangeWithUndoFlag): bo
   later.undoneBy === earlier.undoneBy &&
   later.canUndo === earlier.canUndo &&
   later.at - earlier.at < MAX_TICK_GAP_MS &&
-  // Versions jump at a restore, and ticks on both sides of it cannot be undone together.
+  // Versions jump when a backup is restored, and ticks on both sides of the gap cannot be undone together.
   later.version - earlier.version < MAX_TICK_CHANGES_PER_UNDO
 
 /** Groups consecutive ticks into single lines of the history page. Input and output are ordered latest first. */

@@ -193,7 +193,7 @@ export function registerHistoryRoutes(
             ordering ?? EMPTY_SHOP_ORDERING
           ),
           done: rows.filter(({ isDone }) => isDone).map(withPictures),
-          // A restore advances the list's version without a change.
+          // Restoring a backup advances the list's version without a change.
           isLatest: [loaded.list.version, latest.entries[0]?.version].includes(snapshot.version),
           mayWrite: hasRole(request.list.role, 'writer'),
           operation: generateRandomId()

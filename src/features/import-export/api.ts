@@ -169,7 +169,7 @@ const busyProblem = (): ApiProblem => new ApiProblem('busy', { headers: { 'retry
 
 /**
  * Decodes and parses an uploaded file.
- * @throws Problem if it is empty, too large or unreadable, or the server is busy
+ * @throws ApiProblem if it is empty, too large or unreadable, or the server is busy
  */
 async function parseUpload(
   { bytes, refused: rejection }: ReceivedUpload = {},

@@ -38,7 +38,10 @@ export async function loadListForExport(
   }
 }
 
-/** Reads all lists that an account may use, archived ones too. Undefined if they have more items than an import takes. */
+/**
+ * Reads all lists that an account may use, archived ones too. Returns undefined if they have more items than an import
+ * accepts.
+ */
 export async function loadAllListsForExport(
   request: FastifyRequest,
   { itemService, listService }: { itemService: ItemService; listService: ListService },

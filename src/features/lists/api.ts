@@ -49,7 +49,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
 
   /**
    * Sends the list in its state right after the write, so that every retry gets the same response, however late.
-   * @throws Problem if the write was rejected
+   * @throws ApiProblem if the write was rejected
    */
   const sendOutcome = async (
     request: FastifyRequest,

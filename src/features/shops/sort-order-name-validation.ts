@@ -26,7 +26,7 @@ export function validateSortOrderName(raw: string, isShop: boolean): { value: st
 
 /**
  * Cleans and validates the names of a custom order.
- * @throws Problem `invalid` for a bad name, or one that occurs twice in any spelling
+ * @throws ApiProblem `invalid` for a bad name, or one that occurs twice in any spelling
  */
 export function validateSortOrderNames(field: 'shops' | 'items', rawNames: readonly string[]): string[] {
   const errors: InvalidApiField[] = []

@@ -4,7 +4,7 @@ import { ApiProblem, createInvalidFieldsProblem } from './problem.ts'
 
 /**
  * Rejects any body but `{}`, for a route without a body schema.
- * @throws Problem invalid
+ * @throws ApiProblem invalid
  */
 function assertEmptyBody(body: unknown): void {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {

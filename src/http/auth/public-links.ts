@@ -26,9 +26,9 @@ function getLinkKey({ ip, params }: FastifyRequest): string | undefined {
 }
 
 /**
- * Adds rate limits and privacy headers to pages whose secret URL grants access to a list. A link counts as verified for
- * a network once a request for it from there has succeeded, so these routes must respond to an unknown token with an
- * error status.
+ * Adds rate limits and privacy headers to the pages of guest links, invitations, reset links and the OpenID sign-in. A
+ * link counts as verified for a network once a request for it from there has succeeded, so these routes must respond to
+ * an unknown token with an error status.
  */
 export async function registerPublicLinkGuards(pages: FastifyInstance): Promise<void> {
   const verified = new Set<string>()

@@ -42,7 +42,7 @@ export interface SecurityLogFields {
    */
   account?: number | null
   waitSeconds?: number
-  /** The number of sessions ended. */
+  /** The number of sessions ended or, for `token.revoked`, of tokens revoked. */
   ended?: number
   item?: number
   /** The id of a token, never the token itself. */

@@ -174,7 +174,8 @@ export function assertUtf8Charset(request: FastifyRequest, body: Buffer): void {
 
 /**
  * Returns the fields of a form or JSON body.
- * @throws AppError bad_request if the body is not an object or a hidden field is not a string or number
+ * @throws AppError bad_request if the body is not an object, not_utf8 if a value has a lone surrogate, bad_field if a
+ * hidden field is not a string or number
  */
 export function getFormBody(request: FastifyRequest): RawFormValues {
   const body = request.body ?? {}

@@ -35,8 +35,8 @@ export function createRequestIdGenerator(trustProxy: string[]): (raw: IncomingMe
 }
 
 /**
- * Gives every request a database session, and adds the security and diagnostic response headers (web server, request id,
- * database node and time).
+ * Gives every request a database session, and adds the security and diagnostic response headers (web server, request
+ * id, database node and time).
  */
 export function registerRequestContext(
   app: FastifyInstance,

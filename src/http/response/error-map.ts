@@ -9,9 +9,7 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../../lists/shops/service.ts'
 import { ApiProblem, type ApiProblemCode } from '../api/problem.ts'
 
 export interface ErrorMapEntry {
-  /**
-   * The API's problem code, whose status and texts are in problem.ts. Omitted if the API cannot produce this reason.
-   */
+  /** The API's problem code, whose status is in problem.ts. Omitted if the API cannot produce this reason. */
   problem?: ApiProblemCode
   /** The error code that page routes send in a JSON response, with status 409. */
   error?: string

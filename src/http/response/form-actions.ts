@@ -20,7 +20,7 @@ export const formIdempotencyKey = (fields: RawFormValues, ...actionParts: (strin
 }
 
 /**
- * Detects a request from the browser's outbox, the only sender of `X-Account`. Two tabs may send the same request, in
+ * Detects a write from the browser's outbox: no other write carries `X-Account`. Two tabs may send the same request, in
  * any order with later ones.
  */
 export const isFromBrowserOutbox = ({ headers }: FastifyRequest): boolean => headers['x-account'] !== undefined

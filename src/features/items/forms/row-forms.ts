@@ -22,8 +22,8 @@ export const itemRowButtonsForm: AnyFormDefinition = {
 }
 
 /**
- * Whether one of our pages submitted this form, rather than an API client. Pages of older releases send `seen` instead
- * of `boxes`.
+ * Whether a page submitted its HTML form; false for a request from the outbox or an API client. Pages of older releases
+ * send `seen` instead of `boxes`.
  */
 export const isSubmittedFromListPage = ({ boxes, seen }: RawFormValues): boolean =>
   boxes !== undefined || seen !== undefined

@@ -42,7 +42,7 @@ export function createLegacyListJsonPresenter({
     getServedBy,
     /**
      * Returns or streams the list.
-     * @param before only items with a lower id are returned
+     * @param before limits the first list to items with a lower id; ignored for other lists
      */
     read: (request: FastifyRequest, reply: FastifyReply, before: number | undefined) =>
       request.list.id === 'first' ? sendFirstList(request, reply, before) : readOtherList(request)

@@ -165,7 +165,7 @@ export const itemPathParamsSchema = Type.Object({
 
 /**
  * Returns the item reference in the request's path.
- * @throws Problem not_found if it is malformed
+ * @throws ApiProblem not_found if it is malformed
  */
 export function parseItemPathParam(request: FastifyRequest): ItemRef {
   const itemRef = parseItemRef((request.params as Static<typeof itemPathParamsSchema>).item)
@@ -190,7 +190,7 @@ export async function createItemNotFoundProblem(
 /**
  * Validates the item fields of a request body by the rules of the form, and returns them in their stored form.
  * @param pointer the JSON pointer of the item in the request body
- * @throws Problem invalid
+ * @throws ApiProblem invalid
  */
 export function parseApiItemFields(body: Partial<ItemFieldsJson>, pointer = ''): Partial<EditableItem> {
   const errors: Parameters<typeof createInvalidFieldsProblem> = []
