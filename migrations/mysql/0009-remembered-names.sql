@@ -1,5 +1,5 @@
 -- serves: 0.2.0
--- What an account bought, by the folded name, to suggest it again. The score only grows: see suggestions/score.ts.
+-- What an account bought, by the folded name, to suggest it again. The score only grows: see src/lists/suggestions/queries.ts.
 create table if not exists remembered (
   account_id int not null,
   folded varchar(140) character set utf8mb4 collate utf8mb4_bin not null,

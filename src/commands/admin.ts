@@ -80,7 +80,7 @@ export async function handleBackupCommand(target: string): Promise<void> {
       2
     )
   }
-  const { backUpSqliteDatabase } = await import('../store/drivers/sqlite-file.ts')
+  const { backUpSqliteDatabase } = await import('../store/drivers/sqlite-backup.ts')
   const path = resolve(target)
   const { bytes, accounts, items } = backUpSqliteDatabase(database.file, path)
   print(`wrote ${path}: ${bytes} bytes, ${accounts} account(s), ${items} item(s)`)

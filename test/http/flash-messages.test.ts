@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
-import { createHmacSigner, deriveSigningKeys } from '../../src/http/request/cookies.ts'
-import type { FlashMessage } from '../../src/http/response/respond.ts'
+import { createHmacSigner, deriveSigningKeys } from '../../src/http/auth/signing.ts'
+import type { FlashMessage } from '../../src/http/response/flash.ts'
 import { createSignedInBrowser, findHtmlTagAttributes, setUpSuiteSite } from '../helper.ts'
 
 const SESSION_SECRET = 'a long random text of these tests'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { createSessionCookieCodec } from '../../src/http/request/cookies.ts'
+import { createSessionCookieCodec } from '../../src/http/auth/session-cookie.ts'
 import {
   addPictureViaForm,
   createSignedInBrowser,

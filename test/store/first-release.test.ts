@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
-import { backUpSqliteDatabase } from '../../src/store/drivers/sqlite-file.ts'
+import { backUpSqliteDatabase } from '../../src/store/drivers/sqlite-backup.ts'
 import { createTempFolder, createTestDatabase, migrateTestDatabase, REPO_ROOT } from '../helper.ts'
 
 /**

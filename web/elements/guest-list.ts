@@ -9,6 +9,7 @@ import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } fro
 import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
 import { describeRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
 import { captureScrollAnchor } from './scroll-anchor.ts'
+import { TAP_PAUSE_MS } from './tap-guard.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an addition waits for a pending tick of the same item to be sent. */
@@ -16,8 +17,6 @@ const SEND_TIMEOUT_MS = 3_000
 const POLL_INTERVAL_MS = 5_000
 /** The poll delay while the site is unavailable or rate-limits this network. */
 const RETRY_DELAY_MS = 30_000
-/** How long rows stay in place after a tap. */
-const TAP_PAUSE_MS = 3_000
 
 /**
  * The list as shown to a guest. Ticks go through the outbox. A guest has no session and so no event stream; the page

@@ -1,7 +1,7 @@
 import { findEnclosingRowElement } from './item-rows.ts'
 
 /** How long rows stay in place after a tap, so that the next tap does not hit another row. */
-const TAP_PAUSE_MS = 3_000
+export const TAP_PAUSE_MS = 3_000
 /** The user's reaction time: a tap this soon after rows moved was aimed at another row. */
 const REACTION_MS = 350
 

@@ -11,7 +11,8 @@ import { isSharedComputerBoxChecked, withSharedComputerField } from '../../http/
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome, setFlashMessage } from '../../http/response/respond.ts'
+import { setFlashMessage } from '../../http/response/flash.ts'
+import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 type UnsavedChangesKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'

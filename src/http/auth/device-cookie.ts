@@ -3,15 +3,9 @@ import type { Authenticated, ClientInfo, DeviceToken } from '../../accounts/logi
 import type { Config } from '../../config/config.ts'
 import { generateSecretToken } from '../../shared/crypto.ts'
 import { getClientNetwork } from '../request/client-network.ts'
-import {
-  clearCookie,
-  createHmacSigner,
-  deriveSigningKeys,
-  type HmacSigner,
-  setCookie,
-  trustedCookieValues
-} from '../request/cookies.ts'
+import { clearCookie, setCookie, trustedCookieValues } from '../request/cookies.ts'
 import { getRequestLanguage } from '../request/language.ts'
+import { createHmacSigner, deriveSigningKeys, type HmacSigner } from './signing.ts'
 
 const DEVICE_COOKIE = 'carrinho_known'
 /**

@@ -10,13 +10,11 @@ import {
   clearCookie,
   clearCookieWithoutHostPrefix,
   cookieValues,
-  createSessionCookieCodec,
   isHttps,
   removeSetCookieHeader,
-  SESSION_COOKIE_NAME,
-  setCookie,
-  type VerifiedSessionId
+  setCookie
 } from '../request/cookies.ts'
+import { createSessionCookieCodec, SESSION_COOKIE_NAME, type VerifiedSessionId } from './session-cookie.ts'
 
 declare module 'fastify' {
   interface FastifyContextConfig {

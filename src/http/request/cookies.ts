@@ -1,4 +1,3 @@
-import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
 declare module 'fastify' {
@@ -38,7 +37,8 @@ export function cookieValues(request: FastifyRequest, name: string): string[] {
 }
 
 /** Returns the values of the cookie's `__Host-` name, which browsers send only over TLS. */
-const hostCookieValues = (request: FastifyRequest, name: string): string[] => cookieValues(request, HOST_PREFIX + name)
+export const hostCookieValues = (request: FastifyRequest, name: string): string[] =>
+  cookieValues(request, HOST_PREFIX + name)
 
 /**
  * Returns the values of a cookie that can be trusted. Over TLS these are only the `__Host-` ones, which no other host
@@ -92,91 +92,4 @@ export function removeSetCookieHeader(reply: FastifyReply, name: string): void {
     'set-cookie',
     lines.filter(line => !line.startsWith(`${name}=`))
   )
-}
-
-/** Each purpose has its own signing key, so that a signature for one is not valid for another. */
-type SigningPurpose = 'session' | 'form' | 'flash' | 'known' | 'openid'
-
-/** Derives one signing key per secret for this purpose. The first key signs, and all keys verify. */
-export const deriveSigningKeys = (purpose: SigningPurpose, secrets: string[]): Buffer[] =>
-  secrets.map(secret => Buffer.from(hkdfSync('sha256', secret, '', `carrinho ${purpose}`, 32)))
-
-export interface HmacSigner {
-  /** Returns a 43-character signature that is safe in cookies and URLs. */
-  sign(text: string): string
-  /**
-   * Returns the index of the key that made the signature (0 is the current key), or undefined if the signature is
-   * invalid.
-   */
-  findSigningKey(text: string, signature: string): number | undefined
-}
-
-export function createHmacSigner(keys: (string | Buffer)[]): HmacSigner {
-  const [currentKey] = keys
-  if (currentKey === undefined) throw new Error('no signing key')
-  const computeSignature = (text: string, key: string | Buffer) =>
-    createHmac('sha256', key).update(text).digest('base64url')
-  return {
-    sign: text => computeSignature(text, currentKey),
-    findSigningKey(text, signature) {
-      const bytes = Buffer.from(signature)
-      const index = keys.findIndex(key => {
-        const expected = Buffer.from(computeSignature(text, key))
-        return expected.length === bytes.length && timingSafeEqual(expected, bytes)
-      })
-      return index < 0 ? undefined : index
-    }
-  }
-}
-
-export const SESSION_COOKIE_NAME = 'carrinho_session'
-
-/** A session id from a cookie with a valid signature. The session itself may have ended: only the database knows. */
-export interface VerifiedSessionId {
-  id: string
-  /** Whether it came in a `__Host-` cookie, which no other host can have set. */
-  hasHostPrefix: boolean
-  /** Whether the cookie uses an old secret or an old name, and must be replaced before that stops being accepted. */
-  needsReissue: boolean
-}
-
-/**
- * Matches a session cookie's value: the id, its signature and an optional route. Apache's `stickysession` reads the
- * route from after the first dot, so the id `abc.web1` is sent as `abc~signature.web1`.
- */
-const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
-/** The maximum number of session cookies looked up per request. Each costs a query. */
-const MAX_SESSION_COOKIES = 4
-
-/** Creates the functions that sign a session id into a cookie value and read verified ids from a request. */
-export function createSessionCookieCodec(secrets: string[]) {
-  const keys = deriveSigningKeys('session', secrets)
-  // Legacy releases signed with the secrets directly. Accepting those keeps users signed in who have not visited since.
-  const { sign, findSigningKey } = createHmacSigner([...keys, ...secrets])
-
-  return {
-    encode: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
-
-    /**
-     * Returns each validly signed id once, those from `__Host-` cookies first. A browser may hold a legacy cookie
-     * beside the current one.
-     */
-    readVerifiedIds(request: FastifyRequest): VerifiedSessionId[] {
-      const isTls = isHttps(request)
-      const verifiedIds = new Map<string, VerifiedSessionId>()
-      const verifyCookie = (cookie: string, hasHostPrefix: boolean) => {
-        const [, start = '', signature = '', route = ''] = SIGNED_ID.exec(cookie) ?? []
-        const id = start + route
-        const keyIndex = id === '' ? undefined : findSigningKey(id, signature)
-        if (keyIndex === undefined || verifiedIds.has(id)) return
-        const isUnprefixedOverTls = isTls && !hasHostPrefix
-        // Another host of the domain may have planted this cookie, so accept it only with a legacy signature.
-        if (isUnprefixedOverTls && keyIndex < keys.length) return
-        verifiedIds.set(id, { id, hasHostPrefix, needsReissue: isUnprefixedOverTls || keyIndex % keys.length > 0 })
-      }
-      for (const cookie of hostCookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, true)
-      for (const cookie of cookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, false)
-      return [...verifiedIds.values()].slice(0, MAX_SESSION_COOKIES)
-    }
-  }
 }

@@ -20,7 +20,7 @@ import { findLastViewedListId } from '../auth/list-access.ts'
 import { getRequestLanguage } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
-import { consumeFlashMessage, type FlashMessage, translateFlashButton } from './respond.ts'
+import { consumeFlashMessage, type FlashMessage, translateFlashButton } from './flash.ts'
 
 declare module 'fastify' {
   interface FastifyReply {

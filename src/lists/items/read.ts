@@ -1,7 +1,7 @@
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
-import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/groups.ts'
+import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
 import { MAX_ITEMS_PER_LIST } from './schema.ts'

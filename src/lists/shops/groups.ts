@@ -1,67 +1,6 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { pickShopSpelling, splitShopNames } from './shop-names.ts'
-
-/** The order in which an account visits its shops, and the order of the items within each shop. */
-export interface ShopAndItemOrdering {
-  /** Shop names in order. The empty name is the group of items that can be bought anywhere. */
-  shops: readonly string[]
-  /** Item names in order, keyed by the shop's folded name. */
-  names: ReadonlyMap<string, readonly string[]>
-}
-
-export const EMPTY_SHOP_ORDERING: ShopAndItemOrdering = { shops: [], names: new Map() }
-
-/** The `shop` value of the row that stores the order of the shops themselves, rather than of one shop's items. */
-export const ORDER_OF_SHOPS_ROW_KEY = ''
-
-/** A request that set an order. It is stored with the order, so that a retry has no further effect. */
-export interface AppliedReorderRequest {
-  key: string
-  digest: string
-  /** The version of the order that the request produced. */
-  version: number
-}
-
-interface ShopOrder {
-  shop: string
-  names: string[]
-  /** The latest requests that set the order, newest first. */
-  requests: AppliedReorderRequest[]
-}
-
-/** Serialises an order as JSON: the shop's folded name, the names in order, and any recent requests. */
-export const serializeShopSortOrder = (
-  shop: string,
-  names: readonly string[],
-  requests: readonly AppliedReorderRequest[] = []
-): string => JSON.stringify({ shop, names, ...(requests.length > 0 && { requests }) })
-
-/** Parses a stored shop order. Returns undefined if the JSON is not a valid order. */
-export function parseShopSortOrder(json: string): ShopOrder | undefined {
-  try {
-    const { shop, names, requests } = (JSON.parse(json) ?? {}) as Partial<Record<keyof ShopOrder, unknown>>
-    if (typeof shop !== 'string' || !Array.isArray(names)) return undefined
-    return {
-      // An older release may have folded the name differently.
-      shop: foldCaseAndAccents(shop),
-      names: names.filter((name): name is string => typeof name === 'string'),
-      requests: Array.isArray(requests) ? requests : []
-    }
-  } catch {
-    return undefined
-  }
-}
-
-export function buildShopAndItemOrdering(orders: readonly string[]): ShopAndItemOrdering {
-  const names = new Map<string, readonly string[]>()
-  for (const json of orders) {
-    const order = parseShopSortOrder(json)
-    if (order) names.set(order.shop, order.names)
-  }
-  const shops = names.get(ORDER_OF_SHOPS_ROW_KEY) ?? []
-  names.delete(ORDER_OF_SHOPS_ROW_KEY)
-  return { shops, names }
-}
+import type { ShopAndItemOrdering } from './sort-order-format.ts'
 
 export interface ShopItemGroup<I> {
   /** The shop's first spelling, preferring one with a capital letter. Empty for items that can be bought anywhere. */

@@ -1,9 +1,9 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
-import { ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './groups.ts'
 import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './item-order-from-trips.ts'
 import { splitShopNames } from './shop-names.ts'
+import { ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
   dedupeNamesByFoldedText,

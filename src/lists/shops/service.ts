@@ -7,18 +7,18 @@ import {
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
-import {
-  buildShopAndItemOrdering,
-  groupItemsByShop,
-  ORDER_OF_SHOPS_ROW_KEY,
-  type ShopAndItemOrdering,
-  serializeShopSortOrder
-} from './groups.ts'
+import { groupItemsByShop } from './groups.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './item-order-from-trips.ts'
 import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
 import type { ShopSortOrderRow } from './queries.ts'
 import type { ReorderTarget } from './schema.ts'
 import { splitShopNames } from './shop-names.ts'
+import {
+  buildShopAndItemOrdering,
+  ORDER_OF_SHOPS_ROW_KEY,
+  type ShopAndItemOrdering,
+  serializeShopSortOrder
+} from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
   dedupeNamesByFoldedText,

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import { setFlashMessage } from '../../../http/response/respond.ts'
+import { setFlashMessage } from '../../../http/response/flash.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'

@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
-import type { FlashActionButton, FlashMessage } from '../../../http/response/respond.ts'
+import type { FlashActionButton, FlashMessage } from '../../../http/response/flash.ts'
 import { type Language, type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'

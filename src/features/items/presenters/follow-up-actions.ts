@@ -1,4 +1,4 @@
-import type { FlashActionButton } from '../../../http/response/respond.ts'
+import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'

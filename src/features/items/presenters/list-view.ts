@@ -1,12 +1,8 @@
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { Item } from '../../../lists/items/service.ts'
-import {
-  findShopGroup,
-  groupItemsByShop,
-  type ShopAndItemOrdering,
-  type ShopItemGroup
-} from '../../../lists/shops/groups.ts'
+import { findShopGroup, groupItemsByShop, type ShopItemGroup } from '../../../lists/shops/groups.ts'
+import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
 import type { PageAndShopFilter } from '../forms/filter.ts'
 
 /** The number of unticked rows on one page of a long list. Ticked rows, shown below them, have their own limit. */

@@ -1,0 +1,55 @@
+import type { FastifyRequest } from 'fastify'
+import { cookieValues, hostCookieValues, isHttps } from '../request/cookies.ts'
+import { createHmacSigner, deriveSigningKeys } from './signing.ts'
+
+export const SESSION_COOKIE_NAME = 'carrinho_session'
+
+/** A session id from a cookie with a valid signature. The session itself may have ended: only the database knows. */
+export interface VerifiedSessionId {
+  id: string
+  /** Whether it came in a `__Host-` cookie, which no other host can have set. */
+  hasHostPrefix: boolean
+  /** Whether the cookie uses an old secret or an old name, and must be replaced before that stops being accepted. */
+  needsReissue: boolean
+}
+
+/**
+ * Matches a session cookie's value: the id, its signature and an optional route. Apache's `stickysession` reads the
+ * route from after the first dot, so the id `abc.web1` is sent as `abc~signature.web1`.
+ */
+const SIGNED_ID = /^([\w-]{32})~([\w-]{43})((?:\.[\w-]{1,64})?)$/
+/** The maximum number of session cookies looked up per request. Each costs a query. */
+const MAX_SESSION_COOKIES = 4
+
+/** Creates the functions that sign a session id into a cookie value and read verified ids from a request. */
+export function createSessionCookieCodec(secrets: string[]) {
+  const keys = deriveSigningKeys('session', secrets)
+  // Legacy releases signed with the secrets directly. Accepting those keeps users signed in who have not visited since.
+  const { sign, findSigningKey } = createHmacSigner([...keys, ...secrets])
+
+  return {
+    encode: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
+
+    /**
+     * Returns each validly signed id once, those from `__Host-` cookies first. A browser may hold a legacy cookie
+     * beside the current one.
+     */
+    readVerifiedIds(request: FastifyRequest): VerifiedSessionId[] {
+      const isTls = isHttps(request)
+      const verifiedIds = new Map<string, VerifiedSessionId>()
+      const verifyCookie = (cookie: string, hasHostPrefix: boolean) => {
+        const [, start = '', signature = '', route = ''] = SIGNED_ID.exec(cookie) ?? []
+        const id = start + route
+        const keyIndex = id === '' ? undefined : findSigningKey(id, signature)
+        if (keyIndex === undefined || verifiedIds.has(id)) return
+        const isUnprefixedOverTls = isTls && !hasHostPrefix
+        // Another host of the domain may have planted this cookie, so accept it only with a legacy signature.
+        if (isUnprefixedOverTls && keyIndex < keys.length) return
+        verifiedIds.set(id, { id, hasHostPrefix, needsReissue: isUnprefixedOverTls || keyIndex % keys.length > 0 })
+      }
+      for (const cookie of hostCookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, true)
+      for (const cookie of cookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, false)
+      return [...verifiedIds.values()].slice(0, MAX_SESSION_COOKIES)
+    }
+  }
+}

@@ -1,0 +1,65 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Config } from '../../config/config.ts'
+import { isMessageKey, type MessageDescriptor, type TranslateFunction, translateMessage } from '../../i18n/index.ts'
+import { createHmacSigner, deriveSigningKeys, type HmacSigner } from '../auth/signing.ts'
+import { clearCookie, setCookie, trustedCookieValues } from '../request/cookies.ts'
+
+const FLASH_COOKIE = 'carrinho_flash'
+const FLASH_MAX_AGE_SECONDS = 60
+
+declare module 'fastify' {
+  interface FastifyInstance {
+    flashSigner: HmacSigner
+  }
+}
+
+/**
+ * A button beside a flash message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a CSRF
+ * token and an idempotency key.
+ */
+export interface FlashActionButton extends MessageDescriptor {
+  path: string
+  name: string
+  value: string
+}
+
+export interface FlashMessage extends MessageDescriptor {
+  kind: 'success' | 'info' | 'error'
+  /** The version of the change that was made, and the path that undoes it. */
+  undo?: { path: string; version: number }
+  /** A follow-up action to offer. JSON responses carry it as `action`. */
+  action?: FlashActionButton
+}
+
+/** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */
+export function registerFlashMessages(app: FastifyInstance, { config }: { config: Config }): void {
+  app.decorate('flashSigner', createHmacSigner(deriveSigningKeys('flash', config.sessionSecrets)))
+}
+
+/** Converts a flash message's button to the translated form that templates and scripts use. */
+export const translateFlashButton = (t: TranslateFunction, action: FlashActionButton) => {
+  const { path, name, value } = action
+  return { text: translateMessage(t, action), path, name, value }
+}
+
+export function setFlashMessage(reply: FastifyReply, flash: FlashMessage): void {
+  const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
+  setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, FLASH_MAX_AGE_SECONDS)
+}
+
+/**
+ * Returns the pending flash message and clears its cookie. A cookie without a valid signature belongs to another site
+ * on this host, and is left alone.
+ */
+export function consumeFlashMessage(request: FastifyRequest, reply: FastifyReply): FlashMessage | undefined {
+  for (const value of trustedCookieValues(request, FLASH_COOKIE)) {
+    const [text = '', signature = ''] = value.split('.')
+    if (request.server.flashSigner.findSigningKey(text, signature) === undefined) continue
+    clearCookie(reply, FLASH_COOKIE)
+    const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
+    // An older release may have signed it, with message keys that no longer exist.
+    const messages = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
+    return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined
+  }
+  return undefined
+}
