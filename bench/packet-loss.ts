@@ -85,6 +85,8 @@ async function measure(loss: string): Promise<void> {
     balancerFile,
     readFileSync(webCfg, 'utf8')
       .replace(/^ *stats socket .*\n|^listen stats\n(?: .*\n)+|^ *bind \$\{OWN_IP\}:80\n/gm, '')
+      // The certificates exist only in the lab.
+      .replace(/^.*(?:lab\.pem|authority\.crt).*\n/gm, '')
       .replaceAll(/\$\{LAB_NET\}\.18\d/g, '10.98.2.2')
       .replaceAll(/\$\{VIRTUAL_IP\}/g, '10.98.1.1')
       .replaceAll(/\$\{HOSTNAME\}/g, 'haproxy')
@@ -97,7 +99,11 @@ async function measure(loss: string): Promise<void> {
   }
   try {
     const [direct, balanced] = ['http://10.98.2.2:5000', 'http://10.98.1.1']
-    while (!(await fetch(`${balanced}/health/ready`).catch(() => undefined))?.ok) await sleep(100)
+    while (!(await fetch(`${balanced}/health/ready`).catch(() => undefined))?.ok) {
+      if (balancer.exitCode !== null || web.exitCode !== null)
+        throw new Error('HAProxy or the web server did not start')
+      await sleep(100)
+    }
     const items = Array.from({ length: 130 }, (_, n) => ({ name: `${n} ${'of many words '.repeat(4)}`.trim() }))
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json', 'idempotency-key': 'fill' }
     const fillResponse = await fetch(`${direct}/api/v1/lists/first/add`, {

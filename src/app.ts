@@ -140,9 +140,8 @@ async function registerPagePlugins(
   registerErrorPages(pageScope, { logThrottled })
   // Runs before the session is loaded: on an incompatible schema even the session row may be misread.
   pageScope.addHook('onRequest', (request, _reply, done) => {
-    if (!serverState.isSchemaCompatible) {
-      request.outage = databaseUnavailableError(new Error('database schema is incompatible with this release'))
-    }
+    const { schemaProblem } = serverState
+    if (schemaProblem) request.outage = databaseUnavailableError(new Error(schemaProblem))
     done()
   })
   await registerSessions(pageScope, { config, store })

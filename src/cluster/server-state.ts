@@ -69,6 +69,12 @@ export class ServerState {
     return this.#schema !== undefined && this.#schema.problem === undefined
   }
 
+  /** The reason why requests must not use the database, for the log; undefined if the schema is compatible. */
+  get schemaProblem(): string | undefined {
+    if (this.isSchemaCompatible) return undefined
+    return this.#schema ? 'database schema is incompatible with this release' : 'database schema has not been read yet'
+  }
+
   markServing(): void {
     if (this.#phase === 'starting') this.#phase = 'serving'
   }

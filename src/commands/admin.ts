@@ -188,7 +188,7 @@ export const printDeploymentStatus = () =>
     }
     if (withoutKey > 0) {
       print(
-        `accounts that cannot log in, as an older one has their e-mail or they are not adopted: ${withoutKey} (carrinho migrate)`
+        `accounts that are not adopted yet, or cannot log in as an older one has their e-mail: ${withoutKey} (carrinho migrate)`
       )
     }
   })

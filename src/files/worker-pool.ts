@@ -115,7 +115,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
     return worker
   }
 
-  const startJobTimeout = (job: Job) => {
+  const startJobTimeout = (job: Job, timeoutMs = job.timeoutMs) => {
     clearTimeout(job.timer)
     job.timer = setTimeout(() => {
       failJob(job, 'ETIMEDOUT')
@@ -125,7 +125,7 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
         killWorker(worker)
         dispatch()
       }
-    }, job.timeoutMs)
+    }, timeoutMs)
   }
 
   const assignJob = (worker: Worker, job: Job) => {
@@ -181,6 +181,8 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
           timer: setTimeout(() => {
             dequeue(queued)
             reject(new FileStoreError('busy'))
+            // Its worker may have been spawned a moment ago, so give it time to start before it counts as hung.
+            if ([...workers].some(({ currentJob }) => currentJob === queued)) startJobTimeout(queued, START_TIMEOUT_MS)
           }, START_TIMEOUT_MS)
         }
         queue.push(queued)

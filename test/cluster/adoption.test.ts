@@ -208,6 +208,8 @@ forEachEngine(
         'lia@example.org',
         hash
       ])
+      const status = await runCliInChildProcess(['status'], database.env)
+      assert.match(status.stdout, /accounts that are not adopted yet, or cannot log in/)
       await migrateTestDatabase(database.env)
       const server = await startTestServerProcess(t, database.env)
       await new TestBrowser(t, server).login({ email: 'lia@example.org', password })

@@ -62,6 +62,10 @@ forEachEngine(
       const whoami = await sendTestRequest(`${server.url}/whoami`)
       assert.equal(whoami.status, 200, '/whoami needs no database')
       assert.equal((whoami.json() as { server: string }).server, server.name)
+      const apiHeaders = { authorization: 'Bearer carrinho_unchecked' }
+      assert.equal((await sendTestRequest(`${server.url}/api/v1/lists`, { headers: apiHeaders })).status, 503)
+      await eventually(() => assert.match(server.logs.join('\n'), /database schema has not been read yet/))
+      assert.doesNotMatch(server.logs.join('\n'), /incompatible/)
 
       await proxy.restore()
       await eventually(async () => assert.equal((await sendTestRequest(`${server.url}/health/ready`)).status, 200))

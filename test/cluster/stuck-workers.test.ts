@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import type { ChildProcess } from 'node:child_process'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, test } from 'node:test'
 import { createFileWorkerPool, type FileWorkerPool } from '../../src/files/worker-pool.ts'
 import {
@@ -38,6 +40,29 @@ const waitForRecovery = (workers: FileWorkerPool, disk: Ext4TestDisk) =>
     assert.equal(workers.stuck, 0)
     assert.deepEqual(await storeConcurrently(workers, disk, 3), ['kept', 'kept', 'kept'])
   })
+
+test('a file worker that hangs before it starts its job is replaced', async t => {
+  const children: ChildProcess[] = []
+  const recordChild = (message: unknown) => children.push((message as { process: ChildProcess }).process)
+  subscribe('child_process', recordChild)
+  t.after(() => unsubscribe('child_process', recordChild))
+  const workers = createFileWorkerPool({ count: 1, idleMs: 600_000 })
+  t.after(() => workers.close())
+  const scale = () => workers.run('scale', { upload: Buffer.from('not a picture') }, 600_000)
+  const result = await scale()
+  const [child] = children as [ChildProcess]
+
+  child.kill('SIGSTOP')
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const unstarted = scale()
+  t.mock.timers.tick(20_000)
+  await assert.rejects(unstarted, { problem: 'busy' })
+  t.mock.timers.tick(20_000)
+  t.mock.timers.reset()
+  assert.equal(workers.stuck, 1)
+  await eventually(() => assert.equal(workers.stuck, 0))
+  assert.deepEqual(await scale(), result)
+})
 
 describe('file workers that are stuck on a frozen disk', () => {
   test('are limited to three: further jobs fail with ESTUCK until the disk recovers', async t => {

@@ -67,6 +67,26 @@ forEachEngine('API: members, invitations and guest links', engine => {
     assert.equal((await outsiderClient.post(`/invitations/${first}/accept`)).status, 200)
   })
 
+  test('only a retried invitation, guest link or acceptance has the Idempotency-Replayed header', async t => {
+    const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
+    const acceptPath = `/invitations/${await invite(ownerClient)}/accept`
+    for (const [apiClient, path, body] of [
+      [ownerClient, '/lists/first/invitations', {}],
+      [ownerClient, '/lists/first/guest-links', {}],
+      [memberClient, acceptPath, undefined]
+    ] as const) {
+      const send = (key: string) => apiClient.post(path, body, { headers: { 'idempotency-key': `${key}${path}` } })
+      const [first, retry, another] = [await send('first'), await send('first'), await send('another')]
+      assert.deepEqual([retry.status, retry.json()], [first.status, first.json()], path)
+      assert.equal(another.status, first.status, path)
+      assert.deepEqual(
+        [first, retry, another].map(({ headers }) => headers['idempotency-replayed']),
+        [undefined, 'true', undefined],
+        path
+      )
+    }
+  })
+
   test('only the owner can create a guest link, which works without an account', async t => {
     const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
     parseItemResponse(await ownerClient.post('/lists/first/items', { name: 'pão' }))

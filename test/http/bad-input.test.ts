@@ -354,7 +354,9 @@ forEachEngine('invalid requests', engine => {
       ['GET', '/conta/identidade', 'POST'],
       ['PUT', '/conta/apagar', 'GET'],
       ['POST', '/conta/copia.json', 'GET'],
-      ['DELETE', '/health/live', 'GET']
+      ['DELETE', '/health/live', 'GET'],
+      ['GET', '/listas/5/marcar', 'POST'],
+      ['PUT', '/convite/abc', 'GET']
     ] as const) {
       const page = await sendTestRequest(`${site.server.url}${path}`, { method, headers: { accept: 'text/html' } })
       assert.equal(page.status, 405, `${method} ${path}`)

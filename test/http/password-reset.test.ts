@@ -119,6 +119,16 @@ forEachEngine('password reset', engine => {
     assert.equal((await submitPassword(client, link)).status, 303)
   })
 
+  test('changing the language after a rejected password returns to the reset page', async t => {
+    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const client = new TestBrowser(t, site.server)
+    await requestReset(client, email)
+    const link = await site.mailbox.waitForResetLink(email)
+    const rejected = await submitPassword(client, link, 'curta')
+    assert.equal(rejected.status, 400)
+    assert.equal(/name="next" value="([^"]*)"/.exec(rejected.text)?.[1], new URL(link, site.server.url).pathname)
+  })
+
   test('an unknown e-mail address gets the same response as a known one, and no mail', async t => {
     const { email } = (await createSignedInBrowser(t, site.server)).account
     const unknownEmail = generateAccountDetails().email

@@ -101,7 +101,7 @@ forEachEngine('a shared list', engine => {
       assert.equal((await sharing().invite(deviceA.db, list, { ...terms, ...other }, 'key')).status, 'reused')
     }
     const replay = await sharing().invite(deviceA.db, list, terms, 'key')
-    assert.deepEqual({ ...replay, token: '' }, { ...first, token: '' })
+    assert.deepEqual({ ...replay, token: '' }, { ...first, status: 'already', token: '' })
   })
 
   test('is joined once by a user who accepts on two devices concurrently', async () => {

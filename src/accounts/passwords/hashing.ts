@@ -26,7 +26,11 @@ export function createPasswordHasher(concurrency = PASSWORD_HASH_CONCURRENCY) {
   const createVerifier = async (stored: string | undefined): Promise<(password: string) => Promise<boolean>> => {
     if (stored?.startsWith('$argon2id$')) return password => argon2.verify(stored, password)
     const werkzeug = stored === undefined ? undefined : parseWerkzeug(stored)
-    decoyHash ??= hash(crypto.randomUUID())
+    decoyHash ??= hash(crypto.randomUUID()).catch(error => {
+      // A cached rejection would fail every later check too.
+      decoyHash = undefined
+      throw error
+    })
     const decoy = await decoyHash
     return async password => {
       await argon2.verify(decoy, password)

@@ -63,7 +63,7 @@ const historyEntrySchema = Type.Object(
       description: 'The author’s name; null for a guest or a deleted account.'
     }),
     byGuest: Type.Optional(
-      Type.Boolean({ description: 'Whether somebody did it by a guest link, without an account.' })
+      Type.Boolean({ description: 'Whether the change was made through a guest link, without an account.' })
     ),
     canUndo: Type.Boolean({ description: 'Whether it may be undone, unless something else happened meanwhile.' }),
     undoneBy: Type.Union([Type.Integer(), Type.Null()], {

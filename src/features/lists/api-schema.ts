@@ -9,7 +9,7 @@ const nullableDateTime = (description: string) =>
 
 const listProperties = {
   id: Type.String({ description: 'The id used in paths.' }),
-  name: Type.String({ description: 'Empty for the first list until somebody names it.' }),
+  name: Type.String({ description: 'Empty for the first list until it is named.' }),
   version: Type.Integer({ description: 'The number of its latest change.' }),
   isFirst: Type.Boolean({ description: 'Whether it is the account’s first list, which is always there.' }),
   isTemplate: Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION }),
@@ -29,7 +29,7 @@ const listSchema = Type.Object(
   },
   {
     $id: 'List',
-    description: 'A list that the account may use: its own, or one that somebody shares.',
+    description: 'A list that the account may use: its own, or one that is shared with it.',
     examples: [{ ...EXAMPLE, open: 3, done: 1, role: 'owner' }]
   }
 )

@@ -162,7 +162,7 @@ export function registerPictureApiRoutes(
               { description: 'The file.', body: binarySchema('A JPEG.'), type: JPEG, headers: ACCEPT_RANGES },
               {
                 status: 206,
-                description: 'The part of it that was asked for.',
+                description: 'The requested range of the picture.',
                 body: binarySchema('A part of a JPEG.'),
                 type: JPEG,
                 headers: { ...ACCEPT_RANGES, ...CONTENT_RANGE_HEADER_SCHEMA }

@@ -1,4 +1,4 @@
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import type { Config } from '../../config/config.ts'
 import { getApiCaller } from '../../http/api/bearer.ts'
@@ -32,7 +32,7 @@ const memberSchema = Type.Object(
     name: Type.String({ description: 'What they are called.' }),
     role: Type.String({ enum: ['owner', 'writer', 'reader'], description: 'What they may do with the list.' })
   },
-  { $id: 'Member', description: 'Somebody who uses a list.', examples: [{ id: '3', name: 'Rui', role: 'writer' }] }
+  { $id: 'Member', description: 'A user with access to a list.', examples: [{ id: '3', name: 'Rui', role: 'writer' }] }
 )
 const membersSchema = Type.Object(
   { members: Type.Array(createSchemaRef('Member'), { description: 'The owner first, the others as they came.' }) },
@@ -96,7 +96,7 @@ const guestLinkSchema = Type.Object(
   },
   {
     $id: 'GuestLink',
-    description: 'A link that shows a list to whoever has it.',
+    description: 'A link that shows a list to anyone who has it.',
     examples: [
       {
         id: 'n1Xb0qY2vK8e4T6mz9cR5d',
@@ -130,13 +130,15 @@ export function registerSharingApiRoutes(
   }
   const baseSchema = { tags: ['members'], querystring: emptyQueryStringSchema }
 
-  const createLink = async (request: FastifyRequest, invitation: NewInvitationOptions) => {
+  const sendNewLink = async (request: FastifyRequest, reply: FastifyReply, invitation: NewInvitationOptions) => {
     const created = await sharingService.invite(request.db, request.list, invitation, getIdempotencyKey(request))
     if (!('token' in created)) throw problemForReason(created.status)
     logSecurityEvent(request, invitation.isGuest ? 'guest.linked' : 'invitation.made', { role: invitation.role })
     const { id, token, expiresAt } = created
     const url = `${getPublicBaseUrl(config, request)}/${invitation.isGuest ? 'p' : 'convite'}/${token}`
-    return { id, url, expiresAt: new Date(expiresAt).toISOString() }
+    return setHeaderIfReplayed(reply, created.status)
+      .status(201)
+      .send({ id, url, expiresAt: new Date(expiresAt).toISOString() })
   }
 
   api.get(
@@ -164,7 +166,7 @@ export function registerSharingApiRoutes(
       schema: {
         ...baseSchema,
         operationId: 'removeMember',
-        summary: 'Take somebody off a list, or leave it',
+        summary: 'Remove a member from a list, or leave it',
         params: memberParams,
         headers: apiWriteHeadersSchema,
         response: responseSchemas(
@@ -206,9 +208,7 @@ export function registerSharingApiRoutes(
     },
     async (request, reply) => {
       const { role = 'writer', days = DEFAULT_INVITATION_DAYS, isReusable = false } = request.body
-      return reply
-        .status(201)
-        .send(await createLink(request, { role: role === 'reader' ? role : 'writer', days, isReusable }))
+      return sendNewLink(request, reply, { role: role === 'reader' ? role : 'writer', days, isReusable })
     }
   )
 
@@ -233,7 +233,7 @@ export function registerSharingApiRoutes(
     async (request, reply) => {
       const { may = 'read', days = GUEST_LINK_VALID_DAYS } = request.body
       const role = may === 'write' ? 'writer' : 'reader'
-      return reply.status(201).send(await createLink(request, { role, days, isReusable: true, isGuest: true }))
+      return sendNewLink(request, reply, { role, days, isReusable: true, isGuest: true })
     }
   )
 
@@ -264,7 +264,8 @@ export function registerSharingApiRoutes(
         await sharingService.resolveAccess(request.db, accountId, outcome.listId)
       )
       if (!joined) throw new ApiProblem('not_found')
-      return reply.send(toListJson(joined))
+      const isRetry = outcome.status === 'member' ? outcome.isRetry : outcome.status === 'already'
+      return setHeaderIfReplayed(reply, isRetry ? 'already' : 'done').send(toListJson(joined))
     }
   )
 }

@@ -55,8 +55,8 @@ export async function registerApi(
         registerSchemaValidation(authenticated)
         authenticated.addHook('onRequest', async () => {
           // On an incompatible schema, even the token's row could be misread.
-          if (!serverState.isSchemaCompatible)
-            throw databaseUnavailableError(new Error('database schema is incompatible with this release'))
+          const { schemaProblem } = serverState
+          if (schemaProblem) throw databaseUnavailableError(new Error(schemaProblem))
         })
         requireBearerToken(authenticated, { tokenService })
         // Each server counts separately: counters in the database would add a write to every API read.

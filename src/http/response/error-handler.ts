@@ -57,7 +57,8 @@ export function registerErrorPages(app: FastifyInstance, { logThrottled }: { log
 
   app.setNotFoundHandler(async (request, reply) => {
     const allowed = getAllowedMethods(app, request)
-    if (allowed.length === 0) return sendError(notFoundError(), request, reply)
+    // A route for this method may have called `callNotFound`, as that of a missing asset does.
+    if (allowed.length === 0 || allowed.includes(request.method)) return sendError(notFoundError(), request, reply)
     reply.header('allow', allowed.join(', '))
     return sendError(methodNotAllowedError(), request, reply)
   })
@@ -83,7 +84,7 @@ const METHODS = ['GET', 'HEAD', 'POST'] as const
 
 function getAllowedMethods(app: FastifyInstance, request: FastifyRequest): string[] {
   const path = request.url.split('?', 1)[0] ?? '/'
-  return METHODS.filter(method => app.hasRoute({ method, url: path }))
+  return METHODS.filter(method => app.findRoute({ method, url: path }))
 }
 
 async function sendError(error: AppError, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {

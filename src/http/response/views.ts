@@ -175,5 +175,5 @@ function getPagePath(request: FastifyRequest): string {
   const page = findFormPagePath(request)
   if (page !== undefined) return page
   const path = url.split('?', 1)[0] ?? '/'
-  return server.hasRoute({ method: 'GET', url: path }) ? path : '/'
+  return server.findRoute({ method: 'GET', url: path }) ? (toSafeLocalPath(path) ?? '/') : '/'
 }

@@ -161,7 +161,8 @@ function parseAmountInWords(text: string): NamedAmount | undefined {
   const thousandths = isNumbered ? (spelledNumber ?? parseThousandthsWithUnitHint(digits, unit)) : QUANTITY_SCALE
   if (thousandths === undefined) return undefined
   const multiple = COUNT_BY_MULTIPLIER_WORD.get(word)
-  if (multiple !== undefined && !ITEMS_SOLD_IN_PAIRS.has(foldCaseAndAccents(rest[1] ?? ''))) {
+  const isPairOneItem = multiple === 2 && ITEMS_SOLD_IN_PAIRS.has(foldCaseAndAccents(rest[1] ?? ''))
+  if (multiple !== undefined && !isPairOneItem) {
     const named = parseAfterUnit(rest, { thousandths, unit: '' }, word !== 'dozen' && !/^\d/.test(text))
     return named && { ...named, thousandths: named.thousandths * multiple }
   }

@@ -39,7 +39,8 @@ export interface InvitationWithStatus extends InvitationWithListAndOwner {
 }
 
 type JoinRejection =
-  | { status: 'member'; listId: number }
+  // `isRetry` means that an earlier request with the same idempotency key joined the list.
+  | { status: 'member'; listId: number; isRetry: boolean }
   | { status: ClosedReason | 'tooManyMembers' }
   | JoinedListLimitExceeded
 
@@ -80,14 +81,14 @@ export function createInvitationOperations({ changes, members }: ListStore, secr
       { role, days, isReusable, isGuest = false }: NewInvitationOptions,
       key: string = generateRandomId()
     ): Promise<
-      | { status: 'done'; id: string; token: string; expiresAt: number }
+      | { status: 'done' | 'already'; id: string; token: string; expiresAt: number }
       | ChangeRejected
       | { status: 'tooManyInvitations' | 'tooManyMembers' }
     > {
       const now = Date.now()
       const id = computeSha256Digest(list.actorId, isGuest ? 'guest link' : 'invite', key)
       const lifetimeMs = days * DAY_MS
-      const work = async (tx: Db): Promise<{ token: string; expiresAt: number }> => {
+      const work = async (tx: Db): Promise<{ token: string; expiresAt: number; isNew: boolean }> => {
         const listId = await listWriter.lockWithoutChange(tx, list, now)
         const deriveTokens = (createdAt: number) =>
           deriveSecretsFromSeed('link', secrets, computeSha256Digest(id, key, listId, createdAt), TOKEN_BYTES).map(
@@ -116,7 +117,8 @@ export function createInvitationOperations({ changes, members }: ListStore, secr
           const existingToken = deriveTokens(existing.createdAt).find(
             candidate => computeSha256Digest(candidate) === existing.hash
           )
-          if (hasSameTerms && existingToken) return { token: existingToken, expiresAt: existing.expiresAt }
+          if (hasSameTerms && existingToken)
+            return { token: existingToken, expiresAt: existing.expiresAt, isNew: false }
           throw new Rollback({ status: 'reused' })
         }
         if (validLinks.length >= MAX_VALID_LINKS_PER_LIST) throw new Rollback({ status: 'tooManyInvitations' })
@@ -124,10 +126,13 @@ export function createInvitationOperations({ changes, members }: ListStore, secr
           throw new Rollback({ status: 'tooManyMembers' })
         }
         await members.addInvitation(tx, row)
-        return { token, expiresAt: row.expiresAt }
+        return { token, expiresAt: row.expiresAt, isNew: true }
       }
       try {
-        return { status: 'done', id, ...(await db.withRetry(() => db.transaction(work))) }
+        return await db.withRetry(async maybeDone => {
+          const { isNew, token, expiresAt } = await db.transaction(work)
+          return { status: isNew || maybeDone ? 'done' : 'already', id, token, expiresAt } as const
+        })
       } catch (error) {
         if (error instanceof Rollback)
           return error.outcome as ChangeRejected | { status: 'tooManyInvitations' | 'tooManyMembers' }
@@ -173,15 +178,19 @@ export function createInvitationOperations({ changes, members }: ListStore, secr
       const invitation = await findInvitation(db, token)
       if (!invitation) return { status: 'noList' }
       const { id, listId, ownerId, role } = invitation
-      if (await members.findAccess(db, listId, accountId)) return { status: 'member', listId }
       const changeRequest = createChangeRequest(accountId, key, 'join', id)
+      if (await members.findAccess(db, listId, accountId)) {
+        const earlier = await changes.findEarlierOutcome(db, changeRequest, () => changeRequest.digest)
+        return { status: 'member', listId, isRetry: earlier?.status === 'already' }
+      }
       const outcome = await changes.applyToList<JoinRejection>(
         db,
         changeRequest,
         { ownerId, id: listId },
         async (tx, locked) => {
           // A concurrent request from the same user may have joined first.
-          if (await members.findMemberRole(tx, listId, accountId)) throw new Rollback({ status: 'member', listId })
+          if (await members.findMemberRole(tx, listId, accountId))
+            throw new Rollback({ status: 'member', listId, isRetry: false })
           if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
             throw new Rollback({ status: invitation.closed ?? 'used' })
           if ((await members.count(tx, locked.id)) >= MAX_MEMBERS_PER_LIST)

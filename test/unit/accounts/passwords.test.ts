@@ -75,6 +75,23 @@ test('a wrong password costs one full argon2 check, also for an unknown account 
   }
 })
 
+test('an unknown account can be checked again after the first check was rejected as busy', async t => {
+  const hasher = createPasswordHasher(1)
+  let finishHashing = (_hash: string) => {}
+  const slowHash = new Promise<string>(resolve => {
+    finishHashing = resolve
+  })
+  const hash = t.mock.method(argon2, 'hash', () => slowHash)
+  // One hash runs, and 200 fill the queue.
+  const signUps = Array.from({ length: 201 }, () => hasher.hash(PASSWORD))
+  await assert.rejects(hasher.verify(undefined, PASSWORD), { code: 'busy' })
+  finishHashing('')
+  await Promise.all(signUps)
+  hash.mock.restore()
+  assert.equal(await hasher.verify(undefined, PASSWORD), false)
+  assert.equal(await hasher.verify(pbkdf2(1000), PASSWORD), true)
+})
+
 describe('a password with accents', () => {
   const password = 'pão com maçã'
 

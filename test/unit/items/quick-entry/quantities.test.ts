@@ -82,6 +82,8 @@ test('parses number words in every language', () => {
     'UMA DUZIA DE OVOS': '12|OVOS',
     'meia dúzia de ovos': '6|ovos',
     '2 dúzias de ovos': '24|ovos',
+    '2 dúzias de meias': '24|meias',
+    'una docena de guantes': '12|guantes',
     'half a dozen eggs': '6|eggs',
     'a dozen eggs': '12|eggs',
     'half a kilo of ham': '0,5 kg|ham',
