@@ -300,7 +300,7 @@ export class ScenarioContext {
     this.#deferredChecks.push(runChecks)
   }
 
-  /** Returns the gaps, waits and failures outside of faults, including during reconfiguration. */
+  /** Returns the gaps, waits and failures outside of faults, while a workload ran. */
   measureSteadyState(): SteadyStateStats {
     return findGapsOutsideFaults(this.history, this.#workloadSpans, this.#getFaultSpans())
   }

@@ -117,11 +117,14 @@ export const scenario: LabScenario = {
     context.explain(
       'Repeat with the lab’s settings: VRRP version 3, an advert every 0.12 s, a clean stop of Keepalived when HAProxy exits, and no preemption'
     )
+    // Recreating the balancers moves the virtual IP, which would reset the connections in flight.
+    await context.stopWorkload()
     await context.reconfigure(
       { WEB_HAPROXY_CONFIG: 'web.cfg', WEB_KEEPALIVED_CONFIG: 'lab.conf', WATCH: 'process' },
       BALANCERS
     )
     await waitForHolder(context, () => true)
+    await context.startWorkload({ customers: 3 })
     await context.pause(2_000)
     context.predict(
       'A clean stop sends an advert with priority 0, so the peer waits only for its skew time: about a tenth of a second'

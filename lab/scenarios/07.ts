@@ -16,6 +16,13 @@ const SURVIVED_WITHIN_MS = 7_000
 
 const findHolder = (context: ScenarioContext) => context.waitForAddressHolder(context.lab.webVirtualAddress, APACHES)
 
+const waitForPreemption = (context: ScenarioContext) =>
+  context.waitFor(
+    'apache01 has taken the virtual IP back',
+    CLUSTER_STATE_WAIT_TIMEOUT_MS,
+    async () => (await findHolder(context)) === 'apache01'
+  )
+
 /** Returns the web servers that served each customer. */
 function groupServersByCustomer(requests: readonly RequestRecord[]): Map<string, Set<string>> {
   const servers = new Map<string, Set<string>>()
@@ -108,16 +115,14 @@ export const scenario: LabScenario = {
         ? `${first} held it, and then nobody`
         : `from ${first} to ${newHolder}, ${takeoverMs} ms after the kill`
     )
-    await context.waitFor(
-      `${first} is preempted back`,
-      CLUSTER_STATE_WAIT_TIMEOUT_MS,
-      async () => (await findHolder(context)) === first
-    )
+    await waitForPreemption(context)
 
     context.explain('Without stickysession: every request may go to either server')
+    // Recreating the Apaches moves the virtual IP twice, and each move would reset the connections in flight.
+    await context.stopWorkload()
     await context.reconfigure({ STICKY: '' }, APACHES)
-    await findHolder(context)
-    await context.pause(2_000)
+    await waitForPreemption(context)
+    await context.startWorkload()
     const nonStickyFrom = Date.now()
     let nonSticky = new Map<string, Set<string>>()
     let servedByBoth = 0
