@@ -58,6 +58,8 @@ const FAULTS: (() => Fault)[] = [
   () => createRollingRestartFault('mariadb01', 'mariadb02')
 ]
 
+const FAULT_OPTIONS = { holdMs: 8_000, holdUntilServed: true, settleMs: 2_000, mayHaveNoEffect: true }
+
 interface MetricsSample {
   at: number
   host: LabHostName
@@ -179,9 +181,16 @@ export const scenario: LabScenario = {
         await context.pause(Math.max(0, startedAt + minute * 60_000 + 10_000 - Date.now()))
         const fault = (FAULTS[randomInt(FAULTS.length)] as () => Fault)()
         context.progress(`minute ${minute + 1} of ${minutes}`)
-        await context.runFault(fault, { holdMs: 8_000, holdUntilServed: true, settleMs: 2_000, mayHaveNoEffect: true })
+        await context.runFault(fault, FAULT_OPTIONS)
       }
       await context.pause(Math.max(0, startedAt + minutes * 60_000 - Date.now()))
+      // A network cut leaves half-open connections, which a later restart would hide from the check of the pools.
+      const balancer = await context.waitForAddressHolder(context.lab.databaseVirtualAddress, [
+        'haproxy03',
+        'haproxy04'
+      ])
+      for (const host of [balancer, 'web01'] as const)
+        await context.runFault(createNetworkCutFault(host), FAULT_OPTIONS)
     } finally {
       isSampling = false
       await sampler
