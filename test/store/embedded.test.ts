@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
@@ -37,7 +38,29 @@ const WRITER_SCRIPT = `
   }
 `
 
+/** Holds the write lock of a new file for half a second, as a server does while it turns the file's WAL on. */
+const LOCKER_SCRIPT = `
+  import { DatabaseSync } from '@photostructure/sqlite'
+  const database = new DatabaseSync(process.argv[1])
+  database.exec('begin immediate')
+  console.log('locked')
+  setTimeout(() => database.close(), 500)
+`
+
 describe('the embedded database', () => {
+  test('opens a new file that another process is opening at the same time', needsOwnProcess, async t => {
+    const folder = await createTempFolder(t)
+    const locker = spawn(process.execPath, ['--input-type=module', '-e', LOCKER_SCRIPT, join(folder, 'carrinho.db')], {
+      cwd: REPO_ROOT,
+      stdio: ['ignore', 'pipe', 'inherit']
+    })
+    t.after(() => locker.kill())
+    await once(locker.stdout, 'data')
+    const dialect = await openEmbedded(t, folder)
+    const journalMode = await dialect.migrator.withConnection(run => run('select * from pragma_journal_mode'))
+    assert.deepEqual(journalMode, [['wal']])
+  })
+
   test('loses no write when two processes checkpoint the WAL concurrently', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const folder = String(database.env.DATA_DIR)

@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { DatabaseSync, type StatementSyncInstance } from '@photostructure/sqlite'
+import { DatabaseSync, type DatabaseSyncInstance, type StatementSyncInstance } from '@photostructure/sqlite'
 import { ConfigError } from '../../shared/errors.ts'
 import type { QueryResult } from '../connection.ts'
 import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
 import { detectNetworkFileSystemType } from './network-drive.ts'
-import { attachSqliteErrorCode, isSqliteStorageFullError } from './sqlite-errors.ts'
+import { attachSqliteErrorCode, classifySqliteError, isSqliteStorageFullError } from './sqlite-errors.ts'
 import { areDatabaseFilesReadOnly, assertDatabaseFilesWritable, ensurePrivateDatabaseFile } from './sqlite-file.ts'
 
 /** The database node name that headers and pages show for SQLite, which has no nodes. */
@@ -13,6 +13,9 @@ export const SQLITE_NODE_NAME = 'embedded'
 
 /** How long a statement may block this process while another process writes. After that the operation is retried. */
 const BUSY_TIMEOUT_MS = 100
+/** The least time that opening the file waits for another process's lock. */
+const OPEN_TIMEOUT_MS = 5000
+const OPEN_RETRY_MS = 10
 
 export type SqliteConnection = ReturnType<typeof connectSqlite>
 
@@ -105,9 +108,10 @@ function open(file: string, busyMs: number) {
     }
     ensurePrivateDatabaseFile(file)
     assertDatabaseFilesWritable(file)
-    const database = new DatabaseSync(file, { returnArrays: true, timeout: Math.max(5000, busyMs) })
-    // Except for the journal mode, these pragmas apply per connection, not per file.
-    database.exec('pragma journal_mode = wal')
+    const timeout = Math.max(OPEN_TIMEOUT_MS, busyMs)
+    const database = new DatabaseSync(file, { returnArrays: true, timeout })
+    enableWal(database, timeout)
+    // These pragmas apply per connection, not per file.
     database.exec('pragma synchronous = full') // an acknowledged write survives a power cut,
     database.exec('pragma fullfsync = on') // on macOS, too, where a plain fsync leaves it in the drive's cache
     database.exec(`pragma busy_timeout = ${busyMs}`)
@@ -119,3 +123,22 @@ function open(file: string, busyMs: number) {
     ])
   }
 }
+
+/**
+ * Switches the file to write-ahead logging. On a new file that upgrades a read lock to a write lock, for which SQLite
+ * ignores its busy timeout, so two servers that start together must retry.
+ */
+function enableWal(database: DatabaseSyncInstance, timeoutMs: number): void {
+  const deadline = performance.now() + timeoutMs
+  for (;;) {
+    try {
+      database.exec('pragma journal_mode = wal')
+      return
+    } catch (error) {
+      if (classifySqliteError(attachSqliteErrorCode(error)) !== 'retryable' || performance.now() > deadline) throw error
+      sleepSync(OPEN_RETRY_MS)
+    }
+  }
+}
+
+const sleepSync = (ms: number): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
