@@ -13,6 +13,7 @@ import {
   writeSync
 } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { fsyncPath } from './fsync.ts'
 
 /**
  * Stores files under the hash of their content, in 256 subfolders named after its first two digits. All calls are
@@ -47,15 +48,6 @@ function ignoreMissing<R>(action: () => R): R | undefined {
   }
 }
 
-function flushFolder(path: string): void {
-  const descriptor = openSync(path, 'r')
-  try {
-    fsyncSync(descriptor)
-  } finally {
-    closeSync(descriptor)
-  }
-}
-
 function ensureFolder(path: string): void {
   try {
     mkdirSync(path, { mode: 0o700 })
@@ -63,7 +55,7 @@ function ensureFolder(path: string): void {
     if (getErrorCode(error) === 'EEXIST') return
     throw error
   }
-  flushFolder(dirname(path))
+  fsyncPath(dirname(path))
 }
 
 const createTempPath = (path: string): string => `${path}.${randomBytes(6).toString('hex')}${TEMP_SUFFIX}`
@@ -87,7 +79,7 @@ function writeAtomically(path: string, content: Uint8Array): void {
     rmSync(tempPath, { force: true })
     throw error
   }
-  flushFolder(dirname(path))
+  fsyncPath(dirname(path))
 }
 
 /**

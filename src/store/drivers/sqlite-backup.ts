@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { closeSync, existsSync, fsyncSync, linkSync, openSync, renameSync, rmSync, statSync } from 'node:fs'
+import { closeSync, existsSync, linkSync, openSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync } from '@photostructure/sqlite'
+import { fsyncPath } from '../../files/fsync.ts'
 import { CliError, ConfigError } from '../../shared/errors.ts'
 import { ensurePrivateDatabaseFile, PRIVATE_FILE_MODE } from './sqlite-file.ts'
 
@@ -70,16 +71,6 @@ function moveIntoPlace(tempFile: string, target: string): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST' || existsSync(target)) throw targetExistsError(target)
     renameSync(tempFile, target) // a file system without hard links
-  }
-}
-
-/** Flushes a file's contents, or a directory's entries, to disk. */
-function fsyncPath(path: string): void {
-  const handle = openSync(path, 'r')
-  try {
-    fsyncSync(handle)
-  } finally {
-    closeSync(handle)
   }
 }
 
