@@ -13,15 +13,15 @@ export async function openDialect(config: Config, events: StoreEventListener): P
   const { database, limits, causalReads } = config
   switch (database.engine) {
     case 'sqlite': {
-      const { createSqliteDialect } = await import('./drivers/sqlite.ts')
+      const { createSqliteDialect } = await import('./drivers/sqlite-dialect.ts')
       return createSqliteDialect({ database, events, limits })
     }
     case 'mysql': {
-      const { createMysqlDialect } = await import('./drivers/mysql.ts')
+      const { createMysqlDialect } = await import('./drivers/mysql-dialect.ts')
       return createMysqlDialect({ database, limits, causalReads, events })
     }
     case 'postgres': {
-      const { createPostgresDialect } = await import('./drivers/postgres.ts')
+      const { createPostgresDialect } = await import('./drivers/postgres-dialect.ts')
       return createPostgresDialect({ database, limits, causalReads, events })
     }
   }
