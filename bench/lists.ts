@@ -15,7 +15,7 @@ import { join } from 'node:path'
 // @ts-expect-error: plain JavaScript, because npm test needs it before any package is installed
 import { startTestDependencies } from '../scripts/servers.mjs'
 import { UNTICKED_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
-import { MAX_ITEMS_PER_LIST } from '../src/lists/items/schema.ts'
+import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
 import { getCpuMsBetween, readThreadCpuTimes, type ThreadCpuTimes, waitUntilProcessIdle } from './cpu.ts'
 import { BENCH_PASSWORD } from './fill.ts'
 import { type BenchServerProcess, runCliForBench, startBenchServer } from './processes.ts'

@@ -1,7 +1,4 @@
-import type { Db } from '../store/db.ts'
-import { Rollback } from '../store/errors.ts'
-import { UNDO_WINDOW_MS } from './history/undo.ts'
-import { listQueries } from './queries.ts'
+// The limits on what users can store in lists and upload to them. docs/limits.md states them for users.
 
 /** The maximum number of lists that an account may own, including archived ones. */
 export const MAX_OWNED_LISTS = 200
@@ -13,26 +10,29 @@ export const MAX_LISTS_WITH_DELETED = 1000
 /** The maximum number of other users' lists that an account may be a member of. */
 export const MAX_JOINED_LISTS = 200
 
-export type ListLimitExceeded = { status: 'tooManyLists' | 'tooManyDeleted' }
-export type JoinedListLimitExceeded = { status: 'tooManyJoined' }
+/** The maximum number of characters in a list's name. */
+export const MAX_LIST_NAME_LENGTH = 80
+/** The maximum number of items on a list. A longer list in an adopted database can still be read and shortened. */
+export const MAX_ITEMS_PER_LIST = 10_000
+/** The maximum number of characters in an item's note. */
+export const MAX_NOTE_LENGTH = 500
 
-/**
- * Locks an account and checks that it may own `count` more lists.
- * @throws `Rollback` with ListLimitExceeded
- */
-export async function assertCanOwnMoreLists(tx: Db, accountId: number, count: number, now: number): Promise<void> {
-  const { present, deleted } = await listQueries.count(tx, accountId, now - UNDO_WINDOW_MS)
-  if (present + count > MAX_OWNED_LISTS) throw new Rollback<ListLimitExceeded>({ status: 'tooManyLists' })
-  if (present + deleted + count > MAX_LISTS_WITH_DELETED)
-    throw new Rollback<ListLimitExceeded>({ status: 'tooManyDeleted' })
-}
+/** The maximum number of members of a list, not counting its owner. */
+export const MAX_MEMBERS_PER_LIST = 50
+/** The maximum number of valid links per list, including guest links. */
+export const MAX_VALID_LINKS_PER_LIST = 20
 
-/**
- * Locks an account and checks that it may join one more list.
- * @throws `Rollback` with JoinedListLimitExceeded
- */
-export async function assertCanJoinList(tx: Db, accountId: number): Promise<void> {
-  if ((await listQueries.countJoined(tx, accountId)) >= MAX_JOINED_LISTS) {
-    throw new Rollback<JoinedListLimitExceeded>({ status: 'tooManyJoined' })
-  }
-}
+/** The maximum number of shops for which an account can store an order. */
+export const MAX_SHOPS_WITH_SORT_ORDER = 200
+
+export const MAX_PICTURES_PER_ITEM = 3
+/** The maximum number of an account's pictures, including those removed within the last month. */
+export const MAX_PICTURES_PER_ACCOUNT = 500
+/** The maximum size of an uploaded picture, before it is scaled down. */
+export const MAX_UPLOAD_MB = 32
+
+/** The size limit of an import in megabytes, applied to the bytes of a file and the characters of a text. */
+export const MAX_IMPORT_MB = 5
+export const MAX_IMPORT_BYTES = MAX_IMPORT_MB * 1024 * 1024
+/** The maximum number of lines in an imported file, including notes and empty rows. */
+export const MAX_IMPORT_LINES = 100_000

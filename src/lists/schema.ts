@@ -1,9 +1,7 @@
 import Type from 'typebox'
 import { defineForm, textField } from '../shared/form-schema.ts'
 import { parseNumericId } from './ids.ts'
-
-/** The maximum number of characters in a list's name. */
-export const MAX_LIST_NAME_LENGTH = 80
+import { MAX_LIST_NAME_LENGTH } from './limits.ts'
 
 /** The form for naming a list. `template` identifies which of its two buttons was pressed. */
 export const listNameForm = defineForm(

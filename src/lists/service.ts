@@ -16,7 +16,8 @@ import { type LockedList, listWriter, placeholderFirstList, toListSettings } fro
 import { UNDO_WINDOW_MS } from './history/service.ts'
 import { type ListInfo, toListInfo } from './items/service.ts'
 import { dropConflictingUids } from './items/uids.ts'
-import { assertCanOwnMoreLists, type ListLimitExceeded, MAX_LISTS_WITH_DELETED } from './limits.ts'
+import { MAX_LISTS_WITH_DELETED } from './limits.ts'
+import { assertCanOwnMoreLists, type ListLimitExceeded } from './list-quota.ts'
 import type { ListRowWithItemCounts } from './queries.ts'
 import type { ListStore } from './store.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/lists/shops/learning.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/lists/limits.ts'
 import {
   createSignedInBrowser,
   eventually,

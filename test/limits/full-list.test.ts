@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { MAX_ITEMS_PER_LIST } from '../../src/lists/items/service.ts'
+import { MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
 import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
 import { forEachEngine } from '../helper.ts'
 

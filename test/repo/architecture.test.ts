@@ -168,6 +168,7 @@ const isIsomorphic = (path: string) =>
     'src/shared/normalize-email.ts',
     'src/i18n/times.ts',
     'src/accounts/email-typos.ts',
+    'src/lists/limits.ts',
     'src/lists/items/quantity.ts',
     'src/lists/shops/shop-names.ts'
   ].includes(path)

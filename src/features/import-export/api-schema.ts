@@ -1,10 +1,8 @@
 import Type from 'typebox'
 import { itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { MAX_IMPORT_MB } from '../../lists/import-export/types.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
-import { MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
-import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
+import { MAX_IMPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
 
 const remarkSchema = Type.Object({
   line: Type.Union([Type.Integer(), Type.Null()], {

@@ -17,17 +17,17 @@ import { createOwnerListAccess } from '../../lists/access.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import { getImportedListVersion, type ImportService } from '../../lists/import-export/service.ts'
-import {
-  type DecimalSeparator,
-  type ImportLineWarning,
-  type ImportParseOptions,
-  type ListData,
-  MAX_IMPORT_MB,
-  type ParsedFile
+import type {
+  DecimalSeparator,
+  ImportLineWarning,
+  ImportParseOptions,
+  ListData,
+  ParsedFile
 } from '../../lists/import-export/types.ts'
 import type { ExportFormat } from '../../lists/import-export/writers/write.ts'
 import { toListExportJson } from '../../lists/import-export/writers/write.ts'
-import { type ItemService, MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'

@@ -16,14 +16,9 @@ import { parseListVersion } from '../../lists/ids.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import type { ImportService } from '../../lists/import-export/service.ts'
-import {
-  type DecimalSeparator,
-  type ListData,
-  MAX_IMPORT_BYTES,
-  MAX_IMPORT_MB,
-  type ParsedFile
-} from '../../lists/import-export/types.ts'
+import type { DecimalSeparator, ListData, ParsedFile } from '../../lists/import-export/types.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_MB } from '../../lists/limits.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'

@@ -1,6 +1,6 @@
 import Type from 'typebox'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { MAX_LIST_NAME_LENGTH } from '../../lists/schema.ts'
+import { MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
 
 const IS_TEMPLATE_DESCRIPTION = 'Whether it is kept to fill other lists with.'
 

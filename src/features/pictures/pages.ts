@@ -20,7 +20,7 @@ import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/
 import { hasRole } from '../../lists/access.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
-import { MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/pictures/hashes.ts'
+import { MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/limits.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { getPictureStorageMessageKey } from '../../lists/pictures/storage-errors.ts'
 import { generateRandomId } from '../../shared/crypto.ts'

@@ -1,11 +1,17 @@
 import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
 import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
 import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
-import { MAX_ITEMS_PER_LIST } from '../../lists/items/service.ts'
-import { MAX_JOINED_LISTS, MAX_LISTS_WITH_DELETED, MAX_OWNED_LISTS } from '../../lists/limits.ts'
-import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM } from '../../lists/pictures/hashes.ts'
-import { MAX_MEMBERS_PER_LIST, MAX_VALID_LINKS_PER_LIST } from '../../lists/sharing/invitations.ts'
-import { MAX_SHOPS_WITH_SORT_ORDER } from '../../lists/shops/service.ts'
+import {
+  MAX_ITEMS_PER_LIST,
+  MAX_JOINED_LISTS,
+  MAX_LISTS_WITH_DELETED,
+  MAX_MEMBERS_PER_LIST,
+  MAX_OWNED_LISTS,
+  MAX_PICTURES_PER_ACCOUNT,
+  MAX_PICTURES_PER_ITEM,
+  MAX_SHOPS_WITH_SORT_ORDER,
+  MAX_VALID_LINKS_PER_LIST
+} from '../../lists/limits.ts'
 import { ApiProblem, type ApiProblemCode } from '../api/problem.ts'
 
 export interface ErrorMapEntry {

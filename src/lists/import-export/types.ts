@@ -54,9 +54,3 @@ export interface ParsedFile {
 export interface ParseFailure {
   why: FieldError
 }
-
-/** The size limit of an import in megabytes, applied to the bytes of a file and the characters of a text. */
-export const MAX_IMPORT_MB = 5
-export const MAX_IMPORT_BYTES = MAX_IMPORT_MB * 1024 * 1024
-/** The maximum number of lines in an imported file, including notes and empty rows. */
-export const MAX_IMPORT_LINES = 100_000

@@ -11,13 +11,13 @@ import {
 } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../frozen-formats.ts'
+import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
 import type { ListStore } from '../store.ts'
 import { type SubmittedItemFields, withItemFieldDefaults } from './fields.ts'
 import { createKnownItemNameResolver } from './known-names.ts'
 import { planItemMerge } from './merge.ts'
 import { isValidQuantity } from './quantity.ts'
-import { MAX_ITEMS_PER_LIST } from './schema.ts'
 import { findItemIdsByUid } from './uids.ts'
 
 /** An item to add, as the client sent it. */

@@ -13,7 +13,7 @@ import {
 } from '../../shared/form-schema.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
+import { MAX_NOTE_LENGTH } from '../limits.ts'
 import {
   type ItemFieldMergeRule,
   keepExistingOnMerge,

@@ -2,7 +2,7 @@
 
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { MAX_NOTE_LENGTH } from '../quick-entry/entries.ts'
+import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { inflectUnit } from './quantity.ts'
 

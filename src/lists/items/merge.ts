@@ -1,6 +1,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from '../pictures/hashes.ts'
+import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
+import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { buildRecordFromItemFields } from './fields.ts'
 import { isValidQuantity, toUnitComparisonKey } from './quantity.ts'

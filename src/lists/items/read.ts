@@ -1,10 +1,10 @@
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
+import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
-import { MAX_ITEMS_PER_LIST } from './schema.ts'
 
 /** How many items are read per query. A long list is streamed to API clients in batches. */
 const BATCH_SIZE = 500

@@ -15,9 +15,6 @@ import {
   type SubmittedItemFields
 } from './fields.ts'
 
-/** The maximum number of items on a list. A longer list in an adopted database can still be read and shortened. */
-export const MAX_ITEMS_PER_LIST = 10_000
-
 /** The form for adding or editing one item, with an input for each field. `operation` is its idempotency key. */
 export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((key, { form }) => [key, form])), {
   hidden: ['operation'],

@@ -11,7 +11,6 @@ export { type AddedItem, type AddItemsResult, type DuplicateItem, type NewItem, 
 export type { ItemEditRejection, ItemEdits } from './edit.ts'
 export type { ItemWithSharedFlag } from './queries.ts'
 export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'
-export { MAX_ITEMS_PER_LIST } from './schema.ts'
 
 export type ItemService = ReturnType<typeof createItemService>
 

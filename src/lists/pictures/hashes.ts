@@ -1,13 +1,5 @@
-/**
- * The maximum number of pictures per item. The limit per account, below, also counts pictures removed within the last
- * month.
- */
-export const MAX_PICTURES_PER_ITEM = 3
-export const MAX_PICTURES_PER_ACCOUNT = 500
 /** How long an unused picture is retained, which is longer than an undo can restore it. */
 export const UNUSED_PICTURE_RETENTION_MS = 31 * 24 * 60 * 60_000
-/** The maximum size of an uploaded picture, before it is scaled down. */
-export const MAX_UPLOAD_MB = 32
 
 /** Splits an item's `pictures` column into its hashes. */
 export const parsePictureHashes = (pictures: string | null | undefined): string[] =>

@@ -3,7 +3,8 @@ import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/d
 import { lockAccountRow } from '../../store/lock-account.ts'
 import { changes, fileFolders, items, lists, pictures } from '../../store/tables.ts'
 import { itemListIdSql, type ListRef, matchesListSql } from '../access.ts'
-import { MAX_PICTURES_PER_ITEM, UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
+import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
+import { UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 
 type PictureRow = typeof pictures.$inferSelect
 type FolderRow = typeof fileFolders.$inferSelect

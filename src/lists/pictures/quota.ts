@@ -1,7 +1,8 @@
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { Item } from '../changes/list-writer.ts'
-import { MAX_PICTURES_PER_ACCOUNT, parsePictureHashes } from './hashes.ts'
+import { MAX_PICTURES_PER_ACCOUNT } from '../limits.ts'
+import { parsePictureHashes } from './hashes.ts'
 import { type NewPictureRow, pictureQueries } from './queries.ts'
 
 /**

@@ -20,8 +20,9 @@ import { getChangedItemId } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../items/edit.ts'
+import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import type { ListStore } from '../store.ts'
-import { isPictureHash, joinPictureHashes, MAX_PICTURES_PER_ITEM, parsePictureHashes } from './hashes.ts'
+import { isPictureHash, joinPictureHashes, parsePictureHashes } from './hashes.ts'
 import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'
 
 /** The timeout for the database work, which starts after the files are written. */

@@ -12,6 +12,7 @@ import {
   hasVisibleCharacters,
   stripInvisible
 } from '../../shared/text.ts'
+import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { areLinesNumbered, ONLY_LIST_MARKERS_REGEX, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import {
   type PastedTableHeader,
@@ -34,7 +35,6 @@ import { parseQuickEntryHeading, type QuickEntryHeading } from './shops.ts'
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
 export const MAX_QUICK_ENTRY_LINE_LENGTH = 600
 export const MAX_QUICK_ENTRY_LINES = 200
-export const MAX_NOTE_LENGTH = 500
 
 export interface QuickEntryLineError {
   line: number

@@ -6,7 +6,7 @@ import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { type LockedList, listWriter } from '../changes/list-writer.ts'
 import type { HistoryScanLimits } from '../history/queries.ts'
 import { UNDO_WINDOW_MS } from '../history/undo.ts'
-import { assertCanJoinList, assertCanOwnMoreLists, type JoinedListLimitExceeded } from '../limits.ts'
+import { assertCanJoinList, assertCanOwnMoreLists, type JoinedListLimitExceeded } from '../list-quota.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 import type { ListStore } from '../store.ts'
 

@@ -6,14 +6,11 @@ import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
-import { assertCanJoinList, type JoinedListLimitExceeded } from '../limits.ts'
+import { MAX_MEMBERS_PER_LIST, MAX_VALID_LINKS_PER_LIST } from '../limits.ts'
+import { assertCanJoinList, type JoinedListLimitExceeded } from '../list-quota.ts'
 import type { ListStore } from '../store.ts'
 import type { InvitationRow, InvitationWithListAndOwner } from './queries.ts'
 
-/** The maximum number of members of a list, not counting its owner. */
-export const MAX_MEMBERS_PER_LIST = 50
-/** The maximum number of valid links per list, including guest links. */
-export const MAX_VALID_LINKS_PER_LIST = 20
 /** How many days an invitation stays valid by default. */
 export const DEFAULT_INVITATION_DAYS = 7
 /** How many days a guest link stays valid. The period is long because such a link may be pinned up in a kitchen. */

@@ -1,5 +1,6 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../limits.ts'
 import type { ListStore } from '../store.ts'
 import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './item-order-from-trips.ts'
 import { splitShopNames } from './shop-names.ts'
@@ -11,8 +12,6 @@ import {
   parseStoredShoppingTrips
 } from './sort-order-storage.ts'
 
-/** The maximum number of shops for which an account can store an order. */
-export const MAX_SHOPS_WITH_SORT_ORDER = 200
 const MAX_TRIPS = 12
 const MAX_STOPS = 150
 /** The maximum number of names in one trip. A single stop holds all items that were ticked at once. */

@@ -56,8 +56,6 @@ type SetOrderResult =
   | { status: 'stale' }
   | { status: 'tooManyShops' }
 
-export { MAX_SHOPS_WITH_SORT_ORDER } from './learning.ts'
-
 export type ShopService = ReturnType<typeof createShopService>
 
 /**

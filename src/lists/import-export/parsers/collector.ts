@@ -7,10 +7,9 @@ import {
   stripInvisible
 } from '../../../shared/text.ts'
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
-import { itemFieldsForm, MAX_ITEMS_PER_LIST, parseItemForm } from '../../items/schema.ts'
-import { MAX_NOTE_LENGTH } from '../../quick-entry/entries.ts'
-import { MAX_LIST_NAME_LENGTH } from '../../schema.ts'
-import { type ImportExportItem, type ListData, MAX_IMPORT_LINES, type ParsedFile, type ParseFailure } from '../types.ts'
+import { itemFieldsForm, parseItemForm } from '../../items/schema.ts'
+import { MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../limits.ts'
+import type { ImportExportItem, ListData, ParsedFile, ParseFailure } from '../types.ts'
 
 /**
  * The failure for an import with too many items. Such a file is rejected early, because parsing it would block the

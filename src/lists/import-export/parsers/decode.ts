@@ -1,5 +1,6 @@
 import type { MessageKey } from '../../../i18n/index.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_MB, type ParseFailure } from '../types.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_MB } from '../../limits.ts'
+import type { ParseFailure } from '../types.ts'
 
 /** Decodes an uploaded file into text, whichever application and locale saved it. */
 

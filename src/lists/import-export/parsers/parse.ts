@@ -1,12 +1,5 @@
-import { MAX_ITEMS_PER_LIST } from '../../items/schema.ts'
-import {
-  type ImportParseOptions,
-  MAX_IMPORT_BYTES,
-  MAX_IMPORT_LINES,
-  MAX_IMPORT_MB,
-  type ParsedFile,
-  type ParseFailure
-} from '../types.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { sanitizeListName, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { parseJsonImport } from './json.ts'
 import { parsePlainTextImport } from './plain-text.ts'

@@ -1,5 +1,5 @@
 import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { MAX_ITEMS_PER_LIST } from '../../items/schema.ts'
+import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
 import { ITEM_NOTE_LINE_REGEX, MAX_QUICK_ENTRY_LINE_LENGTH, parseQuickEntryText } from '../../quick-entry/entries.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'

@@ -1,8 +1,8 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import { type CellValue, readXlsx, streamXlsxRows } from 'hucre/xlsx'
 import Papa from 'papaparse'
-import { MAX_ITEMS_PER_LIST } from '../../items/schema.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, type ParseFailure } from '../types.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import type { ParseFailure } from '../types.ts'
 import { TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { encodeWorksheetAsText } from './sheets.ts'
 
