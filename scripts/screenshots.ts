@@ -59,6 +59,12 @@ async function addEntries(page: Page, text: string): Promise<void> {
   await page.locator('#items .i', { hasText: last }).waitFor()
 }
 
+/** Ticks an item after a pause, because the page ignores a tap that comes just after its rows have moved. */
+async function tickItem(page: Page, name: string): Promise<void> {
+  await page.waitForTimeout(500)
+  await page.getByRole('checkbox', { name }).check()
+}
+
 /** Creates an invitation to the user's first list, and returns its path. */
 async function createInvitation(page: Page): Promise<string> {
   await page.goto('/carrinho/partilhar')
@@ -120,9 +126,9 @@ async function captureTwoPhones(browser: Browser, baseURL: string): Promise<void
   await rui.locator('#items .i', { hasText: 'Fraldas' }).waitFor()
   await capture('2-seen')
 
-  await rui.getByRole('checkbox', { name: 'Leite' }).check()
+  await tickItem(rui, 'Leite')
   await ines.locator('.done .i', { hasText: 'Leite' }).waitFor()
-  await ines.getByRole('checkbox', { name: 'Pães' }).check()
+  await tickItem(ines, 'Pães')
   for (const page of [ines, rui]) {
     await page.locator('.done li').nth(1).waitFor()
     // The toast covers the ticked items; a tap dismisses it.
@@ -154,7 +160,7 @@ async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<vo
 
   await phone.setOffline(true)
   await page.reload()
-  for (const name of ['Leite', 'Café']) await page.getByRole('checkbox', { name }).check()
+  for (const name of ['Leite', 'Café']) await tickItem(page, name)
   await page.fill('[name=entry]', 'pilhas')
   await page.click('#quick .send')
   await page.locator('.unsent').waitFor()
@@ -183,7 +189,7 @@ async function captureListPage(browser: Browser, baseURL: string): Promise<void>
     await signUp(page, name, `${name}@exemplo.pt`)
     await page.goto(await createInvitation(ana))
     await page.click('main form button')
-    await page.getByRole('checkbox', { name: item }).check()
+    await tickItem(page, item)
     await page.locator('.done .i', { hasText: item }).waitFor()
     await page.close()
   }
