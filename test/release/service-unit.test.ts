@@ -6,12 +6,12 @@ import { test } from 'node:test'
 import { parseEnv } from 'node:util'
 import { readInstallGuideFile } from '../helper/documented-files.ts'
 import {
-  CLI_PATH,
   createTempFolder,
   createTestDatabase,
   eventually,
   forEachEngine,
   killChildOnExit,
+  REPO_ROOT,
   reserveFreePort,
   sendTestRequest,
   skipUnlessInCi,
@@ -38,14 +38,20 @@ test('the documented systemd unit passes systemd-analyze verify', {
 
 /**
  * Imitates systemd's sandbox: everything is read-only except the paths in the unit, and the process runs as `nobody`.
+ * Node and the checkout are mounted below /srv, because they may be in a private folder such as /root.
  */
 const SANDBOX_SCRIPT = `
 set -e
 for folder in /srv /var/lib; do mount -t tmpfs -o mode=0755 tmpfs $folder; done
+install -D -m 0644 "$CHECKOUT/package.json" /srv/checkout/package.json
+for folder in dist migrations node_modules resources views; do
+  mkdir /srv/checkout/$folder && mount --bind -o ro "$CHECKOUT/$folder" /srv/checkout/$folder
+done
+touch /srv/node && mount --bind "$NODE" /srv/node
 for folder in $WRITABLE $FILES_DIR; do install -d -o 65534 -g 65534 -m 0750 $folder; done
 for folder in $WRITABLE; do mount --bind $folder $folder; done
 for folder in /srv /var/lib /; do mount -o remount,bind,ro $folder; done
-exec setpriv --reuid 65534 --regid 65534 --clear-groups --no-new-privs "$@"`
+exec setpriv --reuid 65534 --regid 65534 --clear-groups --no-new-privs /srv/node /srv/checkout/dist/cli.js serve`
 
 forEachEngine(
   'the documented systemd unit',
@@ -64,7 +70,7 @@ forEachEngine(
         ...getSettingValues('ReadWritePaths').map(path => path.replace(/^-/, ''))
       ]
       const child = killChildOnExit(
-        spawn('unshare', ['--mount', 'sh', '-c', SANDBOX_SCRIPT, 'sh', process.execPath, CLI_PATH, 'serve'], {
+        spawn('unshare', ['--mount', 'sh', '-c', SANDBOX_SCRIPT], {
           env: {
             PATH: process.env.PATH,
             ...unitEnv,
@@ -73,6 +79,8 @@ forEachEngine(
             ...databaseEnv,
             HOST: '127.0.0.1',
             PORT: String(port),
+            CHECKOUT: REPO_ROOT,
+            NODE: process.execPath,
             WRITABLE: writable.join(' ')
           },
           stdio: ['ignore', 'pipe', 'pipe']
