@@ -1,4 +1,6 @@
-import { computeRegressionSlope } from '../checker/slope.ts'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type MemorySample, measureMemoryGrowth, parseMallocMb } from '../checker/memory.ts'
 import { median } from '../checker/statistics.ts'
 import {
   createHostFreezeFault,
@@ -24,12 +26,7 @@ const NODES = ['mariadb01', 'mariadb02'] as const
 /** The age from which a transaction counts as orphaned: by then its request has ended and closed everything. */
 const ORPHANED_AFTER_MS = 15_000
 const SAMPLE_INTERVAL_MS = 15_000
-/** The time a process needs to fill its caches and compile its code. Only later memory growth counts. */
-const WARM_UP_MS = 5 * 60_000
-/**
- * The fastest memory growth that still counts as flat. Over an hour, the allocator's own fluctuation is about a third
- * of this.
- */
+/** The fastest memory growth that still counts as flat. */
 const MAX_GROWTH_MB_PER_HOUR = 24
 
 /**
@@ -60,11 +57,8 @@ const FAULTS: (() => Fault)[] = [
 
 const FAULT_OPTIONS = { holdMs: 8_000, holdUntilServed: true, settleMs: 2_000, mayHaveNoEffect: true }
 
-interface MetricsSample {
-  at: number
+interface MetricsSample extends MemorySample {
   host: LabHostName
-  /** The process's start time, which identifies it. */
-  processStartSeconds: number
   residentMb: number
   open: number
   idle: number
@@ -73,12 +67,17 @@ interface MetricsSample {
   watching: number
 }
 
-/** Reads a web server's /metrics. Returns undefined if the request fails. */
+/** The server is the only child of the container's init process. */
+const PRINT_SERVER_SMAPS = 'cat /proc/$(tr -d " " </proc/1/task/1/children)/smaps'
+
+/** Reads a web server's /metrics and memory map. Returns undefined if the host is not reachable. */
 async function readMetricsSample(context: ScenarioContext, host: LabHostName): Promise<MetricsSample | undefined> {
   const response = await context.lab
     .get('/metrics', { host: `${context.lab.address(host)}:5000`, accept: 'text/plain' })
     .catch(() => undefined)
   if (response?.status !== 200) return undefined
+  const smaps = await context.lab.exec(host, ['sh', '-c', PRINT_SERVER_SMAPS]).catch(() => undefined)
+  if (!smaps) return undefined
   const value = (name: string, label = '') =>
     Number(new RegExp(`^${name}\\{[^}]*${label}[^}]*\\} ([\\d.e+]+)$`, 'm').exec(response.body)?.[1] ?? Number.NaN)
   return {
@@ -86,6 +85,8 @@ async function readMetricsSample(context: ScenarioContext, host: LabHostName): P
     host,
     processStartSeconds: value('process_start_time_seconds'),
     residentMb: value('process_resident_memory_bytes') / 1024 / 1024,
+    objectsMb: (value('nodejs_heap_size_used_bytes') + value('nodejs_external_memory_bytes')) / 1024 / 1024,
+    mallocMb: parseMallocMb(smaps),
     open: value('carrinho_database_connections', 'state="open"'),
     idle: value('carrinho_database_connections', 'state="idle"'),
     waiting: value('carrinho_database_connections', 'state="waiting"'),
@@ -225,6 +226,7 @@ export const scenario: LabScenario = {
       oldTransactions.every(count => count === 0),
       `older than 10 s: ${oldTransactions.join(' on mariadb01, ')} on mariadb02`
     )
+    await writeFile(join(context.dir, 'metrics.json'), JSON.stringify(samples))
     checkMemoryGrowth(context, samples)
   }
 }
@@ -240,22 +242,17 @@ function checkMemoryGrowth(context: ScenarioContext, samples: readonly MetricsSa
   let isFlat = true
   for (const [name, processSamples] of samplesByProcess) {
     const values = processSamples.map(({ residentMb }) => residentMb)
-    const warm = processSamples.filter(({ at, processStartSeconds }) => at > processStartSeconds * 1000 + WARM_UP_MS)
-    const isLongEnough = warm.length >= 2 && (warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0) >= WARM_UP_MS
-    const slope = isLongEnough
-      ? computeRegressionSlope(warm.map(({ at, residentMb }) => ({ x: at / 3_600_000, y: residentMb })))
-      : undefined
-    if (slope !== undefined) {
+    const growth = measureMemoryGrowth(processSamples)
+    if (growth) {
       context.addMeasurement({
         name: `memory slope of ${name}`,
         unit: 'MB/hour',
-        values: [Math.round(slope * 10) / 10]
+        values: [Math.round(growth.mbPerHour * 10) / 10]
       })
-      const hours = ((warm.at(-1)?.at ?? 0) - (warm[0]?.at ?? 0)) / 3_600_000
       // A slope over a few minutes is mostly noise, so only check one that spans at least half an hour.
-      if (hours >= 0.5) {
+      if (growth.hours >= 0.5) {
         checkedCount += 1
-        if (slope > MAX_GROWTH_MB_PER_HOUR) isFlat = false
+        if (growth.mbPerHour > MAX_GROWTH_MB_PER_HOUR) isFlat = false
       }
     }
     rows.push([
@@ -264,12 +261,12 @@ function checkMemoryGrowth(context: ScenarioContext, samples: readonly MetricsSa
       Math.round(Math.min(...values)),
       Math.round(median(values)),
       Math.round(Math.max(...values)),
-      slope === undefined ? 'too short' : slope.toFixed(1)
+      growth?.mbPerHour.toFixed(1) ?? 'too short'
     ])
   }
   context.addTable({
     title: 'Resident memory of the web servers, MB',
-    note: 'One row for each process: web02 is also killed and restarted. The slope leaves out the first five minutes of a process.',
+    note: 'One row for each process: web02 is also killed and restarted. The slope is that of the memory in use (JavaScript objects, buffers and the C heap), after the first five minutes of a process.',
     head: ['process', 'minutes', 'min', 'median', 'max', 'slope, MB/hour'],
     rows
   })
