@@ -190,7 +190,16 @@ export function parseUnitField(raw: unknown): FieldValidationResult<string> {
   return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : createFieldErrorResult('field.unit')
 }
 
-/** Singular and plural forms of packaging units in all three languages, so that `2 caixas` merges with `1 caixa`. */
+/** Singular and plural forms of the measures in recipes. */
+export const RECIPE_UNIT_FORMS =
+  'colher/colheres chávena/chávenas xícara/xícaras dente/dentes pitada/pitadas folha/folhas ramo/ramos ' +
+  'raminho/raminhos talo/talos punhado/punhados ' +
+  'cucharada/cucharadas cucharadita/cucharaditas cda/cdas cdta/cdtas taza/tazas diente/dientes pizca/pizcas ' +
+  'hoja/hojas rama/ramas ramita/ramitas puñado/puñados ' +
+  'tablespoon/tablespoons teaspoon/teaspoons clove/cloves pinch/pinches sprig/sprigs stick/sticks stalk/stalks ' +
+  'handful/handfuls knob/knobs dash/dashes'
+
+/** Singular and plural forms of custom units in all three languages, so that `2 caixas` merges with `1 caixa`. */
 const UNIT_FORMS = (
   'caixa/caixas pacote/pacotes lata/latas garrafa/garrafas garrafão/garrafões frasco/frascos boião/boiões saco/sacos ' +
   'embalagem/embalagens pack/packs cuvete/cuvetes grade/grades maço/maços molho/molhos dúzia/dúzias par/pares ' +
@@ -198,7 +207,8 @@ const UNIT_FORMS = (
   'caja/cajas paquete/paquetes botella/botellas bote/botes tarro/tarros manojo/manojos docena/docenas ' +
   'bolsa/bolsas loncha/lonchas rebanada/rebanadas tableta/tabletas rollo/rollos sobre/sobres bandeja/bandejas pieza/piezas ' +
   'box/boxes packet/packets can/cans tin/tins bottle/bottles jar/jars carton/cartons tub/tubs bunch/bunches dozen/dozens ' +
-  'bag/bags pair/pairs slice/slices bar/bars roll/rolls tube/tubes cup/cups piece/pieces lb/lbs pound/pounds pint/pints loaf/loaves'
+  'bag/bags pair/pairs slice/slices bar/bars roll/rolls tube/tubes cup/cups piece/pieces lb/lbs pound/pounds pint/pints loaf/loaves ' +
+  RECIPE_UNIT_FORMS
 )
   .split(' ')
   .map(pair => pair.split('/') as [singular: string, plural: string])

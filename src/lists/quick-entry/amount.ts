@@ -8,6 +8,7 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
 } from '../items/quantity.ts'
+import { parseRecipeMeasure } from './recipes.ts'
 import {
   AND_WORDS,
   COUNT_BY_MULTIPLIER_WORD,
@@ -125,11 +126,17 @@ function parseTrailingUnit(text: string): NamedAmount | undefined {
   return unit === undefined || thousandths === undefined ? undefined : { name, thousandths, unit }
 }
 
+/** Parses a text that is only a recipe's measure, such as `2 colheres de sopa`. */
+function parseMeasureOnlyText(text: string): QuantityWithUnit | undefined {
+  const parsed = parseRecipeMeasure(`${text} de produto`)
+  return parsed?.name === 'produto' ? parsed : undefined
+}
+
 /** Parses an amount in trailing brackets: `arroz (2 pacotes)`. */
 function parseBracketedAmount(text: string, placeholder: string): NamedAmount | undefined {
   const [, name = '', number = '', word = ''] = UNIT_PATTERNS.inBrackets.exec(text) ?? []
   if (name === '') return undefined
-  const unit = parseUnitField(word).value
+  const unit = parseUnitField(word).value ?? parseMeasureOnlyText(`1 ${word}`)?.unit
   const thousandths = parseThousandthsWithUnitHint(number, unit)
   // In `2 latas de atum (120 g)`, the quantity is 2.
   if (thousandths === undefined || unit === undefined || startsWithAmount(name) || hasEarlierCount(name))
@@ -292,7 +299,10 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
   const isNumber = /\d$/.test(last.before) && /^\d/.test(last.after) && /^(?::| ?[-–—,] ?)$/.test(last.separator)
   // In `maçãs +/- 1 kg`, the dash is not a separator.
   const isIncomplete = last.before === '' || /[+/]$/.test(last.before)
-  const trailing = isIncomplete || isNumber || looksLikePrice(last.after) ? undefined : parseAmountOnlyText(last.after)
+  // After a comma, a measure may be the next item: `6 plates, 6 cups`.
+  const measure = last.separator.includes(',') ? undefined : parseMeasureOnlyText(last.after)
+  const trailing =
+    isIncomplete || isNumber || looksLikePrice(last.after) ? undefined : (parseAmountOnlyText(last.after) ?? measure)
   if (trailing) return { ...trailing, name: last.before }
   // `12: leite` may be a time.
   const isTime = /^\d+$/.test(first.before) && /^[:,]/.test(first.separator)
@@ -315,10 +325,16 @@ const LEADING_PARSERS: readonly AmountParser[] = [
   parseCountInWords
 ]
 const TRAILING_PARSERS: readonly AmountParser[] = [parseTrailingMultiplier, parseTrailingUnit]
-const ALL_PARSERS = [...LEADING_PARSERS, parseSeparatedAmount, ...TRAILING_PARSERS, parseTrailingCount]
+const ALL_PARSERS = [
+  parseRecipeMeasure,
+  ...LEADING_PARSERS,
+  parseSeparatedAmount,
+  ...TRAILING_PARSERS,
+  parseTrailingCount
+]
 /**
  * The parsers for one side of a separator. `parseSeparatedAmount` is left out, because its recursion would take
- * exponential time.
+ * exponential time. So is `parseRecipeMeasure`, because `6 cups` alone is an item.
  */
 const PARSERS_WITHOUT_SEPARATOR = [...LEADING_PARSERS, ...TRAILING_PARSERS]
 
@@ -345,7 +361,7 @@ function parseWithFirstMatch(
 
 /** Returns whether a text unambiguously starts with an amount. */
 export const startsWithAmount = (text: string): boolean =>
-  [parseLeadingMultiplier, parseQuarters, parseAmountInWords, parseLeadingUnit].some(
+  [parseRecipeMeasure, parseLeadingMultiplier, parseQuarters, parseAmountInWords, parseLeadingUnit].some(
     parser => parser(text) !== undefined
   )
 

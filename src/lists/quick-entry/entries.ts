@@ -30,7 +30,7 @@ import {
   stripMarkersAndNumbering,
   validateItemNameAndShop
 } from './line.ts'
-import { parseQuickEntryHeading, type QuickEntryHeading } from './shops.ts'
+import { parseQuickEntryHeading, type QuickEntryHeading, RECIPE_HEADING_LEVEL } from './shops.ts'
 
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
 export const MAX_QUICK_ENTRY_LINE_LENGTH = 600
@@ -127,7 +127,7 @@ export function parseQuickEntryText(
     }
   }
   const headingAt = ({ content, line }: InputLine) =>
-    parseQuickEntryHeading(content, lines.length > 1 && line === lines[0]?.line)
+    parseQuickEntryHeading(content, lines.length > 1 && line === lines[0]?.line, knownShops)
   const itemLines = lines.filter(line => line.note === undefined && !headingAt(line))
   const isNumbered = areLinesNumbered(itemLines.map(({ content }) => stripBulletsAndCheckboxes(content).text))
   const isSingleLine = itemLines.length === 1 && lines.every(({ note }) => note === undefined)
@@ -143,11 +143,13 @@ export function parseQuickEntryText(
   let table: PastedTableHeader | undefined
   /** The latest heading, and whether lines have followed and used it. */
   let currentHeading: (QuickEntryHeading & { line: number; hasLines: boolean; isUsed: boolean }) | undefined
-  /** A heading without lines is an error, unless a subheading follows. */
+  /** A heading without lines is an error, unless a subheading follows. Any heading may follow a recipe's. */
   const closeHeading = (next?: QuickEntryHeading) => {
-    if (currentHeading && !currentHeading.hasLines && !(next && next.level > currentHeading.level)) {
+    if (!currentHeading) return
+    const isParent = next && (next.level > currentHeading.level || currentHeading.level === RECIPE_HEADING_LEVEL)
+    if (!currentHeading.hasLines && !isParent) {
       errors.push({ line: currentHeading.line, ...createFieldErrorResult('quick.onlyShop') })
-    } else if (currentHeading && !currentHeading.isUsed) ignored.push(currentHeading.text)
+    } else if (!currentHeading.isUsed) ignored.push(currentHeading.text)
   }
   for (const inputLine of lines) {
     const { untrimmed, content, note, line } = inputLine

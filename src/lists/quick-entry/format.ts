@@ -72,6 +72,10 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   return buildLine(formatNameAndAmount(item, language, roundTrips))
 }
 
+/** Formats a shop's heading. A name that would be read as a recipe's heading gets an at sign. */
+const formatShopHeading = (shop: string): string =>
+  parseQuickEntryHeading(`# ${shop}`)?.shop === '' ? `@${shop}:` : `# ${shop}`
+
 /**
  * Formats a list as plain text for sharing, grouped by shop, in the given order. `parseQuickEntryText` parses it back
  * to the same items: a name that would be misread is put in quotes.
@@ -92,6 +96,6 @@ export function formatListAsText(items: readonly ItemToFormatAsText[], language:
   }
   return Array.from(groups.values())
     .filter(({ lines }) => lines.length > 0)
-    .map(({ shop, lines }) => [...(shop ? [`# ${shop}`] : []), ...lines].join('\n'))
+    .map(({ shop, lines }) => [...(shop ? [formatShopHeading(shop)] : []), ...lines].join('\n'))
     .join('\n\n')
 }

@@ -3,6 +3,7 @@ import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
 import { LEADING_CHECKBOX_REGEX, stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
+import { isRecipeHeading, isUnmarkedRecipeHeading } from './recipes.ts'
 import { AND_WORDS } from './words.ts'
 
 /** Finds shop names in quick-entry text, within a line and in headings. */
@@ -22,7 +23,7 @@ const SHOP_PREPOSITIONS = new Set('no na nos nas do da dos das em en del from at
  * shops.
  */
 export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
-  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|:|\(|@[^@\n]*(?:[,;]|\s(?:${[...AND_WORDS].join('|')})\s)`,
+  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:(#]|[-=*_~–—]{2}|@[^@\n]*(?:[,;]|\s(?:${[...AND_WORDS].join('|')})\s)`,
   'i'
 )
 
@@ -130,20 +131,45 @@ const LIST_TITLES = new Set(
 /** Matches longer list titles, such as `Lista do Lidl` and `Compras para sábado`. */
 const LIST_TITLE_PREFIX = /^(?:lista|compras?) (?:d[aeo]s?|del|para|n[ao]) |^(?:shopping|grocery) list /
 
+/** The level of a recipe's heading. It is the highest, so that a heading directly above it is the recipe's title. */
+export const RECIPE_HEADING_LEVEL = 8
+
+/** Returns the folded words of a heading, without symbols, numbers and remarks in brackets. */
+const toHeadingWords = (text: string): string => foldCaseAndAccents(text.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
+
+/** Builds the heading for a shop, unless the text is a recipe's heading that is not also the name of a known shop. */
+function toShopOrRecipeHeading(
+  text: string,
+  shop: string,
+  level: number,
+  knownShops: KnownShopNameMap
+): QuickEntryHeading {
+  return isRecipeHeading(toHeadingWords(text)) && !/["@]|[:：]./.test(text) && !knownShops.has(foldCaseAndAccents(text))
+    ? { text, shop: '', level: RECIPE_HEADING_LEVEL }
+    : { text, shop, level }
+}
+
 /**
  * Parses a heading that applies to the lines below it, such as `# Lidl`, `Lidl:` or `@Lidl @Aldi:`. On the first line,
- * a list title needs no colon. Returns undefined if the line is not a heading.
+ * a list title needs no colon. Titles and a recipe's headings name no shop. Returns undefined if the line is not a
+ * heading.
  */
-export function parseQuickEntryHeading(content: string, isFirstLine = false): QuickEntryHeading | undefined {
+export function parseQuickEntryHeading(
+  content: string,
+  isFirstLine = false,
+  knownShops: KnownShopNameMap = new Map()
+): QuickEntryHeading | undefined {
   const [, hashes, bold, label = bold] = MARKDOWN_HEADING.exec(content) ?? []
-  if (hashes !== undefined && label !== undefined) return { text: label, shop: label, level: hashes.length }
+  if (hashes !== undefined && label !== undefined) return toShopOrRecipeHeading(label, label, hashes.length, knownShops)
   const ruledText = RULED_HEADING.exec(content)?.[2]?.trim()
-  if (ruledText && hasVisibleCharacters(ruledText)) return { text: ruledText, shop: ruledText, level: 7 }
+  if (ruledText && hasVisibleCharacters(ruledText)) return toShopOrRecipeHeading(ruledText, ruledText, 7, knownShops)
   const { text, done } = stripBulletsAndCheckboxes(content)
   const plain = stripMarkdownEmphasis(text)
   const hasColon = /[:：]$/.test(plain)
+  if (isUnmarkedRecipeHeading(stripMarkdownEmphasis(content)))
+    return { text: plain, shop: '', level: RECIPE_HEADING_LEVEL }
   if (!hasColon && !isFirstLine) return undefined
-  const words = foldCaseAndAccents(plain.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
+  const words = toHeadingWords(plain)
   const isTitle = LIST_TITLES.has(words)
   const isListTitle = isTitle || (LIST_TITLE_PREFIX.test(words) && !/[:：,;]/.test(plain))
   if (isListTitle && isFirstLine && text === content && !/^\d|["@]/.test(plain))
@@ -152,5 +178,7 @@ export function parseQuickEntryHeading(content: string, isFirstLine = false): Qu
   if (done || !hasColon || /[:"]/.test(name) || !/\p{L}/u.test(name)) return undefined
   const [before = '', ...shops] = ` ${name}`.split(/ @(?=[^\s@])/)
   if (shops.length > 0) return before === '' ? { text: name, shop: joinShopNames(shops), level: 7 } : undefined
-  return isTitle ? { text: name, shop: '', level: 0 } : { text: name, shop: name.replace(/\s+/g, ' '), level: 7 }
+  return isTitle && !isRecipeHeading(words)
+    ? { text: name, shop: '', level: 0 }
+    : toShopOrRecipeHeading(name, name.replace(/\s+/g, ' '), 7, knownShops)
 }
