@@ -153,7 +153,7 @@ const authenticatedPages: PageCase[] = [
     async open(page) {
       const csv = `Artigo;Quantidade;Loja\n${longWord};1.500;${longWord}\n;3;\nAzeite;muito;Mercado\n`
       await previewImport(page, { name: 'Natal.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) })
-      await page.getByRole('button', { name: translateToPortuguese('import.make', { count: 1 }) }).waitFor()
+      await page.getByRole('button', { name: translateToPortuguese('import.make'), exact: true }).waitFor()
       await page.getByText(translateToPortuguese('import.correct')).click()
     }
   },

@@ -22,6 +22,8 @@ interface ImportForm {
   file?: Omit<TestUploadFile, 'field'>
   name?: string
   do?: string
+  to?: string
+  operation?: string
 }
 
 /** Submits the import form as a browser without JavaScript does. */
@@ -41,6 +43,20 @@ const getListNames = async (client: TestBrowser) =>
   ((await client.getJson('/listas/')).json() as { lists: { name: string; isFirst: boolean }[] }).lists
     .filter(({ isFirst }) => !isFirst)
     .map(({ name }) => name)
+
+const getQuantities = async (client: TestBrowser) =>
+  (await client.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
+
+const getTargets = ({ text }: TestResponse) => [...text.matchAll(/<option value="(\w+)"/g)].map(([, id]) => id)
+
+/** Makes `member` a member of the owner's first list, and returns the list's id. */
+async function shareFirstList(owner: TestBrowser, member: TestBrowser, role: string): Promise<string> {
+  await owner.get('/carrinho/partilhar')
+  const invited = await owner.post('/carrinho/partilhar', { operation: `invite-${role}`, role })
+  const [invitation = ''] = /\/convite\/[\w-]+/.exec(invited.text) ?? []
+  await member.get(invitation)
+  return /\d+/.exec((await member.post(invitation, {})).headers.location ?? '')?.[0] ?? ''
+}
 
 describe('import and export pages', () => {
   const site = setUpSuiteSite('sqlite')
@@ -64,6 +80,67 @@ describe('import and export pages', () => {
     const undone = await client.post(undo, { version: '1', operation: client.hidden('operation') ?? '' })
     assert.equal(undone.status, 303, extractVisibleText(undone.text))
     assert.deepEqual(await getListNames(client), [])
+  })
+
+  test('items are merged into an existing list once, in their order, and one undo reverts that', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    await client.addItem({ tipo: 'Ovos', quantidade: 6 })
+    const form = { text: '# Bolo\n\n- farinha\n- 3 ovos\n\n# Chá\n\n- 2 limões', to: 'first', operation: 'one-import' }
+    const preview = await submitImport(client, form)
+    assert.match(preview.text, /<option value="first" selected/)
+    assert.deepEqual(await getQuantities(client), ['6 Ovos'], 'the preview adds nothing')
+
+    for (let n = 0; n < 2; n++)
+      assert.equal((await submitImport(client, { ...form, do: 'import' })).headers.location, '/carrinho/')
+    const list = await client.get('/carrinho/')
+    assert.match(extractVisibleText(list.text), /3 artigos importados para/)
+    assert.deepEqual(await getQuantities(client), ['1 farinha', '2 limões', '9 Ovos'])
+    assert.deepEqual(await getListNames(client), [])
+
+    const [, undo = '', version = ''] =
+      /action="(\/carrinho\/anular)".*?name="version" value="(\d+)"/s.exec(list.text) ?? []
+    assert.equal((await client.post(undo, { version, operation: 'undo-the-import' })).status, 303)
+    assert.deepEqual(await getQuantities(client), ['6 Ovos'])
+  })
+
+  test('only a list that the user may write to is offered and accepted, and a rejection keeps the text', async t => {
+    const [ana, rui, ines] = [
+      await createSignedInBrowser(t, site.server),
+      await createSignedInBrowser(t, site.server),
+      await createSignedInBrowser(t, site.server)
+    ]
+    const id = await shareFirstList(ana, rui, 'writer')
+    const assertRejected = async (to: string) => {
+      const response = await submitImport(ines, { text: 'sal', to, do: 'import' })
+      assert.equal(response.status, 400, to)
+      assert.match(extractVisibleText(response.text), /Essa lista já não existe, ou não a pode alterar/)
+      assert.match(response.text, /<textarea[^>]*>\s*sal<\/textarea>/)
+      assert.deepEqual(getTargets(response), ['first'])
+    }
+    for (const to of [id, '999999', 'x']) await assertRejected(to)
+    assert.equal(await shareFirstList(ana, ines, 'reader'), id)
+    await assertRejected(id)
+
+    assert.deepEqual(getTargets(await submitImport(rui, { text: 'leite' })), ['first', id])
+    assert.equal((await submitImport(rui, { text: 'leite', to: id, do: 'import' })).headers.location, `/listas/${id}/`)
+    assert.deepEqual(await getQuantities(ana), ['1 leite'])
+  })
+
+  test('an import into an existing list adds nothing if a sum is too large, or if it has no items', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    await client.addItem({ tipo: 'Ovos', quantidade: 9999 })
+    const tooMany = await submitImport(client, { text: 'sal\n2 ovos', to: 'first', do: 'import' })
+    assert.equal(tooMany.status, 409)
+    assert.match(tooMany.text, /<textarea[^>]*>\s*sal\n2 ovos<\/textarea>/)
+    assert.equal((await submitImport(client, { text: '# Bolo\n\n', to: 'first', do: 'import' })).status, 400)
+    assert.deepEqual(await getQuantities(client), ['9999 Ovos'])
+  })
+
+  test('each download link names the extension of its file', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    const links = [...(await client.get('/listas/')).text.matchAll(/ficheiro(\.\w+)" download>([^<]*)</g)]
+    assert.equal(links.length, 3)
+    for (const [, extension = '', label = ''] of links) assert.ok(label.includes(extension), label)
   })
 
   test('a text of 400 items is imported completely', async t => {

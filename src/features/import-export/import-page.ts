@@ -1,5 +1,6 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type from 'typebox'
+import { checkListAccess, listBasePath } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
@@ -18,19 +19,22 @@ import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.t
 import type { ImportService } from '../../lists/import-export/service.ts'
 import type { DecimalSeparator, ListData, ParsedFile } from '../../lists/import-export/types.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
+import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_MB } from '../../lists/limits.ts'
 import { listNameForm } from '../../lists/schema.ts'
+import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { stripInvisible } from '../../shared/text.ts'
+import { type ImportTarget, loadImportTargets } from './import-targets.ts'
 
 const IMPORT_PATH = '/listas/importar'
 const FILE_FIELD = 'file'
 const importForm = defineForm(Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }), {
-  hidden: ['operation', 'do', 'name', 'decimal']
+  hidden: ['operation', 'do', 'name', 'decimal', 'to']
 })
 const TEXT_FIELD = importForm.fields.text.name
 /**
@@ -43,6 +47,8 @@ const MAX_PREVIEW_ROWS = 50
 
 interface ImportRoutesDeps {
   importService: ImportService
+  itemService: Pick<ItemService, 'addItems'>
+  listService: Pick<ListService, 'findAll'>
   shopService: Pick<ShopService, 'findKnownNames'>
   importUploadLimiter: UploadLimiter
 }
@@ -52,24 +58,31 @@ interface ImportInput {
   text: string
   /** The name for lists that have none in the file. */
   name: string
+  /** The id of the existing list that receives the items; empty to create lists. */
+  to: string
   parsed?: ParsedFile
+  targets?: ImportTarget[]
 }
 
-const EMPTY_INPUT: ImportInput = { text: '', name: '' }
+const EMPTY_INPUT: ImportInput = { text: '', name: '', to: '' }
 
-/** Registers the import page: the user pastes text or uploads a file, checks a preview, and then creates the lists. */
+const countItems = (lists: readonly ListData[]): number => lists.reduce((sum, { items }) => sum + items.length, 0)
+
+/**
+ * Registers the import page: the user pastes text or uploads a file, checks a preview, and then creates the lists or
+ * adds their items to an existing one.
+ */
 export async function registerImportRoutes(
   scope: FastifyInstance,
-  { importService, shopService, importUploadLimiter }: ImportRoutesDeps
+  { importService, itemService, listService, shopService, importUploadLimiter }: ImportRoutesDeps
 ): Promise<void> {
   const renderPage = (
     reply: FastifyReply,
-    { text, name, parsed }: ImportInput,
+    { text, name, to, parsed, targets = [] }: ImportInput,
     formErrors: FormErrors,
     isLost = false
   ) => {
     const lang = getRequestLanguage(reply.request)
-    const countItems = (lists: readonly ListData[]) => lists.reduce((sum, { items }) => sum + items.length, 0)
     return reply.page('lists/import', {
       text,
       isLost,
@@ -78,7 +91,8 @@ export async function registerImportRoutes(
       maxMegabytes: MAX_IMPORT_MB,
       operation: generateRandomId(),
       fields: listNameForm.fields,
-      form: { name },
+      form: { name, to },
+      targets,
       read: parsed && {
         ...parsed,
         shown: MAX_PREVIEW_ROWS,
@@ -114,7 +128,8 @@ export async function registerImportRoutes(
       const fields = getFormBody(request)
       const input: ImportInput = {
         text: rawValue(fields, TEXT_FIELD).replaceAll('\r\n', '\n'),
-        name: rawValue(fields, 'name')
+        name: rawValue(fields, 'name'),
+        to: rawValue(fields, 'to')
       }
       const rejectField = (field: string, fieldError: FieldError) =>
         sendRouteOutcome(request, reply, {
@@ -146,6 +161,7 @@ export async function registerImportRoutes(
       }
       if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
       input.parsed = parsed
+      input.targets = await loadImportTargets(request, listService)
       if (rawValue(fields, 'do') !== 'import') {
         return sendRouteOutcome(request, reply, {
           json: () => ({ ...parsed, lists: toFrozenImportFormat(parsed.lists) }),
@@ -153,6 +169,12 @@ export async function registerImportRoutes(
         })
       }
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
+      if (input.to !== '') {
+        const target = input.targets.find(({ id }) => String(id) === input.to)
+        if (!target) return rejectField('to', { key: 'import.noTarget' })
+        if (countItems(parsed.lists) === 0) return rejectField(TEXT_FIELD, { key: 'file.nothing' })
+        return addToList(reply, target, parsed.lists, formErrors => renderPage(reply, input, formErrors))
+      }
       const checkedName = listNameForm.check({ name: input.name })
       if (!checkedName.ok) return rejectField('name', checkedName.errors.name as FieldError)
       const lists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
@@ -178,6 +200,35 @@ export async function registerImportRoutes(
       })
     })
   })
+
+  /** Merges the items of all parsed lists into an existing list, as one change that the list's undo route reverts. */
+  async function addToList(
+    reply: FastifyReply,
+    { id, name }: ImportTarget,
+    lists: readonly ListData[],
+    page: (formErrors: FormErrors) => Promise<unknown>
+  ) {
+    const { request } = reply
+    // Lists show the newest item first, so the file's first item is added last.
+    const items = lists.flatMap(list => list.items).toReversed()
+    const result = await itemService.addItems(request.db, await checkListAccess(request, id), items, {
+      key: formIdempotencyKey(getFormBody(request), 'import into', id),
+      merge: true
+    })
+    if (!('items' in result)) return rejectForm(request, reply, result.status, { page })
+    const { status, listId, version } = result
+    const base = listBasePath(id)
+    return sendRouteOutcome(request, reply, {
+      redirectTo: `${base}/`,
+      flash: {
+        kind: 'success',
+        key: 'flash.importedInto',
+        params: { count: items.length, name },
+        undo: { path: `${base}/anular`, version }
+      },
+      json: { status, lists: [listId], version }
+    })
+  }
 
   /**
    * Shows the error for an upload that is too large or finds the server busy. Its form is not read, so the CSRF token

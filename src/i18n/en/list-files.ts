@@ -8,20 +8,21 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.number': 'List no.',
   'file.empty': 'It is empty. Choose another file, or paste the list here.',
   'file.tooLarge': 'It is too large: files of up to {max} MB are taken. Split it in two.',
-  'file.tooMany': 'It has more than {max} items. Split it in two and bring one at a time.',
-  'file.tooManyLines': 'It has more than {max} lines. Split it in two and bring one at a time.',
-  'file.picture': 'It is a picture, and what is in it cannot be read here. Bring the list as text or as a spreadsheet.',
+  'file.tooMany': 'It has more than {max} items. Split it in two and import one at a time.',
+  'file.tooManyLines': 'It has more than {max} lines. Split it in two and import one at a time.',
+  'file.picture':
+    'It is a picture, and what is in it cannot be read here. Import the list as text or as a spreadsheet.',
   'file.pdf': 'It is a PDF, and what is in it cannot be read here. Open it, copy the text and paste it here.',
   'file.sheet':
-    'It is a spreadsheet of a kind that cannot be read here. Open it, choose “Save as”, then “CSV”, and bring that file.',
+    'It is a spreadsheet of a kind that cannot be read here. Open it, choose “Save as”, then “CSV”, and import that file.',
   'file.document': 'It is a document with formatted text. Open it, copy the text and paste it here.',
-  'file.zip': 'It is a compressed folder (ZIP). Open it and bring the file with the list that is inside.',
-  'file.unknown': 'It is neither text nor a spreadsheet. Bring the list as text, CSV or JSON.',
+  'file.zip': 'It is a compressed folder (ZIP). Open it and import the file with the list that is inside.',
+  'file.unknown': 'It is neither text nor a spreadsheet. Import the list as text, CSV or JSON.',
   'file.page': 'It is a web page. Open it, copy the text of the list and paste it here.',
   'file.cutOff':
     'It begins as a JSON file, but cannot be read to its end: perhaps it arrived incomplete. Save or download it again.',
-  'file.noLists': 'It is a JSON file, but has no shopping list in it. Bring one that has lists or items.',
-  'file.products': 'These are products and recipes, and no shopping list. Bring a file that has a list.',
+  'file.noLists': 'It is a JSON file, but has no shopping list in it. Import one that has lists or items.',
+  'file.products': 'These are products and recipes, and no shopping list. Import a file that has a list.',
   'file.onlyNames':
     'This file has only the names of the lists, and not what is on them. Copy the items of each and paste them here.',
   'file.onlyNumbers':

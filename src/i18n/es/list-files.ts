@@ -8,22 +8,22 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.number': 'N.º de la lista',
   'file.empty': 'Está vacío. Elige otro archivo, o pega aquí la lista.',
   'file.tooLarge': 'Es demasiado grande: caben archivos de hasta {max} MB. Divídelo en dos.',
-  'file.tooMany': 'Tiene más de {max} artículos. Divídelo en dos y trae uno cada vez.',
-  'file.tooManyLines': 'Tiene más de {max} líneas. Divídelo en dos y trae uno cada vez.',
+  'file.tooMany': 'Tiene más de {max} artículos. Divídelo en dos y importa uno cada vez.',
+  'file.tooManyLines': 'Tiene más de {max} líneas. Divídelo en dos y importa uno cada vez.',
   'file.picture':
-    'Es una imagen, y aquí no se puede leer lo que hay en ella. Trae la lista como texto o como hoja de cálculo.',
+    'Es una imagen, y aquí no se puede leer lo que hay en ella. Importa la lista como texto o como hoja de cálculo.',
   'file.pdf': 'Es un PDF, y aquí no se puede leer lo que hay en él. Ábrelo, copia el texto y pégalo aquí.',
   'file.sheet':
-    'Es una hoja de cálculo en un formato que aquí no se lee. Ábrela, elige «Guardar como», después «CSV», y trae ese archivo.',
+    'Es una hoja de cálculo en un formato que aquí no se lee. Ábrela, elige «Guardar como», después «CSV», y importa ese archivo.',
   'file.document': 'Es un documento de texto con formato. Ábrelo, copia el texto y pégalo aquí.',
-  'file.zip': 'Es una carpeta comprimida (ZIP). Ábrela y trae el archivo de la lista que está dentro.',
-  'file.unknown': 'No es texto ni una hoja de cálculo. Trae la lista como texto, CSV o JSON.',
+  'file.zip': 'Es una carpeta comprimida (ZIP). Ábrela y importa el archivo de la lista que está dentro.',
+  'file.unknown': 'No es texto ni una hoja de cálculo. Importa la lista como texto, CSV o JSON.',
   'file.page': 'Es una página de Internet. Ábrela, copia el texto de la lista y pégalo aquí.',
   'file.cutOff':
     'Empieza como un archivo JSON, pero no se puede leer hasta el final: quizá llegó incompleto. Guárdalo o descárgalo otra vez.',
   'file.noLists':
-    'Es un archivo JSON, pero no tiene ninguna lista de la compra. Trae uno que tenga listas o artículos.',
-  'file.products': 'Son productos y recetas, y no una lista de la compra. Trae un archivo que tenga una lista.',
+    'Es un archivo JSON, pero no tiene ninguna lista de la compra. Importa uno que tenga listas o artículos.',
+  'file.products': 'Son productos y recetas, y no una lista de la compra. Importa un archivo que tenga una lista.',
   'file.onlyNames':
     'Este archivo solo tiene los nombres de las listas, y no lo que hay en ellas. Copia los artículos de cada una y pégalos aquí.',
   'file.onlyNumbers':

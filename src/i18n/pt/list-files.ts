@@ -6,20 +6,21 @@ export const listFileTexts = {
   'file.column.number': 'N.º da lista',
   'file.empty': 'Está vazio. Escolha outro ficheiro, ou cole aqui a lista.',
   'file.tooLarge': 'É demasiado grande: cabem ficheiros até {max} MB. Divida-o em dois.',
-  'file.tooMany': 'Tem mais de {max} artigos. Divida-o em dois e traga um de cada vez.',
-  'file.tooManyLines': 'Tem mais de {max} linhas. Divida-o em dois e traga um de cada vez.',
-  'file.picture': 'É uma imagem, e daqui não se lê o que está nela. Traga a lista como texto ou como folha de cálculo.',
+  'file.tooMany': 'Tem mais de {max} artigos. Divida-o em dois e importe um de cada vez.',
+  'file.tooManyLines': 'Tem mais de {max} linhas. Divida-o em dois e importe um de cada vez.',
+  'file.picture':
+    'É uma imagem, e daqui não se lê o que está nela. Importe a lista como texto ou como folha de cálculo.',
   'file.pdf': 'É um PDF, e daqui não se lê o que está nele. Abra-o, copie o texto e cole-o aqui.',
   'file.sheet':
-    'É uma folha de cálculo num formato que aqui não se lê. Abra-a, escolha «Guardar como», depois «CSV», e traga esse ficheiro.',
+    'É uma folha de cálculo num formato que aqui não se lê. Abra-a, escolha «Guardar como», depois «CSV», e importe esse ficheiro.',
   'file.document': 'É um documento de texto com formatação. Abra-o, copie o texto e cole-o aqui.',
-  'file.zip': 'É uma pasta comprimida (ZIP). Abra-a e traga o ficheiro da lista que está lá dentro.',
-  'file.unknown': 'Não é texto, nem uma folha de cálculo. Traga a lista como texto, CSV ou JSON.',
+  'file.zip': 'É uma pasta comprimida (ZIP). Abra-a e importe o ficheiro da lista que está lá dentro.',
+  'file.unknown': 'Não é texto, nem uma folha de cálculo. Importe a lista como texto, CSV ou JSON.',
   'file.page': 'É uma página da Internet. Abra-a, copie o texto da lista e cole-o aqui.',
   'file.cutOff':
     'Começa como um ficheiro JSON, mas não se consegue ler até ao fim: talvez tenha chegado incompleto. Guarde-o ou descarregue-o outra vez.',
-  'file.noLists': 'É um ficheiro JSON, mas não tem nenhuma lista de compras. Traga um que tenha listas ou artigos.',
-  'file.products': 'São produtos e receitas, e não uma lista de compras. Traga um ficheiro que tenha uma lista.',
+  'file.noLists': 'É um ficheiro JSON, mas não tem nenhuma lista de compras. Importe um que tenha listas ou artigos.',
+  'file.products': 'São produtos e receitas, e não uma lista de compras. Importe um ficheiro que tenha uma lista.',
   'file.onlyNames':
     'Este ficheiro só tem os nomes das listas, e não o que está nelas. Copie os artigos de cada uma e cole-os aqui.',
   'file.onlyNumbers':

@@ -1,0 +1,23 @@
+import type { FastifyRequest } from 'fastify'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { hasRole, type ListId } from '../../lists/access.ts'
+import { toListIdOrFirst } from '../../lists/ids.ts'
+import type { ListService } from '../../lists/service.ts'
+
+/** An existing list that can receive imported items. */
+export interface ImportTarget {
+  id: ListId
+  name: string
+}
+
+/** Returns the lists that the signed-in user may write to. */
+export async function loadImportTargets(
+  request: FastifyRequest,
+  listService: Pick<ListService, 'findAll'>
+): Promise<ImportTarget[]> {
+  const lists = await listService.findAll(request.db, getSignedInAccount(request).id)
+  return lists
+    .filter(({ role }) => hasRole(role, 'writer'))
+    .map(list => ({ id: toListIdOrFirst(list), name: listDisplayName(request, list) }))
+}
