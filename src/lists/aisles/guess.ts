@@ -1,0 +1,151 @@
+// Guesses an item's aisle from its name. docs/aisles.md describes the rules.
+
+import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import type { Aisle } from './aisle.ts'
+import { getLexicon, type Modifier } from './lexicon.ts'
+import { divideIntoPhrases, findSimilarStems, type Phrase, type StemmedWord, stemWords } from './phrases.ts'
+import { normalizeForLexicon, splitIntoTokens, toWords } from './words.ts'
+
+/** Only this many words of a name are read, which bounds the time of a guess. */
+const MAX_TOKENS = 24
+const MAX_TYPOS = 2
+
+const NON_FOOD: readonly Aisle[] = ['household', 'personal-care', 'baby', 'pets', 'other']
+/** The aisles whose products also name the flavour or the filling of others. */
+const INGREDIENTS: readonly Aisle[] = ['produce', 'meat', 'fish']
+
+/** The aisles whose brands stand for the product, so that the words after them are flavours: `Magnum Almond`. */
+const PRODUCT_BRANDS: readonly Aisle[] = ['frozen', 'snacks']
+
+/** One language's interpretation of a name. */
+interface Reading {
+  aisle: Aisle | undefined
+  /** The number of words that the language does not know. */
+  unknownCount: number
+}
+
+interface Head {
+  aisle: Aisle
+  /** False if an unknown word stands where the head noun would be. */
+  isCertain: boolean
+}
+
+/** Splits phrases into the name proper and the remarks that follow it. */
+function splitAtAsides(phrases: readonly Phrase[]): Phrase[][] {
+  const parts: Phrase[][] = []
+  for (const phrase of phrases) {
+    if (parts.length === 0 || phrase.words[0]?.link === 'aside') parts.push([])
+    parts.at(-1)?.push(phrase)
+  }
+  return parts
+}
+
+const isProduct = ({ product, isNeutral }: Phrase): boolean => product !== undefined && !isNeutral
+
+/** Orders phrases by how likely each is the head. It comes last in English, but before an `of`. */
+function orderHeadFirst(phrases: readonly Phrase[], language: Language): readonly Phrase[] {
+  if (language !== 'en') return phrases
+  const of = phrases.findLastIndex(({ words }) => words[0]?.link === 'of')
+  // In `bar of soap` the product follows.
+  return of > 0 && !phrases.slice(of).some(isProduct) ? phrases.slice(0, of).toReversed() : phrases.toReversed()
+}
+
+function findHead(part: readonly Phrase[], language: Language): Head | undefined {
+  let isCertain = true
+  // A word after a number counts the contents: `9 rolls`.
+  const isCounted = (phrase: Phrase) => /^\d+$/.test(part[part.indexOf(phrase) - 1]?.words.at(-1)?.text ?? '')
+  const products = part.filter(isProduct)
+  for (const phrase of orderHeadFirst(part, language)) {
+    if (!phrase.isKnown) isCertain = false
+    if (!isProduct(phrase) || (isCounted(phrase) && phrase !== products[0])) continue
+    // In `xarope de limão`, the unknown word is the product.
+    if (!isCertain && language !== 'en' && phrase.words[0]?.link === 'of') return undefined
+    return { aisle: phrase.product as Aisle, isCertain }
+  }
+  return undefined
+}
+
+/** Combines the head noun with the brand. A brand wins over a word that may be its flavour or its scent. */
+function chooseAisle(phrases: readonly Phrase[], language: Language): Aisle | undefined {
+  const parts = splitAtAsides(phrases)
+  // `Tesco, bananas`: a part without any meaning is skipped.
+  const name = parts.find(part => part.some(phrase => !phrase.isNeutral || phrase.product)) ?? []
+  const head = findHead(name, language)
+  const brandPhrase = name.find(phrase => phrase.brand && !phrase.isNeutral && !phrase.product)
+  const brand = brandPhrase?.brand
+  if (!head) {
+    const alone = name.every(({ isKnown }) => isKnown) ? orderHeadFirst(name, language) : []
+    return brand ?? alone.find(({ product }) => product)?.product
+  }
+  const isIngredient = INGREDIENTS.includes(head.aisle)
+  if (brand === undefined) return head.isCertain || !isIngredient ? head.aisle : undefined
+  const isScent = NON_FOOD.includes(brand) && !NON_FOOD.includes(head.aisle)
+  const namesProduct = brandPhrase === name[0] && PRODUCT_BRANDS.includes(brand) && !NON_FOOD.includes(head.aisle)
+  return isIngredient || isScent || namesProduct || !head.isCertain || brand === 'pets' || brand === 'baby'
+    ? brand
+    : head.aisle
+}
+
+/** Finds the modifiers of a name, with the word before each. Those inside a product are none: `hot dog`. */
+function findModifiers(phrases: readonly Phrase[], language: Language): Map<Modifier, string> {
+  const { modifiers } = getLexicon(language)
+  const found = new Map<Modifier, string>()
+  for (const { words, isNeutral } of phrases) {
+    if (words.length > 1 && !isNeutral) continue
+    for (const { stem, linkText } of words) {
+      const modifier = modifiers.get(`${linkText} ${stem}`) ?? modifiers.get(stem)
+      if (modifier) found.set(modifier, linkText)
+    }
+  }
+  return found
+}
+
+function applyModifiers(aisle: Aisle | undefined, modifiers: ReadonlyMap<Modifier, string>): Aisle | undefined {
+  const isIngredient = aisle !== undefined && INGREDIENTS.includes(aisle)
+  const isSmallVariety = isIngredient || modifiers.has('frozen')
+  if (modifiers.has('pets')) return 'pets'
+  // Baby carrots are not for babies.
+  if (modifiers.has('baby') && (!isSmallVariety || /^(for|para)$/.test(modifiers.get('baby') ?? ''))) return 'baby'
+  if (aisle !== undefined && NON_FOOD.includes(aisle)) return aisle
+  if (modifiers.has('frozen')) return 'frozen'
+  if (modifiers.has('preserved') && (isIngredient || aisle === 'deli' || aisle === 'frozen')) return 'pantry'
+  return modifiers.has('dried') && aisle === 'produce' ? 'pantry' : aisle
+}
+
+function read(words: readonly StemmedWord[], language: Language): Reading {
+  const phrases = divideIntoPhrases(words, language)
+  return {
+    aisle: applyModifiers(chooseAisle(phrases, language), findModifiers(phrases, language)),
+    unknownCount: phrases.filter(({ isKnown }) => !isKnown).length
+  }
+}
+
+/** Reads a name with its misspelled words corrected. Returns undefined if the possible corrections disagree. */
+function readWithTypos(words: readonly StemmedWord[], language: Language): Aisle | undefined {
+  const unknown = words.filter(({ stem }) => SUPPORTED_LANGUAGES.every(other => !getLexicon(other).stems.has(stem)))
+  const aisles = unknown
+    .slice(0, MAX_TYPOS)
+    .flatMap(word =>
+      findSimilarStems(word, language).flatMap(
+        stem => read(words.with(words.indexOf(word), { ...word, stem }), language).aisle ?? []
+      )
+    )
+  return new Set(aisles).size === 1 ? aisles[0] : undefined
+}
+
+/**
+ * Guesses the aisle of a name; `other` in doubt. The writer's language is preferred, unless another one knows more of
+ * the name's words.
+ */
+export function guessAisle(name: string, language: Language): Aisle {
+  const tokens = splitIntoTokens(normalizeForLexicon(name)).slice(0, MAX_TOKENS)
+  const words = stemWords(toWords(tokens, language))
+  let best = read(words, language)
+  if (best.unknownCount === 0) return best.aisle ?? 'other'
+  for (const other of SUPPORTED_LANGUAGES.filter(candidate => candidate !== language)) {
+    const reading = read(stemWords(toWords(tokens, other)), other)
+    if (reading.aisle && reading.unknownCount === 0) return reading.aisle
+    if (reading.aisle && !best.aisle && reading.unknownCount < best.unknownCount) best = reading
+  }
+  return readWithTypos(words, language) ?? best.aisle ?? 'other'
+}

@@ -1,0 +1,119 @@
+// Loads and indexes the word lists in resources/aisles/, whose README describes their format.
+
+import { readFileSync } from 'node:fs'
+import type { Language } from '../../i18n/index.ts'
+import { resolveFromPackageRoot } from '../../shared/release.ts'
+import { stemWord } from '../items/name-stems.ts'
+import { AISLES, type Aisle } from './aisle.ts'
+import { normalizeForLexicon, splitIntoTokens, toWords } from './words.ts'
+
+/** The sections of `modifiers.txt`: words that move a product to another aisle. */
+export type Modifier = 'frozen' | 'preserved' | 'dried' | 'pets' | 'baby'
+
+/** What the lexicon knows about a phrase. One phrase may have several meanings. */
+export interface LexiconEntry {
+  product?: Aisle
+  brand?: Aisle
+  /** Set if the phrase says nothing about the aisle while the name has a product. */
+  isNeutral?: true
+  /** The aisles of products that differ from the first one only in number, by their folded words: `pepper`, `peppers`. */
+  spellings?: Map<string, Aisle>
+}
+
+export interface Lexicon {
+  /** Keyed by the stems of a phrase's words, joined by spaces. */
+  entries: ReadonlyMap<string, LexiconEntry>
+  /** The stems of all words. */
+  stems: ReadonlySet<string>
+  /** The folded words of products and brands, by their first letter. */
+  wordsByInitial: ReadonlyMap<string, readonly string[]>
+  /** Keyed by a word's stem, which may follow a preposition and a space. */
+  modifiers: ReadonlyMap<string, Modifier>
+}
+
+const FILE_NAMES = [...AISLES, 'brands', 'neutral', 'modifiers'] as const
+type LexiconFiles = Record<(typeof FILE_NAMES)[number], string>
+
+const readFiles = (language: Language): LexiconFiles =>
+  Object.fromEntries(
+    FILE_NAMES.map(name => [
+      name,
+      readFileSync(resolveFromPackageRoot(`resources/aisles/${language}/${name}.txt`), 'utf8')
+    ])
+  ) as LexiconFiles
+
+/** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
+const FILES: Record<Language, LexiconFiles> = { pt: readFiles('pt'), en: readFiles('en'), es: readFiles('es') }
+
+const toLines = (text: string): string[] => text.split(/\r?\n/).filter(line => line !== '' && !line.startsWith('#'))
+
+/** Returns the lines of a file that has `[section]` headers, each with its section. */
+function toSectionLines<Section extends string>(text: string): [Section, string][] {
+  let section = ''
+  return toLines(text).flatMap(line => {
+    if (!line.startsWith('[')) return [[section as Section, line]]
+    section = line.slice(1, -1)
+    return []
+  })
+}
+
+/** Returns the product names of an aisle as they are spelled, the most common first. */
+export const listProductNames = (language: Language, aisle: Aisle): string[] => toLines(FILES[language][aisle])
+
+function buildLexicon(language: Language): Lexicon {
+  const files = FILES[language]
+  const entries = new Map<string, LexiconEntry>()
+  const stemsByWord = new Map<string, string>()
+  const firstSpellings = new Map<LexiconEntry, string>()
+
+  const getStem = (word: string): string => {
+    const stem = stemsByWord.get(word) ?? stemWord(word)
+    stemsByWord.set(word, stem)
+    return stem
+  }
+  const getEntry = (line: string) => {
+    const words = toWords(splitIntoTokens(normalizeForLexicon(line)), language).map(({ text }) => text)
+    const key = words.map(getStem).join(' ')
+    const entry = entries.get(key) ?? {}
+    entries.set(key, entry)
+    return { entry, spelling: words.join(' ') }
+  }
+
+  for (const aisle of AISLES) {
+    for (const line of toLines(files[aisle])) {
+      const { entry, spelling } = getEntry(line)
+      if (entry.product === undefined) {
+        entry.product = aisle
+        firstSpellings.set(entry, spelling)
+      } else if (entry.product !== aisle && firstSpellings.get(entry) !== spelling) {
+        entry.spellings = (entry.spellings ?? new Map()).set(spelling, aisle)
+      }
+    }
+  }
+  for (const [aisle, line] of toSectionLines<Aisle>(files.brands)) getEntry(line).entry.brand = aisle
+
+  const wordsByInitial = new Map<string, string[]>()
+  for (const word of stemsByWord.keys()) {
+    const group = wordsByInitial.get(word.charAt(0))
+    if (group) group.push(word)
+    else wordsByInitial.set(word.charAt(0), [word])
+  }
+
+  for (const line of toLines(files.neutral)) getEntry(line).entry.isNeutral = true
+  const modifiers = new Map<string, Modifier>()
+  for (const [modifier, line] of toSectionLines<Modifier>(files.modifiers)) {
+    const [first = '', second] = splitIntoTokens(normalizeForLexicon(line))
+    modifiers.set(second === undefined ? getStem(first) : `${first} ${getStem(second)}`, modifier)
+    if (second === undefined) getEntry(line).entry.isNeutral = true
+  }
+  return { entries, stems: new Set(stemsByWord.values()), wordsByInitial, modifiers }
+}
+
+const lexicons = new Map<Language, Lexicon>()
+
+/** Returns a language's lexicon. It is indexed on first use, because most commands never need it. */
+export function getLexicon(language: Language): Lexicon {
+  const lexicon = lexicons.get(language) ?? buildLexicon(language)
+  lexicons.set(language, lexicon)
+  return lexicon
+}

@@ -1,0 +1,90 @@
+// Divides the words of a name into the phrases that a lexicon knows.
+
+import type { Language } from '../../i18n/index.ts'
+import { stemWord } from '../items/name-stems.ts'
+import type { Aisle } from './aisle.ts'
+import { getLexicon, type Lexicon } from './lexicon.ts'
+import type { Word } from './words.ts'
+
+export interface StemmedWord extends Word {
+  stem: string
+}
+
+export interface Phrase {
+  words: readonly StemmedWord[]
+  product: Aisle | undefined
+  brand: Aisle | undefined
+  isNeutral: boolean
+  /** False for a single word that the lexicon lacks. */
+  isKnown: boolean
+}
+
+const MAX_PHRASE_WORDS = 6
+/** A shorter word is one letter away from too many others. */
+const MIN_TYPO_LENGTH = 5
+
+/** Matches sizes, counts and initials, which are neutral unless they are part of a phrase. */
+const SIZE_OR_INITIAL = /\d|^.$/
+
+export const stemWords = (words: readonly Word[]): StemmedWord[] =>
+  words.map(({ text, link, linkText }) => ({ text, link, linkText, stem: stemWord(text) }))
+
+function findPhrase(words: readonly StemmedWord[], { entries }: Lexicon): Phrase | undefined {
+  const entry = entries.get(words.map(({ stem }) => stem).join(' '))
+  if (!entry) return undefined
+  const product = entry.spellings?.get(words.map(({ text }) => text).join(' ')) ?? entry.product
+  return { words, product, brand: entry.brand, isNeutral: entry.isNeutral === true, isKnown: true }
+}
+
+/** Divides words into the longest known phrases, beginning at the head noun's end of the name. */
+export function divideIntoPhrases(words: readonly StemmedWord[], language: Language): Phrase[] {
+  const lexicon = getLexicon(language)
+  const isHeadLast = language === 'en'
+  // `bananas for bread` is not banana bread, and no phrase continues after a comma.
+  const mayContinue = ({ stem, linkText, link }: StemmedWord, isFirst: boolean) =>
+    lexicon.stems.has(stem) && (isFirst || (isHeadLast ? link !== 'aside' || linkText === 'in' : linkText !== ','))
+  const phrases: Phrase[] = []
+  let rest = words
+  while (rest.length > 0) {
+    const take = (count: number) => (isHeadLast ? rest.slice(-count) : rest.slice(0, count))
+    let phrase: Phrase | undefined
+    for (let count = 1; count <= Math.min(rest.length, MAX_PHRASE_WORDS); count++) {
+      const candidate = take(count)
+      if (!candidate.every((word, index) => mayContinue(word, index === 0))) break
+      phrase = findPhrase(candidate, lexicon) ?? phrase
+    }
+    if (!phrase) {
+      const isSize = SIZE_OR_INITIAL.test(take(1)[0]?.text ?? '')
+      phrase = { words: take(1), product: undefined, brand: undefined, isNeutral: isSize, isKnown: isSize }
+    }
+    phrases.push(phrase)
+    rest = isHeadLast ? rest.slice(0, -phrase.words.length) : rest.slice(phrase.words.length)
+  }
+  return isHeadLast ? phrases.reverse() : phrases
+}
+
+/** Whether two words differ by one added, missing or replaced letter, or by two swapped ones. */
+function isOneEditApart(a: string, b: string): boolean {
+  if (Math.abs(a.length - b.length) > 1) return false
+  let start = 0
+  while (start < a.length && a[start] === b[start]) start += 1
+  let [endA, endB] = [a.length, b.length]
+  while (endA > start && endB > start && a[endA - 1] === b[endB - 1]) [endA, endB] = [endA - 1, endB - 1]
+  const [lengthA, lengthB] = [endA - start, endB - start]
+  if (lengthA <= 1 && lengthB <= 1) return true
+  return lengthA === 2 && lengthB === 2 && a[start] === b[start + 1] && a[start + 1] === b[start]
+}
+
+/** Returns the stems that a word may be a misspelling of. The first letter must be right. */
+export function findSimilarStems({ text }: Word, language: Language): string[] {
+  if (text.length < MIN_TYPO_LENGTH || SIZE_OR_INITIAL.test(text)) return []
+  const candidates = getLexicon(language).wordsByInitial.get(text.charAt(0)) ?? []
+  const otherNumber = text.endsWith('s') ? text.slice(0, -1) : `${text}s`
+  // A wrongly doubled letter often comes with a missing one: `brocolli`.
+  const spellings = [...new Set([text, otherNumber, text.replace(/(.)\1/g, '$1')])]
+  for (const spelling of spellings.filter(({ length }) => length >= MIN_TYPO_LENGTH)) {
+    const similar = candidates.filter(word => isOneEditApart(spelling, word))
+    if (similar.length > 0) return similar.map(stemWord)
+  }
+  return []
+}
