@@ -31,6 +31,7 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   sessions: now,
   changes: now - CHANGE_RETENTION_MS,
   historyUsage: now - HISTORY_QUOTA_WINDOW_MS,
+  hiddenSuggestions: now - CHANGE_RETENTION_MS,
   lists: now - CHANGE_RETENTION_MS,
   invitations: now - CHANGE_RETENTION_MS,
   loginFailures: now - LOGIN_FAILURE_WINDOW_MS,

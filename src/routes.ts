@@ -41,7 +41,7 @@ import { registerSharingRoutes } from './features/sharing/pages.ts'
 import { registerShopApiRoutes } from './features/shops/api.ts'
 import { registerShopSortOrderRoutes } from './features/shops/pages.ts'
 import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
-import { registerSuggestionRoutes } from './features/suggestions/pages.ts'
+import { registerListSuggestionRoute, registerSuggestionRoutes } from './features/suggestions/pages.ts'
 import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
 import { registerCurrentAccountApiRoute } from './features/tokens/api.ts'
 import { registerApiTokenPages } from './features/tokens/pages.ts'
@@ -127,4 +127,5 @@ async function registerListRoutes(scope: FastifyInstance, services: Services): P
   registerListExportRoute(scope, services)
   registerHistoryRoutes(scope, services)
   registerUsualItemsRoutes(scope, services)
+  registerListSuggestionRoute(scope, services)
 }

@@ -21,6 +21,7 @@ import { createSearchService } from './lists/search/service.ts'
 import { createListService } from './lists/service.ts'
 import { createSharingService } from './lists/sharing/service.ts'
 import { createShopService } from './lists/shops/service.ts'
+import { createListSuggestionService } from './lists/suggestions/list-service.ts'
 import { createSuggestionService } from './lists/suggestions/service.ts'
 import { createListVersionWatcher } from './lists/watcher.ts'
 import type { Store } from './open-store.ts'
@@ -68,6 +69,7 @@ export async function createServices(app: FastifyInstance, { config, serverState
     listService,
     shopService,
     suggestionService,
+    listSuggestionService: createListSuggestionService(store, suggestionService),
     historyService: createHistoryService(store),
     importService: createImportService(store, listService),
     pictureService: createPictureService(store, files),

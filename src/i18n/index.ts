@@ -36,7 +36,8 @@ export const isMessageKey = (value: unknown): value is MessageKey =>
 
 /**
  * Returns a function that serialises the texts with the given key prefixes for a page's scripts, as JSON that is safe
- * inside a `<script>`. A parameter that is not given stays as `{name}`, for the script to fill in.
+ * inside a `<script>`. A parameter that is not given stays as `{name}`, for the script to fill in. The singular of a
+ * text is under its key followed by `#one`.
  */
 export function createBrowserI18nSerializer(
   t: TranslateFunction
@@ -57,7 +58,11 @@ function serializeTexts(t: TranslateFunction, prefixes: string[], params?: I18nM
     if (matching.length === 0) throw new Error(`Unknown message keys: ${prefix}`)
     return matching
   })
-  const json = JSON.stringify(Object.fromEntries(keys.map(key => [key, t(key, params)])))
+  const entries = keys.flatMap(key => [
+    [key, t(key, params)],
+    ...(typeof ptCatalogue[key] === 'string' ? [] : [[`${key}#one`, t(key, { ...params, count: 1 })]])
+  ])
+  const json = JSON.stringify(Object.fromEntries(entries))
   // One character beyond Latin-1 would make V8 store the whole page with two bytes a character.
   return json.replaceAll(
     /[<\u0100-\uffff]/g,

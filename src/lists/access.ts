@@ -1,4 +1,5 @@
 import { and, eq, exists, gt, isNull, or, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import type { Language } from '../i18n/index.ts'
 import type { Db } from '../store/db.ts'
 import { invitations, type ListRole, lists, members } from '../store/tables.ts'
 
@@ -29,6 +30,8 @@ export interface ListAccess extends ListRef {
   role: ListRole
   /** The owner's name, if the actor is not the owner. */
   owner?: string
+  /** The language that the actor writes in, if known. It decides the aisle of words that differ between languages. */
+  language?: Language
   /** Set if the account has no access to a list with this id, so no query will find it. */
   isForeign?: true
 }

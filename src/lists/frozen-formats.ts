@@ -36,38 +36,63 @@ const LATER_DEFAULTS = Object.fromEntries(POST_V1_ITEM_FIELD_KEYS.map(key => [ke
 
 // `changes.detail`
 
+/**
+ * An item's entry in a stored change. The later fields stand apart, because an older release would take a field that it
+ * does not know for an edit, and refuse to undo the change.
+ */
+interface StoredItemChange extends ItemChange {
+  later?: { before?: object; after?: object }
+}
+
+type Side = 'before' | 'after'
+const SIDES: readonly Side[] = ['before', 'after']
+const isLaterField = ([key]: [string, unknown]): boolean => key in LATER_DEFAULTS
+
+function toStoredChange(change: ItemChange): StoredItemChange {
+  const stored: StoredItemChange = { ...change }
+  for (const side of SIDES) {
+    const content = change[side]
+    if (!content) continue
+    // A change that adds or removes an item holds all of it; any other holds the changed fields.
+    const fields = Object.entries(change.before && change.after ? content : omitLaterDefaults(content))
+    const later = fields.filter(isLaterField)
+    stored[side] = renameItemNameToType(Object.fromEntries(fields.filter(field => !isLaterField(field))))
+    if (later.length > 0) stored.later = { ...stored.later, [side]: Object.fromEntries(later) }
+  }
+  return stored
+}
+
+function fromStoredChange({ later, ...change }: StoredItemChange): ItemChange {
+  const defaults = change.before && change.after ? {} : LATER_DEFAULTS
+  const convert = (side: Side) => change[side] && { ...fromStoredItem(change[side]), ...defaults, ...later?.[side] }
+  return { ...change, before: convert('before'), after: convert('after') }
+}
+
 interface DetailMapping {
-  /** Converts the changed fields of an item that existed before and after the change. */
-  fields(fields: object): object
-  /** Converts a complete item that the change added or removed. */
+  change(change: ItemChange): ItemChange
   item(item: object): object
   fieldKey(key: string): string
 }
 
 function mapDetail(detail: ChangeDetail, mapping: DetailMapping): ChangeDetail {
-  const mapChange = (change: ItemChange) => {
-    const { before, after } = change
-    const convert = before && after ? mapping.fields : mapping.item
-    return { ...change, before: before && convert(before), after: after && convert(after) }
-  }
   const { items, present, conflicts } = detail
   return {
     ...detail,
-    items: items.map(mapChange),
-    ...(present && { present: present.map(entry => ({ ...entry, item: mapping.fields(entry.item) })) }),
+    items: items.map(mapping.change),
+    ...(present && { present: present.map(entry => ({ ...entry, item: mapping.item(entry.item) })) }),
     ...(conflicts && { conflicts: conflicts.map(entry => ({ ...entry, field: mapping.fieldKey(entry.field) })) })
   } as ChangeDetail
 }
 
 const TO_STORED: DetailMapping = {
-  fields: renameItemNameToType,
-  item: item => renameItemNameToType(omitLaterDefaults(item)),
+  change: toStoredChange,
+  item: renameItemNameToType,
   fieldKey: key => (key === 'name' ? 'type' : key)
 }
 
 const FROM_STORED: DetailMapping = {
-  fields: fromStoredItem,
-  item: item => ({ ...LATER_DEFAULTS, ...fromStoredItem(item) }),
+  change: fromStoredChange,
+  item: fromStoredItem,
   fieldKey: key => (key === 'type' ? 'name' : key)
 }
 
@@ -99,7 +124,7 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   if (itemId === null) return { items: [] }
   const { type, quantity, shop, note = '' } = parsed
   const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
-  const content = FROM_STORED.item(stored) as ItemContent
+  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS } as ItemContent
   return {
     items: [
       kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }

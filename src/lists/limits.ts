@@ -17,6 +17,9 @@ export const MAX_ITEMS_PER_LIST = 10_000
 /** The maximum number of characters in an item's note. */
 export const MAX_NOTE_LENGTH = 500
 
+/** The maximum number of aisle corrections that a list remembers. Beyond it, the oldest is deleted. */
+export const MAX_AISLE_CORRECTIONS_PER_LIST = 2000
+
 /** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS_PER_LIST = 50
 /** The maximum number of valid links per list, including guest links. */

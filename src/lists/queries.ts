@@ -131,7 +131,14 @@ export const listQueries = {
     tx: Db,
     { isTemplate, ...list }: Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> & { isTemplate: boolean }
   ): Promise<LockedList> {
-    const row = { ...list, isTemplate: Number(isTemplate), firstOf: null, putAwayAt: null, removedAt: null }
+    const row = {
+      ...list,
+      isTemplate: Number(isTemplate),
+      hasAisles: 1,
+      firstOf: null,
+      putAwayAt: null,
+      removedAt: null
+    }
     return toLockedList({ ...row, id: await tx.insertReturningId(lists, row) })
   },
 

@@ -12,7 +12,9 @@ export const listNameForm = defineForm(
 )
 
 /** The form behind a list's action buttons, which has only hidden fields. */
-export const listActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'template', 'from', 'to', 'do'] })
+export const listActionForm = defineForm(Type.Object({}), {
+  hidden: ['operation', 'template', 'aisles', 'from', 'to', 'do']
+})
 
 /** Parses a list id from a form: `first` or a number. Returns undefined for anything else. */
 export const parseListIdField = (raw: unknown): 'first' | number | undefined =>

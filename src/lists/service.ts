@@ -195,6 +195,10 @@ export function createListService({ lists, changes, history, members }: ListStor
     setTemplate: (db: DbSession, list: ListAccess, isTemplate: boolean, key?: string, precondition?: Precondition) =>
       updateSettings(db, list, 'template', () => ({ isTemplate }), key, precondition),
 
+    /** Turns the grouping by aisle on or off. The items keep their aisles. */
+    setAisles: (db: DbSession, list: ListAccess, hasAisles: boolean, key?: string, precondition?: Precondition) =>
+      updateSettings(db, list, 'aisles', () => ({ hasAisles }), key, precondition),
+
     /** Archives a list with its items. */
     archive: (db: DbSession, list: ListAccess, key?: string, precondition?: Precondition) =>
       updateSettings(db, list, 'away', at => ({ putAwayAt: at }), key, precondition),

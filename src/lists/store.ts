@@ -9,6 +9,7 @@ import { listQueries } from './queries.ts'
 import { searchQueries } from './search/queries.ts'
 import { memberQueries } from './sharing/queries.ts'
 import { shopOrderQueries } from './shops/queries.ts'
+import { hiddenSuggestionQueries } from './suggestions/hidden-queries.ts'
 import { suggestionQueries } from './suggestions/queries.ts'
 
 /**
@@ -24,6 +25,7 @@ export const createListDomainQueries = (historyLimitBytes: number) => ({
   pictures: pictureQueries,
   changes: createChangeLogQueries(historyLimitBytes),
   suggestions: suggestionQueries,
+  hiddenSuggestions: hiddenSuggestionQueries,
   shopOrders: shopOrderQueries
 })
 

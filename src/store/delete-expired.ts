@@ -3,8 +3,10 @@ import type { PgColumn, PgTable } from 'drizzle-orm/pg-core'
 import { byteLengthSql, selectSizeLimitedBatch } from './batches.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from './db.ts'
 import {
+  aisleCorrections,
   changes,
   fileFolders,
+  hiddenSuggestions,
   historyUsage,
   invitations,
   lists,
@@ -22,6 +24,7 @@ const PRUNABLE_TABLES = {
   sessions: { table: sessions, column: sessions.expiresAt },
   changes: { table: changes, column: changes.at },
   historyUsage: { table: historyUsage, column: historyUsage.at },
+  hiddenSuggestions: { table: hiddenSuggestions, column: hiddenSuggestions.boughtAt },
   lists: { table: lists, column: lists.removedAt },
   invitations: { table: invitations, column: invitations.expiresAt },
   loginFailures: { table: loginFailures, column: loginFailures.failedAt },
@@ -70,13 +73,14 @@ async function deleteChanges(db: Db, isExpired: SQL, maxRows: number): Promise<D
 }
 
 /**
- * Deletes members and invitations first: SQLite may give a deleted list's id to the next new list, which would inherit
+ * Deletes the lists' other rows first: SQLite may give a deleted list's id to the next new list, which would inherit
  * them.
  */
 async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<number> {
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0
   const ids = padSqlParamsToPowerOfTwo(found.map(({ id }) => id))
-  for (const table of [members, invitations]) await db.delete(table).where(inArray(table.listId, ids))
+  for (const table of [members, invitations, aisleCorrections, hiddenSuggestions])
+    await db.delete(table).where(inArray(table.listId, ids))
   return (await db.delete(lists).where(and(inArray(lists.id, ids), isExpired))).affectedRows
 }

@@ -45,6 +45,8 @@ export const items = table('compras', {
   unit: text('unit').notNull(),
   shop: text('local').notNull(),
   note: text('note').notNull(),
+  /** One of `AISLES`. Empty in rows that an older release wrote, which get a guess when they are read. */
+  aisle: text('aisle').notNull(),
   /** When the item was ticked; null if it is still to buy. */
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
@@ -69,7 +71,28 @@ export const lists = table('lists', {
   /** When the list was deleted; its items then exist only in the change that deleted it. */
   removedAt: number('removed_at'),
   /** 1 if the list is a template, used to fill other lists. */
-  isTemplate: number('is_template').notNull()
+  isTemplate: number('is_template').notNull(),
+  /** 1 if the list is shown by aisle. */
+  hasAisles: number('has_aisles').notNull()
+})
+
+/** The aisles that a list's users chose for item names. */
+export const aisleCorrections = table('aisle_corrections', {
+  listId: number('list_id').notNull(),
+  /** See `toStoredNameStem`. */
+  stem: text('stem').notNull(),
+  aisle: text('aisle').notNull(),
+  /** The list version that stored the correction. */
+  version: number('version').notNull()
+})
+
+/** The names that a shared list does not suggest until they are bought again. */
+export const hiddenSuggestions = table('hidden_suggestions', {
+  listId: number('list_id').notNull(),
+  /** See `toStoredNameStem`. */
+  stem: text('stem').notNull(),
+  /** Purchases up to this time are not suggested. */
+  boughtAt: number('bought_at').notNull()
 })
 
 /**
@@ -119,6 +142,7 @@ export type ListChangeKind =
   | 'make'
   | 'rename'
   | 'template'
+  | 'aisles'
   | 'away'
   | 'back'
   | 'drop'
@@ -333,6 +357,8 @@ export const migrations = table('schema_migrations', {
 /** The tables that this application creates in addition to the legacy ones. */
 export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
+  aisleCorrections,
+  hiddenSuggestions,
   members,
   invitations,
   changes,
@@ -454,6 +480,20 @@ export const ACCOUNT_TABLES: readonly OwnedTable[] = [
 
 /** The tables whose rows belong to a list, and are exported and deleted with the list owner's account. */
 export const LIST_TABLES: readonly OwnedTable[] = [
+  {
+    name: 'aisleCorrections',
+    table: aisleCorrections,
+    ownerColumn: aisleCorrections.listId,
+    keyColumn: aisleCorrections.stem,
+    excludedFromExport: []
+  },
+  {
+    name: 'hiddenSuggestions',
+    table: hiddenSuggestions,
+    ownerColumn: hiddenSuggestions.listId,
+    keyColumn: hiddenSuggestions.stem,
+    excludedFromExport: []
+  },
   {
     name: 'members',
     table: members,

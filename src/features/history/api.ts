@@ -38,6 +38,8 @@ const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   const { doneAt, pictures } = content
   return {
     ...itemFieldsToApiJson(content),
+    // Changes of older releases have no aisle.
+    aisle: content.aisle || undefined,
     done: doneAt === undefined ? undefined : doneAt !== null,
     pictures: pictures === undefined ? undefined : parsePictureHashes(pictures)
   }

@@ -58,6 +58,8 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
       })
     case 'template':
       return t(list?.after.isTemplate ? 'history.isTemplate' : 'history.isNoTemplate')
+    case 'aisles':
+      return t(list?.after.hasAisles ? 'history.aislesOn' : 'history.aislesOff')
     case 'away':
       return t('history.away')
     case 'back':
@@ -72,7 +74,7 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
       if (undoes === undefined) return t('history.restoredVersion')
       return isRedo
         ? t('history.again', { what: describeHistoryEntry({ ...entry, kind: inferChangeKind(entry.detail) }, context) })
-        : t('history.undid', { what: describeHistoryEntry(invertEntry(entry), context) })
+        : describeUndo(invertEntry(entry), context)
   }
   if (touched.length === 0) return t('history.nothing')
   switch (entry.kind) {
@@ -111,6 +113,18 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
   return sentences.join(' ')
 }
 
+/** Describes the undo of a change. The common kinds have a sentence of their own. */
+function describeUndo(undone: ChangeWithUndoFlag, context: HistoryDescriptionContext): string {
+  const { kind, detail } = undone
+  const { items } = detail
+  const isEvery = (matches: (change: ItemChange) => unknown) => items.length > 0 && items.every(matches)
+  const params = { names: formatItems(items, context) }
+  if (kind === 'edit' && isEvery(({ before }) => before === null)) return context.t('history.undidAdding', params)
+  if (kind === 'tick' && isEvery(({ after }) => after?.doneAt)) return context.t('history.undidTicking', params)
+  if ((kind === 'remove' || kind === 'clear') && items.length > 0) return context.t('history.undidRemoving', params)
+  return context.t('history.undid', { what: describeHistoryEntry(undone, context) })
+}
+
 /** Reconstructs the change that an undo reverted, by inverting the undo. */
 function invertEntry(entry: ChangeWithUndoFlag): ChangeWithUndoFlag {
   const { items, list, pair } = entry.detail
@@ -127,6 +141,7 @@ function inferChangeKind({ items, list, pair }: ChangeDetail): ListChangeKind {
   if (list) {
     if ('name' in list.after) return 'rename'
     if ('isTemplate' in list.after) return 'template'
+    if ('hasAisles' in list.after) return 'aisles'
     return list.after.putAwayAt === null ? 'back' : 'away'
   }
   if (pair) return 'move'
@@ -168,7 +183,12 @@ function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryDescript
     const [from, to] = [before?.[key], after?.[key]]
     if (historyText === null || to === undefined || from === to) continue
     const format = (value: ItemFieldValue = '') => formatItemFieldValue(key, value, lang) || t('history.field.none')
-    parts.push(t(historyText, { before: format(from), after: format(to) }))
+    parts.push(
+      t(key === 'shop' && from === '' ? 'history.field.firstShop' : historyText, {
+        before: format(from),
+        after: format(to)
+      })
+    )
   }
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))

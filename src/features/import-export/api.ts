@@ -10,13 +10,14 @@ import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../ht
 import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
 import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
 import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { createOwnerListAccess } from '../../lists/access.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
-import { getImportedListVersion, type ImportService } from '../../lists/import-export/service.ts'
+import { getImportedListVersion, type ImportService, withGuessedAisles } from '../../lists/import-export/service.ts'
 import type {
   DecimalSeparator,
   ImportLineWarning,
@@ -138,7 +139,11 @@ export function registerImportExportApiRoutes(
             detail: t(why.key, why.params)
           }))
         const remarks = { unread: toRemarksJson(parsed.unread), doubts: toRemarksJson(parsed.doubts) }
-        if (preview === 'true') return reply.send({ lists: parsed.lists.map(toListExportJson), ...remarks })
+        const language = getRequestLanguage(request)
+        if (preview === 'true') {
+          const lists = await withGuessedAisles(parsed.lists, language)
+          return reply.send({ lists: lists.map(toListExportJson), ...remarks })
+        }
 
         const checkedName = listNameForm.check({ name: name || t('lists.new') })
         if (!checkedName.ok)
@@ -146,7 +151,13 @@ export function registerImportExportApiRoutes(
         if (parsed.lists.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
         const namedLists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
         const { id: accountId } = getApiCaller(request).account
-        const outcome = await importService.importLists(request.db, accountId, namedLists, getIdempotencyKey(request))
+        const outcome = await importService.importLists(
+          request.db,
+          accountId,
+          namedLists,
+          getIdempotencyKey(request),
+          language
+        )
         if (!('lists' in outcome)) throw problemForReason(outcome.status)
         const createdLists = []
         for (const [index, listId] of outcome.lists.entries()) {

@@ -182,7 +182,8 @@ export async function registerImportRoutes(
         request.db,
         getSignedInAccount(request).id,
         lists,
-        formIdempotencyKey(fields, 'import')
+        formIdempotencyKey(fields, 'import'),
+        getRequestLanguage(request)
       )
       if (!('lists' in result)) {
         return rejectForm(request, reply, result.status, { page: formErrors => renderPage(reply, input, formErrors) })

@@ -3,6 +3,7 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
 
 const IS_TEMPLATE_DESCRIPTION = 'Whether it is kept to fill other lists with.'
+const HAS_AISLES_DESCRIPTION = 'Whether pages group its items by aisle.'
 
 const nullableDateTime = (description: string) =>
   Type.Union([Type.String({ format: 'date-time' }), Type.Null()], { description })
@@ -13,9 +14,18 @@ const listProperties = {
   version: Type.Integer({ description: 'The number of its latest change.' }),
   isFirst: Type.Boolean({ description: 'Whether it is the account’s first list, which is always there.' }),
   isTemplate: Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION }),
+  hasAisles: Type.Boolean({ description: HAS_AISLES_DESCRIPTION }),
   putAwayAt: nullableDateTime('When it was archived; null while it is in use.')
 }
-const EXAMPLE = { id: '7', name: 'Festa', version: 12, isFirst: false, isTemplate: false, putAwayAt: null }
+const EXAMPLE = {
+  id: '7',
+  name: 'Festa',
+  version: 12,
+  isFirst: false,
+  isTemplate: false,
+  hasAisles: true,
+  putAwayAt: null
+}
 
 const listSchema = Type.Object(
   {
@@ -58,6 +68,7 @@ export const listUpdateSchema = Type.Object(
   {
     name: Type.Optional(name),
     isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION })),
+    hasAisles: Type.Optional(Type.Boolean({ description: HAS_AISLES_DESCRIPTION })),
     isPutAway: Type.Optional(Type.Boolean({ description: 'Whether it is archived.' }))
   },
   {

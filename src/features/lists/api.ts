@@ -158,7 +158,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       schema: {
         ...baseSchema,
         operationId: 'editList',
-        summary: 'Rename, archive or unarchive a list',
+        summary: 'Rename or archive a list, or change its settings',
         params: listPathParamsSchema,
         headers: requiredIfMatchHeadersSchema,
         body: createSchemaRef('ListChanges'),
@@ -172,17 +172,16 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       }
     },
     async (request, reply) => {
-      const { name, isTemplate, isPutAway } = request.body
+      const { name, isTemplate, hasAisles, isPutAway } = request.body
       const writeArgs = [getIdempotencyKey(request), parseIfMatch(request)] as const
-      const { db } = request
-      const outcome =
-        name !== undefined
-          ? await listService.rename(db, request.list, validateName(name), ...writeArgs)
-          : isTemplate !== undefined
-            ? await listService.setTemplate(db, request.list, isTemplate, ...writeArgs)
-            : isPutAway
-              ? await listService.archive(db, request.list, ...writeArgs)
-              : await listService.unarchive(db, request.list, ...writeArgs)
+      const { db, list } = request
+      const applyEdit = () => {
+        if (name !== undefined) return listService.rename(db, list, validateName(name), ...writeArgs)
+        if (isTemplate !== undefined) return listService.setTemplate(db, list, isTemplate, ...writeArgs)
+        if (hasAisles !== undefined) return listService.setAisles(db, list, hasAisles, ...writeArgs)
+        return listService[isPutAway ? 'archive' : 'unarchive'](db, list, ...writeArgs)
+      }
+      const outcome = await applyEdit()
       return sendOutcome(request, reply, outcome)
     }
   )

@@ -9,7 +9,7 @@ import { findListById, toListIdOrFirst } from '../../lists/ids.ts'
 import { listActionForm, listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
-import { notFoundError } from '../../shared/errors.ts'
+import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const LISTS_PATH = '/listas/'
@@ -44,7 +44,7 @@ async function respondChanged(
   })
 }
 
-/** Registers a list's options page and its actions: rename, use as a template, archive and delete. */
+/** Registers a list's options page and its actions: rename, use as a template, show aisles, archive and delete. */
 export function registerListOptionsRoutes(scope: FastifyInstance, { listService }: { listService: ListService }): void {
   const config = { form: listActionForm, page: `${scope.prefix}/`, requiredRole: 'owner' } as const
 
@@ -104,6 +104,18 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     )
     const key = isTemplate ? 'flash.isTemplate' : 'flash.isNoTemplate'
     return respondChanged(listService, reply, result, { key, page: '/opcoes' })
+  })
+
+  scope.post('/corredores', { compress: false, config }, async (request, reply) => {
+    const fields = getFormBody(request)
+    if (fields.aisles !== '1' && fields.aisles !== '0') throw badRequestError('bad_field')
+    const hasAisles = fields.aisles === '1'
+    const key = formIdempotencyKey(fields, 'aisles', String(hasAisles))
+    const result = await listService.setAisles(request.db, request.list, hasAisles, key)
+    return respondChanged(listService, reply, result, {
+      key: hasAisles ? 'aisles.turnedOn' : 'aisles.turnedOff',
+      page: '/'
+    })
   })
 
   for (const [path, method, kind, response] of [

@@ -2,10 +2,11 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { showsAisles } from '../../lists/aisles/groups.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { formatListAsText } from '../../lists/quick-entry/format.ts'
-import { groupItemsByShop } from '../../lists/shops/groups.ts'
+import { arrangeOpenItems } from '../../lists/shops/sections.ts'
 import { notFoundError } from '../../shared/errors.ts'
 
 /** Registers the printable and plain-text versions of a list. Both leave out ticked items. */
@@ -14,10 +15,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const { db, list } = request
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
-    const groups = groupItemsByShop(
-      view.items.filter(({ doneAt }) => doneAt === null),
-      view.ordering
-    )
+    const groups = arrangeOpenItems(view.items, view.ordering, showsAisles(view.list, view.items))
     return { base: list.base, name: listDisplayName(request, view.list), groups }
   }
 
@@ -28,12 +26,15 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
       base,
       name,
       madeAt: Date.now(),
-      groups: groups.map(({ shop, items }) => ({
+      groups: groups.map(({ shop, aisles }) => ({
         shop,
-        items: items.map(({ name, thousandths, unit, note }) => ({
-          name,
-          note,
-          amount: formatItemQuantityLabel(thousandths, unit, lang)
+        aisles: aisles.map(({ aisle, items }) => ({
+          aisle,
+          items: items.map(({ name, thousandths, unit, note }) => ({
+            name,
+            note,
+            amount: formatItemQuantityLabel(thousandths, unit, lang)
+          }))
         }))
       }))
     })
@@ -42,7 +43,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   scope.get('/texto', async (request, reply) => {
     const { base, name, groups } = await loadOpenItems(request)
     // An item that may be bought in several shops is in each of their groups, but appears once in the text.
-    const items = [...new Set(groups.flatMap(group => group.items))]
+    const items = [...new Set(groups.flatMap(({ aisles }) => aisles.flatMap(aisle => aisle.items)))]
     const text = formatListAsText(
       items.map(({ name, thousandths, unit, shop, note }) => ({
         name,

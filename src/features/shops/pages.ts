@@ -12,6 +12,7 @@ import {
   shopReorderForm
 } from '../../lists/shops/schema.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
+import { ANY_SHOP_ROW_KEY } from '../../lists/shops/sort-order-format.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
@@ -40,7 +41,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
       const { shops: names, learns } = await shopService.getOverview(request.db, id)
       return sendRouteOutcome(request, reply, {
         json: () => ({ shops: names, learns }),
-        page: () => reply.page('items/shops', { shop: '', rows: toRows(names), learns })
+        page: () => reply.page('items/shops', { shop: '', anyShop: ANY_SHOP_ROW_KEY, rows: toRows(names), learns })
       })
     }
     const requestedShop = parseShopName(request.query.loja)
@@ -49,7 +50,8 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
     const { shop, names } = found
     return sendRouteOutcome(request, reply, {
       json: () => ({ shop, names }),
-      page: () => reply.page('items/shops', { shop, rows: toRows(names) })
+      page: () =>
+        reply.page('items/shops', { shop: shop || ANY_SHOP_ROW_KEY, anyShop: ANY_SHOP_ROW_KEY, rows: toRows(names) })
     })
   })
 
@@ -106,7 +108,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
       const name = fields.name === undefined ? undefined : parseShopName(fields.name)
       if (shop === undefined || (fields.name !== undefined && name === undefined)) throw badRequestError('bad_field')
       const forgotten = await shopService.removeOrder(request.db, getSignedInAccount(request).id, shop, name)
-      const label = name ?? shop
+      const label = name ?? (shop === ANY_SHOP_ROW_KEY ? getRequestTranslator(request)('list.anywhere') : shop)
       return sendRouteOutcome(request, reply, {
         redirectTo: name === undefined ? SHOPS_PATH : buildShopUrl(shop),
         flash: forgotten

@@ -1,9 +1,14 @@
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
+import { ApiProblem } from '../../http/api/problem.ts'
 import { createSchemaRef, responseSchemas } from '../../http/api/response-schemas.ts'
+import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
+import { completeProductName } from '../../lists/aisles/completions.ts'
 import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
-import type { SuggestionService } from '../../lists/suggestions/service.ts'
+import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
+import { DEFAULT_SUGGESTION_COUNT, type SuggestionService } from '../../lists/suggestions/service.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 const MAX_SUGGESTIONS = 50
@@ -23,7 +28,12 @@ const suggestionSchema = Type.Object(
   }
 )
 const suggestionsSchema = Type.Object(
-  { suggestions: Type.Array(createSchemaRef('Suggestion'), { description: 'The likeliest first.' }) },
+  {
+    suggestions: Type.Array(createSchemaRef('Suggestion'), { description: 'The likeliest first.' }),
+    completions: Type.Array(Type.String(), {
+      description: 'Other product names that begin with the text, from the built-in lexicon, in the request’s language.'
+    })
+  },
   { $id: 'Suggestions', description: 'Completions for a name.' }
 )
 const querySchema = Type.Object(
@@ -36,6 +46,13 @@ const querySchema = Type.Object(
           'The beginning of a name, or of a word in it; accents and case do not matter. If empty, the most bought items are returned.'
       })
     ),
+    list: Type.Optional(
+      Type.String({
+        maxLength: 20,
+        description:
+          'The id of a list, or `first`. If that list has members, what anybody bought on it is suggested instead of what the account buys.'
+      })
+    ),
     limit: Type.Optional(
       Type.Integer({ minimum: 1, maximum: MAX_SUGGESTIONS, default: 8, description: 'How many at most.' })
     )
@@ -45,8 +62,19 @@ const querySchema = Type.Object(
 
 export function registerSuggestionApiRoute(
   api: FastifyInstance,
-  { suggestionService }: { suggestionService: SuggestionService }
+  {
+    suggestionService,
+    listSuggestionService
+  }: { suggestionService: SuggestionService; listSuggestionService: ListSuggestionService }
 ): void {
+  const suggestForList = async (request: FastifyRequest, list: string, text: string, limit: number) => {
+    const id = parseListId(list)
+    const access = id === undefined ? undefined : await checkListAccess(request, id)
+    const found = access && (await listSuggestionService.suggest(request.db, access, text, limit))
+    if (!found) throw new ApiProblem('not_found')
+    return found.suggestions
+  }
+
   api.addSchema(suggestionSchema)
   api.addSchema(suggestionsSchema)
   api.get<{ Querystring: Static<typeof querySchema> }>(
@@ -57,12 +85,15 @@ export function registerSuggestionApiRoute(
         tags: ['suggestions'],
         summary: 'Complete a name',
         querystring: querySchema,
-        response: responseSchemas({ description: 'Suggestions.', body: createSchemaRef('Suggestions') })
+        response: responseSchemas({ description: 'Suggestions.', body: createSchemaRef('Suggestions') }, 404)
       }
     },
     async request => {
-      const { q = '', limit } = request.query
-      const found = await suggestionService.suggest(request.db, getApiCaller(request).account.id, q, limit)
+      const { q = '', list, limit = DEFAULT_SUGGESTION_COUNT } = request.query
+      const found =
+        list === undefined
+          ? await suggestionService.suggest(request.db, getApiCaller(request).account.id, q, limit)
+          : await suggestForList(request, list, q, limit)
       return {
         suggestions: found.map(({ name, thousandths, unit, shop, boughtAt }) => ({
           name,
@@ -70,7 +101,8 @@ export function registerSuggestionApiRoute(
           unit,
           shop,
           boughtAt: new Date(boughtAt).toISOString()
-        }))
+        })),
+        completions: completeProductName(q, getRequestLanguage(request), limit, found)
       }
     }
   )

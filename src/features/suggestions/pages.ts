@@ -4,10 +4,13 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText } from '../../http/request/search-form.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
+import type { Language } from '../../i18n/index.ts'
+import { completeProductName } from '../../lists/aisles/completions.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs, removeSuggestionForm } from '../../lists/suggestions/schema.ts'
-import type { ItemSuggestion } from '../../lists/suggestions/service.ts'
-import { badRequestError } from '../../shared/errors.ts'
+import { DEFAULT_SUGGESTION_COUNT, type ItemSuggestion } from '../../lists/suggestions/service.ts'
+import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
@@ -17,7 +20,7 @@ const SUGGESTIONS_PATH = '/sugestoes'
 const USUAL_ITEMS_PATH = '/carrinho/habituais'
 
 /**
- * Registers the JSON autocomplete route for the list's script, and the route by which a client removes one suggested
+ * Registers the JSON route that completes a name from the account's purchases, and the route by which a client removes one suggested
  * name.
  */
 export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionRemovalDeps): void {
@@ -27,11 +30,7 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionR
     return sendRouteOutcome(request, reply, {
       json: async () => {
         const found = await deps.suggestionService.suggest(request.db, getSignedInAccount(request).id, query)
-        return {
-          suggestions: found.map(suggestion =>
-            toSuggestionJson(suggestion, formatQuantityWithUnit(suggestion.thousandths, suggestion.unit, lang))
-          )
-        }
+        return { suggestions: found.map(suggestion => toSuggestionJson(suggestion, lang)) }
       },
       page: async () =>
         reply.redirect(query === '' ? USUAL_ITEMS_PATH : `${USUAL_ITEMS_PATH}?q=${encodeURIComponent(query)}`, 302)
@@ -60,11 +59,32 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionR
   )
 }
 
-const toSuggestionJson = ({ name, shop, unit, thousandths, boughtAt }: ItemSuggestion, amount: string) => ({
+/** Registers the JSON route that completes a name for one list: from its suggestions, and then from the lexicon. */
+export function registerListSuggestionRoute(
+  scope: FastifyInstance,
+  { listSuggestionService }: { listSuggestionService: ListSuggestionService }
+): void {
+  const options = { config: { requiredRole: 'writer' } } as const
+  scope.get<{ Querystring: RawFormValues }>(SUGGESTIONS_PATH, options, async (request, reply) => {
+    const query = getSearchText(request.query)
+    const language = getRequestLanguage(request)
+    const found = await listSuggestionService.suggest(request.db, request.list, query, DEFAULT_SUGGESTION_COUNT)
+    if (!found) throw notFoundError()
+    return sendRouteOutcome(request, reply, {
+      json: () => ({
+        suggestions: found.suggestions.map(suggestion => toSuggestionJson(suggestion, language)),
+        completions: completeProductName(query, language, DEFAULT_SUGGESTION_COUNT, found.suggestions)
+      }),
+      page: async () => reply.redirect(`${request.list.base}/habituais?q=${encodeURIComponent(query)}`, 302)
+    })
+  })
+}
+
+const toSuggestionJson = ({ name, shop, unit, thousandths, boughtAt }: ItemSuggestion, language: Language) => ({
   name,
   quantity: thousandths / QUANTITY_SCALE,
   unit,
   shop,
-  amount,
+  amount: formatQuantityWithUnit(thousandths, unit, language),
   boughtAt
 })

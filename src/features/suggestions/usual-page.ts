@@ -5,12 +5,15 @@ import { getRequestLanguage, getRequestTranslator } from '../../http/request/lan
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import { foldItemName } from '../../lists/items/known-names.ts'
+import { groupItemsByAisle, showsAisles } from '../../lists/aisles/groups.ts'
+import { parseListVersion } from '../../lists/ids.ts'
+import { stemItemName } from '../../lists/items/name-stems.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
-import { type ItemService, toNewItem } from '../../lists/items/service.ts'
+import { type ItemService, type NewItem, toNewItem } from '../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
+import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
@@ -21,40 +24,55 @@ const USUAL_ITEMS_PATH = '/habituais'
 /** The number of usual purchases shown. Further ones are found by searching. */
 const PAGE_SIZE = 60
 
-/** Each `entry` is a checkbox with an item as a line of text. `seen` is when the latest of them was bought. */
-const usualForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'seen'], repeated: ['entry'] }
+/**
+ * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
+ * for repeating its last trip. `offer` marks the buttons of an empty list.
+ */
+const usualForm: AnyFormDefinition = {
+  fields: {},
+  hidden: ['operation', 'seen', 'until', 'offer'],
+  repeated: ['entry']
+}
 
 interface UsualItemsDeps extends SuggestionRemovalDeps {
   itemService: ItemService
+  listSuggestionService: ListSuggestionService
 }
 
 /**
- * Registers the page of an account's usual purchases, with checkboxes and a button that adds the selected ones to the
+ * Registers the page of a list's usual purchases, with checkboxes and a button that adds the selected ones to the
  * list.
  */
 export function registerUsualItemsRoutes(
   scope: FastifyInstance,
-  { suggestionService, shopService, itemService }: UsualItemsDeps
+  { suggestionService, listSuggestionService, shopService, itemService }: UsualItemsDeps
 ): void {
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, query: string, formErrors: FormErrors) => {
     const { db, list } = request
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
     const lang = getRequestLanguage(request)
-    const names = await suggestionService.suggest(db, list.actorId, query, PAGE_SIZE)
-    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => foldItemName(name)))
+    const { isShared = false, suggestions: names = [] } =
+      (await listSuggestionService.suggest(db, list, query, PAGE_SIZE)) ?? {}
+    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => stemItemName(name)))
     const rows = names.map(suggestion => ({
       ...suggestion,
       amount: formatItemQuantityLabel(suggestion.thousandths, suggestion.unit, lang),
       entry: formatItemAsQuickEntry({ ...suggestion, note: '', done: false }, lang),
-      isOnList: toBuy.has(foldItemName(suggestion.name))
+      isOnList: toBuy.has(stemItemName(suggestion.name))
     }))
+    const offered = rows.filter(({ isOnList }) => !isOnList)
+    const byName = offered.toSorted((a, b) => a.name.localeCompare(b.name, lang))
     return reply.page('items/suggestions', {
       base: list.base,
       list: listDisplayName(request, view.list),
       search: searchForm.fields,
       query,
-      offered: rows.filter(({ isOnList }) => !isOnList),
+      isShared,
+      hasOffers: offered.length > 0,
+      groups: showsAisles(view.list, rows) ? groupItemsByAisle(byName) : [{ aisle: undefined, items: offered }],
+      version: view.list.version,
+      lastTripCount: (await listSuggestionService.findLastTrip(db, list, view.list.version)).length,
       onList: rows.filter(({ isOnList }) => isOnList),
       hasMore: names.length === PAGE_SIZE,
       seen: Math.max(0, ...names.map(({ boughtAt }) => boughtAt)),
@@ -80,22 +98,19 @@ export function registerUsualItemsRoutes(
     (request, reply) => renderPage(request, reply, getSearchText(request.query), NO_ERRORS)
   )
 
-  scope.post(USUAL_ITEMS_PATH, options, async (request, reply) => {
+  const addAndRespond = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    items: readonly NewItem[],
+    { key, redirectTo }: { key: string | undefined; redirectTo: string }
+  ) => {
     const { db, list } = request
-    const fields = getFormBody(request)
-    const entries = parseSelectedEntries(fields)
-    if (entries.length === 0) return rejectEmptySelection(request, reply)
-    // The idempotency key includes the items, because the user may go back to the page and select others.
-    const key = formIdempotencyKey(fields, 'usual', ...getEntryValues(fields).map(String))
-    const result = await itemService.addEnteredItems(db, list, entries.map(toNewItem), {
-      key,
-      merge: true,
-      isWritten: true
-    })
+    if (items.length === 0) return rejectEmptySelection(request, reply)
+    const result = await itemService.addEnteredItems(db, list, items, { key, merge: true, isWritten: true })
     if (result.status === 'again') {
       // Another user added them first, or the page was out of date.
       return sendRouteOutcome(request, reply, {
-        redirectTo: `${list.base}/`,
+        redirectTo,
         flash: { kind: 'info', key: 'flash.usualThere' },
         json: { status: result.status }
       })
@@ -107,7 +122,7 @@ export function registerUsualItemsRoutes(
     }
     const { status, version } = result
     return sendRouteOutcome(request, reply, {
-      redirectTo: `${list.base}/`,
+      redirectTo,
       flash: {
         kind: 'success',
         key: 'flash.filled',
@@ -115,6 +130,27 @@ export function registerUsualItemsRoutes(
         undo: { path: `${list.base}/anular`, version }
       },
       json: { status, version }
+    })
+  }
+
+  scope.post(USUAL_ITEMS_PATH, options, (request, reply) => {
+    const fields = getFormBody(request)
+    return addAndRespond(request, reply, parseSelectedEntries(fields).map(toNewItem), {
+      // The idempotency key includes the items, because the user may go back to the page and select others.
+      key: formIdempotencyKey(fields, 'usual', ...getEntryValues(fields).map(String)),
+      redirectTo: `${request.list.base}/${fields.offer === undefined ? '' : '?habituais=1'}`
+    })
+  })
+
+  scope.post(`${USUAL_ITEMS_PATH}/repetir`, options, async (request, reply) => {
+    const fields = getFormBody(request)
+    const version = parseListVersion(fields.until)
+    if (version === undefined) throw badRequestError('bad_field')
+    const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version)
+    const items = purchases.map(({ name, thousandths, unit, shop, note }) => ({ name, thousandths, unit, shop, note }))
+    return addAndRespond(request, reply, items, {
+      key: formIdempotencyKey(fields, 'last trip', version),
+      redirectTo: `${request.list.base}/`
     })
   })
 
@@ -124,7 +160,9 @@ export function registerUsualItemsRoutes(
     if (names.length === 0) return rejectEmptySelection(request, reply)
     const { db, list } = request
     const seenAt = parseEpochMs(fields.seen) ?? 0
-    const forgotten = await removeSuggestedNames({ suggestionService, shopService }, db, list.actorId, names, seenAt)
+    const forgotten =
+      (await listSuggestionService.hide(db, list, names, seenAt)) ??
+      (await removeSuggestedNames({ suggestionService, shopService }, db, list.actorId, names, seenAt))
     return sendRouteOutcome(request, reply, {
       redirectTo: list.base + USUAL_ITEMS_PATH,
       flash:

@@ -14,6 +14,7 @@ import {
   type TranslateFunction,
   translateMessage
 } from '../../i18n/index.ts'
+import { AISLES } from '../../lists/aisles/aisle.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
 import { findLastViewedListId } from '../auth/list-access.ts'
@@ -100,6 +101,7 @@ export async function registerViews(
           if (hashed === undefined) throw new Error(`no such asset: ${name}`)
           return `/static/${hashed}`
         })
+        env.addGlobal('aisles', AISLES)
         // Load all templates now, because the release directory's storage may hang later. Each is compiled on first
         // use: compiling all of them would slow start-up, and the tests check that they compile.
         for (const file of listViewTemplatePaths()) env.getTemplate(file)

@@ -79,5 +79,9 @@ export const historyTexts: Translations<typeof pt> = {
   'history.refused.moved':
     'Nothing was undone: items have since been moved from this list to another, or from another to this one. Undo those changes first.',
   'flash.tookBack': 'Change undone.',
-  'flash.wentBack': 'The list is restored as it was.'
+  'flash.wentBack': 'The list is restored as it was.',
+  'history.undidAdding': 'Undid adding “{names}”.',
+  'history.undidTicking': 'Undid ticking “{names}”.',
+  'history.undidRemoving': 'Undid removing “{names}”.',
+  'history.field.firstShop': 'moved to {after}'
 }

@@ -2,8 +2,7 @@ import type { Translations } from '../catalogue.ts'
 import type { homeTexts as pt } from '../pt/home.ts'
 
 export const homeTexts: Translations<typeof pt> = {
-  'index.text':
-    'Write at home, tick off in the shop. Nothing is lost or added twice, even with a weak signal or when a server goes down.',
+  'index.text': 'Write at home, tick off in the shop. Nothing is lost or added twice, even with a weak signal.',
   'index.login': 'I have an account',
   'index.hello': 'Hello, {name}.',
   'index.list': 'Open my list',

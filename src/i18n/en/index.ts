@@ -1,6 +1,7 @@
 import type { MessageCatalogue } from '../catalogue.ts'
 import { accountDataTexts } from './account-data.ts'
 import { accountTexts } from './accounts.ts'
+import { aisleTexts } from './aisles.ts'
 import { apiTexts } from './api-docs.ts'
 import { clusterTexts } from './cluster.ts'
 import { commonTexts } from './common.ts'
@@ -15,6 +16,7 @@ import { mailTexts } from './mail.ts'
 import { openIdTexts } from './openid.ts'
 import { passwordResetTexts } from './password-reset.ts'
 import { pictureTexts } from './pictures.ts'
+import { remoteChangeTexts } from './remote-changes.ts'
 import { searchTexts } from './search.ts'
 import { sharingTexts } from './sharing.ts'
 import { shopTexts } from './shops.ts'
@@ -28,6 +30,8 @@ export const enCatalogue: MessageCatalogue = {
   ...accountDataTexts,
   ...itemTexts,
   ...itemFieldTexts,
+  ...aisleTexts,
+  ...remoteChangeTexts,
   ...sharingTexts,
   ...shopTexts,
   ...suggestionTexts,

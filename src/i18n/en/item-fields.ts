@@ -19,5 +19,9 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
 
   'label.note': 'Note (optional)',
   'history.field.note': 'note: {before} → {after}',
-  'file.column.note': 'Note'
+  'file.column.note': 'Note',
+
+  'label.aisle': 'Aisle',
+  'history.field.aisle': 'aisle: {before} → {after}',
+  'file.column.aisle': 'Aisle'
 }

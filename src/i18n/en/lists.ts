@@ -3,7 +3,6 @@ import type { listTexts as pt } from '../pt/lists.ts'
 
 export const listTexts: Translations<typeof pt> = {
   'label.listName': 'List name',
-  'nav.lists': 'Lists',
   'lists.title': 'My lists',
   'lists.new': 'New list',
   'lists.make': 'Create list',

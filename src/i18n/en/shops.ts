@@ -12,6 +12,7 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.empty': 'There are no shops yet. When an item of the list has a shop, it appears here.',
   'shops.tooMany': 'You’ve reached the limit of {max} shops with an order. Forget the order of one first.',
   'shop.title': 'Order in {shop}',
+  'shop.titleAnywhere': 'Order of items without a shop',
   'shop.lead': 'The order of your way through the shop. What has no place yet comes last.',
   'shop.names': 'Items in order',
   'shop.empty': 'Nothing on the lists is bought here.',

@@ -42,7 +42,7 @@ export const accountTexts: Translations<typeof pt> = {
   'signup.haveAccount': '¿Ya tienes cuenta?',
   'signup.throttled': 'Desde esta red se han pedido demasiadas cuentas. Espera {wait} e inténtalo otra vez.',
   'signup.closed': 'Aquí no se crean cuentas nuevas. Pide una a quien gestiona este sitio.',
-  'logout.title': '¿Salir de la cuenta?',
+  'logout.title': '¿Cerrar sesión?',
   'logout.text': 'Tu lista queda guardada y la verás otra vez cuando entres.',
   'logout.waiting':
     'Hay cambios que aún no se han enviado. Si sales ahora, se quedan en este dispositivo hasta que vuelvas a entrar en esta cuenta.',
@@ -56,7 +56,7 @@ export const accountTexts: Translations<typeof pt> = {
   'account.title': 'Mi cuenta',
   'account.programmers': 'Para programadores',
   'account.tokens': { one: '{count} token de la API', other: '{count} tokens de la API' },
-  'account.logout': 'Salir de la cuenta',
+  'account.logout': 'Cerrar sesión',
   'account.password.title': 'Cambiar la contraseña',
   'account.sessions.title': 'Dispositivos conectados',
   'account.sessions.current': 'este dispositivo',
@@ -64,7 +64,7 @@ export const accountTexts: Translations<typeof pt> = {
   'account.sessions.lastSeen': 'usado el',
   'account.sessions.count': { one: '{count} dispositivo', other: '{count} dispositivos' },
   'account.sessions.server': 'servidor {server}',
-  'account.sessions.endOthers': 'Salir en los otros dispositivos',
+  'account.sessions.endOthers': 'Cerrar sesión en los otros dispositivos',
   'account.sessions.none': 'No hay otros dispositivos conectados.',
   'flash.passwordChanged': 'La contraseña se ha cambiado.',
   'flash.sessionsEnded': {

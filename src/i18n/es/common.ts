@@ -9,7 +9,7 @@ export const commonTexts: Translations<typeof pt> = {
   'nav.main': 'Principal',
   'nav.list': 'Lista',
   'nav.account': 'Cuenta',
-  'nav.logout': 'Salir',
+  'nav.logout': 'Cerrar sesión',
   'nav.login': 'Entrar',
   'footer.language': 'Idioma',
   'footer.server': 'Servido por {server}',

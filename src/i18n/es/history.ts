@@ -79,5 +79,9 @@ export const historyTexts: Translations<typeof pt> = {
   'history.refused.moved':
     'No se ha deshecho nada: entretanto se movieron artículos de esta lista a otra, o de otra a esta. Deshaz primero esos cambios.',
   'flash.tookBack': 'Cambio deshecho.',
-  'flash.wentBack': 'Lista restaurada como estaba.'
+  'flash.wentBack': 'Lista restaurada como estaba.',
+  'history.undidAdding': 'Deshizo la adición de «{names}».',
+  'history.undidTicking': 'Deshizo la marca de «{names}».',
+  'history.undidRemoving': 'Deshizo el borrado de «{names}».',
+  'history.field.firstShop': 'pasó a {after}'
 }

@@ -2,8 +2,7 @@ import type { Translations } from '../catalogue.ts'
 import type { homeTexts as pt } from '../pt/home.ts'
 
 export const homeTexts: Translations<typeof pt> = {
-  'index.text':
-    'Escribe en casa, tacha en la tienda. Nada se pierde ni se repite, aunque haya poca cobertura o se caiga un servidor.',
+  'index.text': 'Escribe en casa, tacha en la tienda. Nada se pierde ni se repite, aunque haya poca cobertura.',
   'index.login': 'Ya tengo cuenta',
   'index.hello': 'Hola, {name}.',
   'index.list': 'Abrir mi lista',

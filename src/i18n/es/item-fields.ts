@@ -19,5 +19,9 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
 
   'label.note': 'Nota (opcional)',
   'history.field.note': 'nota: {before} → {after}',
-  'file.column.note': 'Nota'
+  'file.column.note': 'Nota',
+
+  'label.aisle': 'Pasillo',
+  'history.field.aisle': 'pasillo: {before} → {after}',
+  'file.column.aisle': 'Pasillo'
 }

@@ -3,7 +3,6 @@ import type { listTexts as pt } from '../pt/lists.ts'
 
 export const listTexts: Translations<typeof pt> = {
   'label.listName': 'Nombre de la lista',
-  'nav.lists': 'Listas',
   'lists.title': 'Mis listas',
   'lists.new': 'Lista nueva',
   'lists.make': 'Crear lista',

@@ -12,6 +12,7 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.empty': 'Todavía no hay tiendas. Cuando un artículo de la lista tenga tienda, aparecerá aquí.',
   'shops.tooMany': 'Ya hay {max} tiendas con orden, que es el máximo. Olvida primero el orden de una.',
   'shop.title': 'Orden en {shop}',
+  'shop.titleAnywhere': 'Orden de los artículos sin tienda',
   'shop.lead': 'El orden en que recorres la tienda. Lo que todavía no tiene lugar va al final.',
   'shop.names': 'Artículos en orden',
   'shop.empty': 'Nada de lo que hay en las listas se compra aquí.',

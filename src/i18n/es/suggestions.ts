@@ -11,10 +11,15 @@ export const suggestionTexts: Translations<typeof pt> = {
   'usual.to': 'Para la lista «{list}»',
   'usual.there': 'ya está en la lista',
   'usual.add': 'Añadir lo marcado',
-  'usual.js.one': 'Añadir 1 artículo',
-  'usual.js.many': 'Añadir {count} artículos',
-  'usual.forget': 'No volver a sugerir lo marcado',
+  'usual.forget': 'No sugerir estos',
   'flash.usualThere': 'Ya estaba todo en la lista.',
   'flash.forgottenMany': { one: '{count} artículo ya no se sugerirá.', other: '{count} artículos ya no se sugerirán.' },
-  'flash.notForgotten': 'Ya no se sugería, o se ha vuelto a comprar entretanto.'
+  'flash.notForgotten': 'Ya no se sugería, o se ha vuelto a comprar entretanto.',
+  'suggestions.leadShared': 'Sugerencias de lo que se ha comprado en esta lista. Son las mismas para todos.',
+  'suggestions.emptyShared': 'Todavía nada. Lo que se compre en esta lista aparecerá aquí.',
+  'usual.js.add': { one: 'Añadir {count} artículo', other: 'Añadir {count} artículos' },
+  'usual.onList': 'Ya en la lista',
+  'usual.offer': 'Toca para añadir',
+  'usual.close': 'Cerrar las sugerencias',
+  'usual.again': 'Lo mismo que la última vez ({count})'
 }

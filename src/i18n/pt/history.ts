@@ -76,5 +76,9 @@ export const historyTexts = {
   'history.refused.moved':
     'Nada foi anulado: entretanto foram movidos artigos desta lista para outra, ou de outra para esta. Anule primeiro essas alterações.',
   'flash.tookBack': 'Alteração anulada.',
-  'flash.wentBack': 'Lista reposta como estava.'
+  'flash.wentBack': 'Lista reposta como estava.',
+  'history.undidAdding': 'Anulou a adição de «{names}».',
+  'history.undidTicking': 'Anulou a marcação de «{names}».',
+  'history.undidRemoving': 'Anulou a remoção de «{names}».',
+  'history.field.firstShop': 'passou para {after}'
 } as const

@@ -1,6 +1,5 @@
 export const homeTexts = {
-  'index.text':
-    'Escreva em casa, risque na loja. Nada se perde nem se repete, mesmo com pouca rede ou quando um servidor vai abaixo.',
+  'index.text': 'Escreva em casa, risque na loja. Nada se perde nem se repete, mesmo com pouca rede.',
   'index.login': 'Já tenho conta',
   'index.hello': 'Olá, {name}.',
   'index.list': 'Abrir a minha lista',

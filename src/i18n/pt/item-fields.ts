@@ -17,5 +17,9 @@ export const itemFieldTexts = {
 
   'label.note': 'Nota (opcional)',
   'history.field.note': 'nota: {before} → {after}',
-  'file.column.note': 'Nota'
+  'file.column.note': 'Nota',
+
+  'label.aisle': 'Corredor',
+  'history.field.aisle': 'corredor: {before} → {after}',
+  'file.column.aisle': 'Corredor'
 } as const

@@ -1,6 +1,5 @@
 export const listTexts = {
   'label.listName': 'Nome da lista',
-  'nav.lists': 'Listas',
   'lists.title': 'As minhas listas',
   'lists.new': 'Nova lista',
   'lists.make': 'Criar lista',

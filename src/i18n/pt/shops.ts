@@ -9,6 +9,7 @@ export const shopTexts = {
   'shops.empty': 'Ainda não há lojas. Quando um artigo da lista tiver loja, ela aparece aqui.',
   'shops.tooMany': 'Já há {max} lojas com ordem, que é o máximo. Esqueça primeiro a ordem de uma.',
   'shop.title': 'Ordem em {shop}',
+  'shop.titleAnywhere': 'Ordem dos artigos sem loja',
   'shop.lead': 'A ordem por que percorre a loja. O que ainda não tem lugar vem no fim.',
   'shop.names': 'Artigos por ordem',
   'shop.empty': 'Nada do que está nas listas se compra aqui.',

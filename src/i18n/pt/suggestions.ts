@@ -9,12 +9,17 @@ export const suggestionTexts = {
   'usual.to': 'Para a lista «{list}»',
   'usual.there': 'já está na lista',
   'usual.add': 'Adicionar os marcados',
-  'usual.js.one': 'Adicionar 1 artigo',
-  'usual.js.many': 'Adicionar {count} artigos',
-  'usual.forget': 'Não voltar a sugerir os marcados',
+  'usual.forget': 'Não sugerir estes',
   'flash.usualThere': 'Já estava tudo na lista.',
   'flash.forgottenMany': {
     one: '{count} artigo deixa de ser sugerido.',
     other: '{count} artigos deixam de ser sugeridos.'
-  }
+  },
+  'suggestions.leadShared': 'Sugestões do que foi comprado nesta lista. São as mesmas para todos.',
+  'suggestions.emptyShared': 'Ainda nada. O que for comprado nesta lista aparece aqui.',
+  'usual.js.add': { one: 'Adicionar {count} artigo', other: 'Adicionar {count} artigos' },
+  'usual.onList': 'Já na lista',
+  'usual.offer': 'Toque para adicionar',
+  'usual.close': 'Fechar as sugestões',
+  'usual.again': 'O mesmo da última vez ({count})'
 } as const

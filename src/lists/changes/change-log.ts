@@ -43,7 +43,7 @@ export type ChangeOutcome<Rejection extends { status: string } = never> =
 export interface ChangeDraft {
   kind: ListChangeKind
   detail: ChangeDetail
-  /** The additions as requested, before any was merged into an existing item. */
+  /** The additions as requested, before any was merged into an existing item. A renamed item counts as one. */
   added?: readonly ItemContent[]
   /**
    * Exempts the change from the daily history limit. Set for an undo of anything but an undo, and for inheriting a list

@@ -1,4 +1,5 @@
 import type { items, ListRole } from '../../store/tables.ts'
+import type { AisleCorrectionChange } from '../aisles/corrections.ts'
 import type { ItemRef } from '../ids.ts'
 
 /** An item's fields, without its id, list and version. */
@@ -19,6 +20,7 @@ export interface ItemChange {
 export interface ListSettings {
   name: string
   isTemplate: boolean
+  hasAisles: boolean
   putAwayAt: number | null
   removedAt: number | null
 }
@@ -52,6 +54,8 @@ export interface ChangeDetail {
   imported?: number[]
   /** Fields that an edit left unchanged, because another user had changed them. */
   conflicts?: FieldEditConflict[]
+  /** The changes to the aisles that the list remembers. */
+  aisles?: AisleCorrectionChange[]
 }
 
 export interface AlreadyListedItem {

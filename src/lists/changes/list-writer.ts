@@ -3,6 +3,7 @@ import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/d
 import { Rollback } from '../../store/errors.ts'
 import { items, lists } from '../../store/tables.ts'
 import { canWriteListSql, isFirstListId, type ListRef, matchesListSql } from '../access.ts'
+import { withGuessedAisle } from '../aisles/assign.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../items/quantity.ts'
 import { dropConflictingUids } from '../items/uids.ts'
@@ -24,10 +25,8 @@ export const ITEM_SELECT_COLUMNS = columnsWithoutList
 const { id: _id, version: _version, quantity: _quantity, ...contentColumns } = ITEM_SELECT_COLUMNS
 const CONTENT_KEYS = Object.keys(contentColumns) as (keyof ItemContent)[]
 
-export const rowToItem = (row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item => ({
-  ...row,
-  thousandths: getRowQuantityInThousandths(row)
-})
+export const rowToItem = (row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item =>
+  withGuessedAisle({ ...row, thousandths: getRowQuantityInThousandths(row) })
 
 /** Picks the fields of an item that a change records. */
 export const toItemContent = (item: ItemContent): ItemContent =>
@@ -48,15 +47,17 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
   createdAt: 0,
   putAwayAt: null,
   removedAt: null,
-  isTemplate: 0
+  isTemplate: 0,
+  hasAisles: 1
 })
 
 /** Picks the fields of a list that a change records. */
-export const toListSettings = ({ name, isTemplate, putAwayAt, removedAt }: ListRow): ListSettings => ({
+export const toListSettings = ({ name, isTemplate, hasAisles, putAwayAt, removedAt }: ListRow): ListSettings => ({
   name,
   putAwayAt,
   removedAt,
-  isTemplate: isTemplate === 1
+  isTemplate: isTemplate === 1,
+  hasAisles: hasAisles === 1
 })
 
 /** A list that the current transaction has locked by incrementing its version. */
@@ -154,6 +155,16 @@ export const listWriter = {
   },
 
   /**
+   * Locks a list that has a row, without changing it.
+   * @throws `Rollback` if the list does not exist, or the actor may not write to it
+   */
+  async lockForWriter(tx: Db, ref: ListRef): Promise<void> {
+    const isWritable = and(matchesListSql(ref), canWriteListSql(tx, ref))
+    const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(isWritable))
+    if (!found) throw new Rollback({ status: 'noList' })
+  },
+
+  /**
    * Transfers a list and its items to another account. A first list becomes an ordinary one, and its former owner gets
    * a new first list. That list's versions continue after a gap, so that a client that follows `first` cannot mistake
    * them for the old list's.
@@ -239,15 +250,15 @@ export const listWriter = {
       await tx.update(items).set({ doneAt, version: list.version }).where(condition)
   },
 
-  /** Ticks `done` and unticks `open`. Returns an entry for each item found, changed or not. */
+  /** Ticks the items whose ids are in `done`, and unticks the others. Returns an entry for each, changed or not. */
   async tickAll(
     tx: Db,
     list: LockedList,
-    { done, open, at }: { done: readonly number[]; open: readonly number[]; at: number }
+    found: readonly Item[],
+    { done, at }: { done: readonly number[]; at: number }
   ): Promise<ItemChange[]> {
-    const found = await listWriter.findByIds(tx, list, [...done, ...open])
     const idsToTick = new Set(done)
-    const changed = [...found.values()].map(({ id, doneAt }) => {
+    const changed = found.map(({ id, doneAt }) => {
       const newDoneAt = idsToTick.has(id) ? (doneAt ?? at) : null
       return { id, before: { doneAt }, after: { doneAt: newDoneAt } }
     })
@@ -308,13 +319,14 @@ export const listWriter = {
   async updateList(
     tx: Db,
     { id }: ListRow,
-    { name, isTemplate, putAwayAt, removedAt }: Partial<ListSettings>
+    { name, isTemplate, hasAisles, putAwayAt, removedAt }: Partial<ListSettings>
   ): Promise<void> {
     const content = {
       name,
       putAwayAt,
       removedAt,
-      isTemplate: isTemplate === undefined ? undefined : Number(isTemplate)
+      isTemplate: isTemplate === undefined ? undefined : Number(isTemplate),
+      hasAisles: hasAisles === undefined ? undefined : Number(hasAisles)
     }
     await tx.update(lists).set(content).where(eq(lists.id, id))
   }
@@ -329,6 +341,7 @@ const insertFirstList = (tx: Db, accountId: number, at: number) => {
     name: '',
     version: sql`${tx.select({ n: count() }).from(items).where(isOnFirst)}`,
     createdAt: at,
-    isTemplate: 0
+    isTemplate: 0,
+    hasAisles: 1
   })
 }

@@ -1,4 +1,20 @@
-import { and, asc, between, desc, eq, exists, gt, inArray, isNull, lt, ne, notInArray, or, type SQL } from 'drizzle-orm'
+import {
+  and,
+  asc,
+  between,
+  desc,
+  eq,
+  exists,
+  gt,
+  inArray,
+  isNull,
+  lt,
+  lte,
+  ne,
+  notInArray,
+  or,
+  type SQL
+} from 'drizzle-orm'
 import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, changes, DELETED_ACCOUNT_PASSWORD_MARKER, type ListChangeKind, lists } from '../../store/tables.ts'
@@ -56,6 +72,10 @@ export interface HistoryScanLimits {
 interface HistorySearch extends VersionRange, HistoryScanLimits {
   /** Skips changes that concern only one other item. */
   itemId?: number
+  /** Skips changes of other kinds. */
+  kinds?: ListChangeKind[]
+  /** Skips changes with more bytes than this, so that a frequent search stays cheap. */
+  maxChangeSize?: number
 }
 
 /** Reads the latest changes that match, as many as fit into a batch. The condition must select one list. */
@@ -98,12 +118,17 @@ export const historyQueries = {
   async *iterateBackwards(
     db: Db,
     listId: number,
-    { after, before, itemId, maxRows = Infinity, maxSize = Infinity }: HistorySearch
+    { after, before, itemId, kinds, maxChangeSize, maxRows = Infinity, maxSize = Infinity }: HistorySearch
   ): AsyncGenerator<ChangeWithAuthor, void> {
     const concernsItem = itemId === undefined ? undefined : or(eq(changes.itemId, itemId), isNull(changes.itemId))
+    const isWanted = and(
+      concernsItem,
+      kinds && inArray(changes.kind, kinds),
+      maxChangeSize === undefined ? undefined : lte(byteLengthSql(changes.detail), maxChangeSize)
+    )
     let [cursor, rowsLeft, sizeLeft] = [before, maxRows, maxSize]
     while (cursor > after + 1) {
-      const condition = and(isBetween(listId, { after, before: cursor }), concernsItem)
+      const condition = and(isBetween(listId, { after, before: cursor }), isWanted)
       const { rows, hasMore } = await readBatch(db, condition, Math.min(rowsLeft, BATCH_ROWS))
       for (const change of rows) {
         yield change

@@ -5,6 +5,7 @@ import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { toLegacyQuantity } from '../items/quantity.ts'
 import type { ListStore } from '../store.ts'
+import { findItemEventAuthors } from './authors.ts'
 import type { ChangeWithAuthor, HistoryChange, HistoryScanLimits } from './queries.ts'
 import { canUndoChange, createUndoOperations, getAuthorNameUnlessSelf } from './undo.ts'
 
@@ -63,6 +64,9 @@ export function createHistoryService(store: ListStore) {
 
   return {
     ...createUndoOperations(store),
+
+    findItemEventAuthors: (db: DbSession, list: { id: number; version: number }, since: number) =>
+      findItemEventAuthors(store, db, list, since),
 
     /**
      * Returns a page of a list's history, latest first, and in `older` the cursor for the next page. A page of large

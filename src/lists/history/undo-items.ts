@@ -11,13 +11,13 @@ const overtakenError = (): Rollback => new Rollback({ status: 'overtaken' })
 
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
- * differ. So is the uid, which an item loses if another item has it.
+ * differ. So is the uid, which an item loses if another item has it, and the aisle if the change stored none.
  */
 const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boolean =>
   Object.entries(after).every(([field, value]) =>
     field === 'doneAt'
       ? (item.doneAt === null) === (value === null)
-      : field === 'uid' || item[field as keyof ItemContent] === value
+      : field === 'uid' || (field === 'aisle' && value === '') || item[field as keyof ItemContent] === value
   )
 
 /**

@@ -2,6 +2,7 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { hasRole, type ListAccess, type ListRole } from '../access.ts'
+import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import {
   type ChangeDetail,
@@ -48,7 +49,7 @@ type MovePair = NonNullable<ChangeDetail['pair']>
 const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejection>({ status })
 
 /** The kinds of change to a list's settings, which can be undone although they affect no item. */
-const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'away', 'back']
+const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'aisles', 'away', 'back']
 /** The kinds of change that stay in effect when a list is reverted to a version, which affects only its items. */
 const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
 
@@ -70,6 +71,12 @@ const buildUndoDetail = ({ version, detail }: HistoryChange) => ({
   undoes: version,
   ...(detail.undoes !== undefined && !detail.again && { again: true as const })
 })
+
+/** Reverts aisle corrections, given latest first, and returns the fields of the undo's detail that record this. */
+async function revertAisleCorrections(tx: Db, list: LockedList, corrections: readonly AisleCorrectionChange[]) {
+  const aisles = await aisleCorrectionQueries.revert(tx, list, corrections)
+  return aisles.length > 0 ? { aisles } : {}
+}
 
 /** Creates the operations that undo changes of a list. */
 export function createUndoOperations({ accounts, changes, history, items, members }: ListStore) {
@@ -196,9 +203,10 @@ export function createUndoOperations({ accounts, changes, history, items, member
         )
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await revertListSettings(tx, list, change.detail.list)
+        const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
         return recordChange(list, {
           ...undone,
-          detail: { items: reverted, ...buildUndoDetail(change), ...(listChange && { list: listChange }) }
+          detail: { items: reverted, ...buildUndoDetail(change), ...(listChange && { list: listChange }), ...aisles }
         })
       })
       return toChangeResult(outcome, ({ detail }) => ({
@@ -260,6 +268,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const moved = new Map<number, number | undefined>()
         let oldest: Pick<HistoryChange, 'version' | 'at'> | undefined
         let isExempt = true
+        const corrections: AisleCorrectionChange[] = []
         for await (const { kind, detail, undoneBy, ...change } of history.iterateBackwards(tx, list.id, {
           after: version,
           before: list.version
@@ -267,6 +276,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
           oldest = change
           isExempt &&= kind !== 'undo'
           revertChanges(snapshot, detail.items)
+          corrections.push(...(detail.aisles ?? []))
           if (!detail.pair) continue
           for (const { id } of detail.items)
             if (!moved.has(id)) moved.set(id, undoneBy === null ? detail.pair.listId : undefined)
@@ -287,7 +297,8 @@ export function createUndoOperations({ accounts, changes, history, items, member
         })
         const applied = await applyItemChanges(tx, list, itemChanges, id => moved.has(id))
         await history.markUndone(tx, list, { after: version, before: list.version }, NON_ITEM_KINDS)
-        return { kind: 'undo', detail: { items: applied, since: version }, isExempt }
+        const aisles = await revertAisleCorrections(tx, list, corrections)
+        return { kind: 'undo', detail: { items: applied, since: version, ...aisles }, isExempt }
       })
       return toChangeResult(outcome, ({ detail }) => ({ kind: 'undo' as const, items: detail.items }))
     }

@@ -1,6 +1,9 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import type { Language } from '../../i18n/index.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { createOwnerListAccess } from '../access.ts'
+import { withGuessedAisle } from '../aisles/assign.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
@@ -25,6 +28,25 @@ export type ImportService = ReturnType<typeof createImportService>
  */
 export const getImportedListVersion = ({ items }: ListData): number => (items.length > 0 ? 2 : 1)
 
+/** Other requests are served after this many guesses. */
+const GUESSES_PER_TURN = 200
+
+/** Returns the lists with an aisle for each item. A new list has no corrections yet. */
+export async function withGuessedAisles(lists: readonly ListData[], language?: Language): Promise<ListData[]> {
+  const completed: ListData[] = []
+  let count = 0
+  for (const list of lists) {
+    const items: ListData['items'] = []
+    for (const item of list.items) {
+      items.push(withGuessedAisle({ aisle: '', ...item }, language))
+      count += 1
+      if (count % GUESSES_PER_TURN === 0) await yieldToEventLoop()
+    }
+    completed.push({ ...list, items })
+  }
+  return completed
+}
+
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
   const { lists, changes, history } = store
@@ -39,7 +61,8 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       db: DbSession,
       accountId: number,
       importedLists: readonly ListData[],
-      key?: string
+      key?: string,
+      language?: Language
     ): Promise<ChangeApplied<{ lists: number[] }> | ChangeRejected | ListLimitExceeded> {
       const changeRequest = createChangeRequest(
         accountId,
@@ -47,12 +70,13 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
         'import',
         JSON.stringify(toFrozenImportFormat(importedLists))
       )
+      const completedLists = await withGuessedAisles(importedLists, language)
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
         await assertCanOwnMoreLists(tx, accountId, importedLists.length, changeRequest.at)
         const listIds: number[] = []
         const allContents: ItemContent[] = []
         let lastChange: RecordedChange | undefined
-        for (const listData of importedLists) {
+        for (const listData of completedLists) {
           const { name, isTemplate, items } = listData
           const contents = items.map(({ done, ...item }) => ({
             ...withItemFieldDefaults(item),

@@ -1,6 +1,8 @@
+import type { Language } from '../../i18n/index.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
+import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import {
   type AlreadyListedItem,
@@ -138,6 +140,7 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
       doneAt: item.done ? changeRequest.at : null,
       pictures: null
     }))
+    const { language } = list
     const shops = new Map<number, string>()
     const texts = added.map(item => item.written ?? '')
     let resolved: readonly ItemContent[] = contents
@@ -154,6 +157,7 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
         const removed = await listWriter.removeAll(tx, list, replaced)
         const present: AlreadyListedItem[] = []
         const { items, each } = await addOrMergeItems(tx, list, contents, merge, {
+          language,
           onMerged: (id, { shop }) => shops.set(id, shop),
           ...(isWritten && {
             onDuplicate: (index: number, { id, name, thousandths, unit, shop }: Item) =>
@@ -162,8 +166,13 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
           async resolveContents(existing) {
             const fillsShops = isWritten && defaultShop === undefined
             const names = [...existing, ...replaced]
-            resolved = await applyKnownNames(tx, changeRequest.actorId, { contents, texts, fillsShops }, names)
-            return resolved
+            resolved = await applyKnownNames(
+              tx,
+              changeRequest.actorId,
+              { contents, texts, fillsShops, matchesPlurals: isWritten, language },
+              names
+            )
+            return applyAisleCorrections(tx, list.id, resolved)
           }
         })
         if (items.length + removed.length === 0 && !alwaysUsesKey)
@@ -225,7 +234,9 @@ export async function assertCapacity(tx: Db, list: LockedList, count: number, cu
     throw new Rollback({ status: 'full' })
 }
 
-interface MergeHooks {
+interface AddOrMergeOptions {
+  /** The language for guessing the aisles of new items that have none. */
+  language?: Language | undefined
   /** Called for each existing item that a merge changed. */
   onMerged?: (id: number, content: ItemContent) => void
   /**
@@ -250,7 +261,7 @@ export async function addOrMergeItems(
   list: LockedList,
   requested: readonly ItemContent[],
   shouldMerge: boolean,
-  { onMerged = () => {}, onDuplicate, resolveContents = async () => requested }: MergeHooks = {}
+  { language, onMerged = () => {}, onDuplicate, resolveContents = async () => requested }: AddOrMergeOptions = {}
 ): Promise<Pick<ChangeDetail, 'items' | 'each'>> {
   const existing = shouldMerge ? (await listWriter.findAll(tx, list)).toReversed() : []
   const contents = await resolveContents(existing)
@@ -260,8 +271,9 @@ export async function addOrMergeItems(
   if (!plan) throw new Rollback({ status: 'outOfBounds' })
   for (const index of plan.duplicates) onDuplicate?.(index, plan.changed[plan.each?.[index] ?? -1]?.item as Item)
   await assertCapacity(tx, list, plan.newItems.length, shouldMerge ? existing.length : undefined)
+  const newItems = plan.newItems.map(content => withGuessedAisle(content, language))
   // Lists show the newest item first. To keep entered lines in their order, the first line gets the highest id.
-  const toInsert = onDuplicate ? plan.newItems.toReversed() : plan.newItems
+  const toInsert = onDuplicate ? newItems.toReversed() : newItems
   const insertedIds = await listWriter.add(tx, list, toInsert)
   const ids = new Map(toInsert.map((content, index) => [content, insertedIds[index] as number]))
   const items: ItemChange[] = []
@@ -275,7 +287,7 @@ export async function addOrMergeItems(
     await listWriter.update(tx, list, item.id, content)
     items.push({ id: item.id, ...change })
   }
-  for (const content of plan.newItems) {
+  for (const content of newItems) {
     itemIndexes.push(items.length)
     items.push({ id: ids.get(content) as number, before: null, after: content })
   }

@@ -40,21 +40,30 @@ export function createBulkItemOperations({ changes }: ListStore) {
   return {
     /**
      * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users
-     * may tick the same item.
+     * may tick the same item. `ticked` has the items that this change ticked.
      */
     async tick(
       db: DbSession,
       list: ListAccess,
       { done = [], open = [] }: { done?: readonly number[]; open?: readonly number[] },
       key?: string
-    ): Promise<ChangeApplied<{ missing: number[] }> | ChangeRejected> {
+    ): Promise<ChangeApplied<{ missing: number[]; ticked: Item[] }> | ChangeRejected> {
       const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())
       const ids = [...new Set([...done, ...open])]
-      const outcome = await changes.applyToList(db, changeRequest, list, async (tx, list) => ({
-        kind: 'tick',
-        detail: { items: await listWriter.tickAll(tx, list, { done, open, at: changeRequest.at }) }
-      }))
-      return toChangeResult(outcome, ({ detail }) => ({ missing: filterItemRefsNotInChange(ids, detail) }))
+      let found: Item[] = []
+      const outcome = await changes.applyToList(db, changeRequest, list, async (tx, list) => {
+        found = [...(await listWriter.findByIds(tx, list, ids)).values()]
+        return {
+          kind: 'tick',
+          detail: { items: await listWriter.tickAll(tx, list, found, { done, at: changeRequest.at }) }
+        }
+      })
+      return toChangeResult(outcome, ({ detail }) => {
+        const tickedIds = new Set(
+          detail.items.flatMap(({ id, before, after }) => (after?.doneAt && !before?.doneAt ? id : []))
+        )
+        return { missing: filterItemRefsNotInChange(ids, detail), ticked: found.filter(({ id }) => tickedIds.has(id)) }
+      })
     },
 
     /** Removes items from a list. The change stores their content, so that an undo can restore them. */

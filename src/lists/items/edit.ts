@@ -1,6 +1,10 @@
+import type { Language } from '../../i18n/index.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
+import type { Aisle } from '../aisles/aisle.ts'
+import { findAisleAfterRename } from '../aisles/assign.ts'
+import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
 import {
   type ChangeApplied,
   type ChangeDraft,
@@ -20,7 +24,7 @@ import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
-import { isValidQuantity } from './quantity.ts'
+import { isValidQuantity, toUnitComparisonKey } from './quantity.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
 
 /**
@@ -122,6 +126,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toPreconditionDigestInput(precondition).join(),
         toItemEditDigestInput(fields)
       )
+      const { language } = list
       const outcome = await changeItem<OutOfBounds | ConflictRejection>(
         db,
         changeRequest,
@@ -131,6 +136,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         async (tx, list, item) => {
           const before = toItemContent(item)
           const { after, conflicts } = applyEdits(before, fields, changeRequest.at)
+          const aisles = await updateAisle(tx, list, { before, after }, fields.aisle !== undefined, language)
           const diff = diffItemContent(before, after)
           if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
           if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
@@ -139,8 +145,10 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
             kind: 'edit',
             detail: {
               items: [{ id: item.id, ...(diff ?? { before: {}, after: {} }) }],
-              ...(conflicts.length > 0 && { conflicts })
-            }
+              ...(conflicts.length > 0 && { conflicts }),
+              ...(aisles && { aisles })
+            },
+            added: after.name === before.name ? [] : [after]
           }
         }
       )
@@ -161,6 +169,24 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
 export type ItemEditRejection = ItemNotFound | OutOfBounds | StaleItemRejection
 
 /**
+ * Stores a changed aisle as the list's correction for the item's name, and returns that change. If the edit only renames
+ * the item, sets `after.aisle` to suit the new name.
+ */
+async function updateAisle(
+  tx: Db,
+  list: LockedList,
+  { before, after }: Record<'before' | 'after', ItemContent>,
+  hasAisleEdit: boolean,
+  language: Language | undefined
+): Promise<AisleCorrectionChange[] | undefined> {
+  if (after.aisle !== before.aisle)
+    return [await aisleCorrectionQueries.set(tx, list, after.name, after.aisle as Aisle)]
+  if (after.name !== before.name && !hasAisleEdit)
+    after.aisle = await findAisleAfterRename(tx, list.id, before, after.name, language)
+  return undefined
+}
+
+/**
  * Applies edits to an item's content. Fields that another user has changed in the meantime keep their value and are
  * listed in `conflicts`.
  */
@@ -175,7 +201,9 @@ function applyEdits(
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null
   for (const [field, edit] of Object.entries(valueEdits) as [ItemFieldKey, FieldEdit<ItemFieldValue>][]) {
     const theirs = before[field]
-    if (edit.seen === undefined || theirs === edit.seen || theirs === edit.value)
+    // A row shows a unit in the number that suits its quantity, which need not be the stored one.
+    const isSeenUnit = field === 'unit' && toUnitComparisonKey(String(edit.seen)) === toUnitComparisonKey(before.unit)
+    if (edit.seen === undefined || theirs === edit.seen || isSeenUnit || theirs === edit.value)
       Object.assign(after, { [field]: edit.value })
     else conflicts.push({ field, seen: edit.seen, theirs, yours: edit.value })
   }

@@ -12,11 +12,14 @@ import {
   textField
 } from '../../shared/form-schema.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { AISLES, isAisle } from '../aisles/aisle.ts'
+import { formatAisle } from '../aisles/labels.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import {
   type ItemFieldMergeRule,
   keepExistingOnMerge,
+  mergeAisles,
   mergeNotes,
   mergeQuantities,
   mergeShops,
@@ -47,6 +50,8 @@ export interface FieldSpec<V> {
   parse?(raw: unknown): FieldValidationResult<V>
   /** Formats the value for forms, the history and CSV files. Not needed for text. */
   format?(value: V, language: Language): string
+  /** Set if forms offer a choice of values, and so submit the value itself rather than its formatted text. */
+  isChoice?: true
   /** The member's name in the API and in JSON exports. */
   apiName: string
   /** The member's JSON Schema in the API, with its description and an example. */
@@ -139,6 +144,26 @@ export const ITEM_FIELDS = {
     merge: mergeNotes,
     historyText: 'history.field.note',
     columnTitle: 'file.column.note'
+  },
+  aisle: {
+    // Stands for "not chosen". The item then gets the list's correction or a guess: see ../aisles/assign.ts.
+    default: '',
+    form: optionalTextField({ field: 'aisle', label: 'label.aisle' }),
+    parse: (raw: unknown = ''): FieldValidationResult<string> =>
+      raw === '' || isAisle(raw) ? { value: raw } : createFieldErrorResult('field.aisle', { keys: AISLES.join(', ') }),
+    format: formatAisle,
+    isChoice: true,
+    apiName: 'aisle',
+    apiSchema: Type.String({
+      enum: [...AISLES],
+      description:
+        'Where it is in a supermarket. An item added without one gets a guess, for which `Accept-Language` decides ' +
+        'words that differ between languages. The list remembers a changed aisle for that name.'
+    }),
+    apiExample: 'produce',
+    merge: mergeAisles,
+    historyText: 'history.field.aisle',
+    columnTitle: 'file.column.aisle'
   }
 } as const satisfies { [K in ItemFieldKey]: FieldSpec<EditableItem[K]> }
 
@@ -180,6 +205,10 @@ export const withItemFieldDefaults = (item: Pick<EditableItem, 'name'> & Partial
 /** Formats a field's value as a user reads and types it. */
 export const formatItemFieldValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
   getItemFieldSpec(key).format?.(value, language) ?? String(value ?? '')
+
+/** Returns a field's value as its form input holds it. */
+export const toItemFormValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
+  getItemFieldSpec(key).isChoice ? String(value) : formatItemFieldValue(key, value, language)
 
 /** Converts fields to their API names and values. The result has the fields that `item` has. */
 export function itemFieldsToApiJson(item: EditableItem): ItemFieldsJson

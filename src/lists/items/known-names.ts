@@ -1,9 +1,12 @@
+import type { Language } from '../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
+import { withGuessedAisle } from '../aisles/assign.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../quick-entry/amount.ts'
 import type { ListStore } from '../store.ts'
 import { mergeKey } from './merge.ts'
+import { stemItemName } from './name-stems.ts'
 
 /** The width of the column for folded names. */
 const MAX_FOLDED_LENGTH = 140
@@ -26,6 +29,32 @@ interface EnteredItems {
   texts: readonly string[]
   /** Gives an item without a shop the shop where the account last bought it. */
   fillsShops: boolean
+  /** Gives `banana` the spelling of `bananas`, if that is on the list. */
+  matchesPlurals: boolean
+  language: Language | undefined
+}
+
+/**
+ * Gives each item the name of an earlier or existing one that differs only in number. The lexicon separates `pepper` from
+ * `peppers`.
+ */
+function adoptListedSpellings(
+  contents: readonly ItemContent[],
+  listedNames: readonly string[],
+  language: Language | undefined
+): readonly ItemContent[] {
+  const exactNames = new Set(listedNames.map(foldCaseAndAccents))
+  const namesByStem = new Map(listedNames.map(name => [stemItemName(name), name]))
+  const guess = (name: string) => withGuessedAisle({ name, aisle: '' }, language).aisle
+  return contents.map(content => {
+    const stem = stemItemName(content.name)
+    const name = namesByStem.get(stem)
+    if (name === undefined) namesByStem.set(stem, content.name)
+    const isVariant = name !== undefined && !exactNames.has(foldCaseAndAccents(content.name))
+    if (isVariant && guess(name) === guess(content.name)) return { ...content, name }
+    exactNames.add(foldCaseAndAccents(content.name))
+    return content
+  })
 }
 
 /**
@@ -38,10 +67,12 @@ export const createKnownItemNameResolver =
   async (
     db: Db,
     accountId: number,
-    { contents, texts, fillsShops }: EnteredItems,
+    { contents: entered, texts, fillsShops, matchesPlurals, language }: EnteredItems,
     existing: readonly Pick<ItemContent, 'name' | 'unit'>[]
   ): Promise<readonly ItemContent[]> => {
-    const names = new Set(existing.map(({ name }) => foldCaseAndAccents(name)))
+    const listedNames = existing.map(({ name }) => name)
+    const contents = matchesPlurals ? adoptListedSpellings(entered, listedNames, language) : entered
+    const names = new Set(listedNames.map(foldCaseAndAccents))
     const isOnList = (name: string) => names.has(foldCaseAndAccents(name))
     const existingKeys = new Set(existing.map(mergeKey))
     // The names on the list are already loaded, so only other names are looked up.
@@ -68,5 +99,5 @@ export const createKnownItemNameResolver =
       const isUnchanged = reading === undefined && shop === content.shop
       return isUnchanged ? content : { ...content, name, thousandths, unit, shop }
     })
-    return completed.every((content, index) => content === contents[index]) ? contents : completed
+    return completed.every((content, index) => content === entered[index]) ? entered : completed
   }

@@ -35,6 +35,9 @@ export const mergeShops: ItemFieldMergeRule<string> = (existing, added) => {
   return existingKey === '' || addedKey === '' || existingKey === addedKey ? existing || added : undefined
 }
 
+/** An addition has an aisle only if somebody chose it, so that one wins over a guess. */
+export const mergeAisles: ItemFieldMergeRule<string> = (existing, added) => added || existing
+
 /** Appends the added note, unless the existing one contains it as whole lines. Notes that do not fit together conflict. */
 export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
   if (added === '' || `\n${existing}\n`.includes(`\n${added}\n`)) return existing

@@ -1,6 +1,7 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
+import { applyAisleCorrections } from '../aisles/assign.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
@@ -144,7 +145,8 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
         if (list.id === from.id) throw new Rollback<CopyRejection>({ status: 'sameList' })
         const found = await readItems(tx, toLockedList(from))
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
-        const contents = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
+        const copies = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
+        const contents = await applyAisleCorrections(tx, list.id, copies, true)
         const result = await addOrMergeItems(tx, list, contents, merge)
         const pictures = collectPictureHashes(result.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })

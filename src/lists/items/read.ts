@@ -27,6 +27,7 @@ export interface ListInfo {
   version: number
   isFirst: boolean
   isTemplate: boolean
+  hasAisles: boolean
   putAwayAt: number | null
   removedAt: number | null
   createdAt: number
@@ -36,7 +37,7 @@ export interface ListInfo {
 
 /** Converts a list row into the metadata that the actor sees. Another user's first list appears as an ordinary list. */
 export const toListInfo = (
-  { id, name, version, firstOf, isTemplate, putAwayAt, removedAt, createdAt }: ListRow,
+  { id, name, version, firstOf, isTemplate, hasAisles, putAwayAt, removedAt, createdAt }: ListRow,
   { actorId, owner }: Pick<ListAccess, 'actorId' | 'owner'>
 ): ListInfo => ({
   id,
@@ -47,7 +48,8 @@ export const toListInfo = (
   createdAt,
   owner,
   isFirst: firstOf === actorId,
-  isTemplate: isTemplate === 1
+  isTemplate: isTemplate === 1,
+  hasAisles: hasAisles === 1
 })
 
 /** Creates the operations that read a list and its items. */

@@ -23,13 +23,14 @@ export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((
 
 /**
  * Validates a submitted item form. A later field that was not submitted is left out of the result, because a page of an
- * older release has no input for it.
+ * older release has no input for it. So is an aisle that was not chosen.
  */
 export function parseItemForm(raw: RawFormValues): FormValidationResult<SubmittedItemFields> {
   const checked = itemFieldsForm.check(raw)
   if (!checked.ok) return checked
   const value: SubmittedItemFields = checked.value
   for (const key of POST_V1_ITEM_FIELD_KEYS) if (raw[getItemFieldSpec(key).form.field] === undefined) delete value[key]
+  if (value.aisle === '') delete value.aisle
   return { ok: true, value }
 }
 

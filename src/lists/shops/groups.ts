@@ -1,29 +1,30 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { pickShopSpelling, splitShopNames } from './shop-names.ts'
-import type { ShopAndItemOrdering } from './sort-order-format.ts'
+import { ANY_SHOP_ROW_KEY, type ShopAndItemOrdering } from './sort-order-format.ts'
 
 export interface ShopItemGroup<I> {
   /** The shop's first spelling, preferring one with a capital letter. Empty for items that can be bought anywhere. */
   shop: string
   items: I[]
+  /** How many of the first items have a place in the shop's order. */
+  placedCount: number
 }
 
 const indexPositions = (names: readonly string[]): ReadonlyMap<string, number> =>
   new Map(names.map((name, position) => [foldCaseAndAccents(name), position]))
 
-/** Sorts values by their position. Values without one follow in their original order. */
+/** Sorts values by their position. Values without one follow in their original order, after `placedCount` others. */
 function sortByPosition<T>(
   values: readonly T[],
   positions: ReadonlyMap<string, number>,
   getName: (value: T) => string
-): T[] {
-  if (positions.size === 0) return values.slice()
-  const ranked = values.map((value, index) => ({
-    value,
-    index,
-    position: positions.get(foldCaseAndAccents(getName(value))) ?? positions.size
-  }))
-  return ranked.sort((a, b) => a.position - b.position || a.index - b.index).map(({ value }) => value)
+): { sorted: T[]; placedCount: number } {
+  if (positions.size === 0) return { sorted: values.slice(), placedCount: 0 }
+  const ranked = values.map(value => ({ value, position: positions.get(foldCaseAndAccents(getName(value))) }))
+  const placed = ranked.filter(({ position }) => position !== undefined)
+  placed.sort((a, b) => (a.position as number) - (b.position as number))
+  const sorted = [...placed, ...ranked.filter(({ position }) => position === undefined)].map(({ value }) => value)
+  return { sorted, placedCount: placed.length }
 }
 
 /**
@@ -39,7 +40,7 @@ export function groupItemsByShop<I extends { name: string; shop: string }>(
     const shopNames = splitShopNames(field)
     return (shopNames.length > 0 ? shopNames : ['']).map(shop => {
       const key = foldCaseAndAccents(shop)
-      const group = groups.get(key) ?? { shop, items: [] }
+      const group = groups.get(key) ?? { shop, items: [], placedCount: 0 }
       group.shop = pickShopSpelling(group.shop, shop)
       groups.set(key, group)
       return group
@@ -53,13 +54,15 @@ export function groupItemsByShop<I extends { name: string; shop: string }>(
     for (const group of found) group.items.push(item)
   }
   const shopOrder = shops.some(shop => shop === '') ? shops : ['', ...shops]
-  const keys = sortByPosition(Array.from(groups.keys()).sort(), indexPositions(shopOrder), key => key)
+  const keys = sortByPosition(Array.from(groups.keys()).sort(), indexPositions(shopOrder), key => key).sorted
   return keys.map(key => {
     const { shop, items: groupItems } = groups.get(key) as ShopItemGroup<I>
-    return { shop, items: sortByPosition(groupItems, indexPositions(names.get(key) ?? []), ({ name }) => name) }
+    const positions = indexPositions(names.get(key || ANY_SHOP_ROW_KEY) ?? [])
+    const { sorted, placedCount } = sortByPosition(groupItems, positions, ({ name }) => name)
+    return { shop, items: sorted, placedCount }
   })
 }
 
 /** Finds a shop's group by its folded name. */
-export const findShopGroup = <I>(groups: readonly ShopItemGroup<I>[], shop: string): ShopItemGroup<I> | undefined =>
+export const findShopGroup = <G extends { shop: string }>(groups: readonly G[], shop: string): G | undefined =>
   groups.find(group => foldCaseAndAccents(group.shop) === foldCaseAndAccents(shop))

@@ -4,7 +4,7 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../limits.ts'
 import type { ListStore } from '../store.ts'
 import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './item-order-from-trips.ts'
 import { splitShopNames } from './shop-names.ts'
-import { ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './sort-order-format.ts'
+import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
   dedupeNamesByFoldedText,
@@ -20,12 +20,12 @@ const LEARN_TIMEOUT_MS = 5000
 
 /**
  * Returns whether an account that has orders for the shops `known` may store one for `shop`. The order of the shops
- * themselves is not counted.
+ * themselves, and that of the items without a shop, are not counted.
  */
 export const canStoreShopSortOrder = (shop: string, known: readonly string[]): boolean =>
-  shop === ORDER_OF_SHOPS_ROW_KEY ||
-  known.includes(shop) ||
-  known.filter(other => other !== ORDER_OF_SHOPS_ROW_KEY).length < MAX_SHOPS_WITH_SORT_ORDER
+  !isShopRowKey(shop) || known.includes(shop) || known.filter(isShopRowKey).length < MAX_SHOPS_WITH_SORT_ORDER
+
+const isShopRowKey = (key: string): boolean => key !== ORDER_OF_SHOPS_ROW_KEY && key !== ANY_SHOP_ROW_KEY
 
 /** A ticked item from a `clear` change. An item that the change left on the list has none of these fields. */
 interface TickedItem {
@@ -57,11 +57,13 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
     const shopNames = new Map(
       ticked.flatMap(({ shop = '' }) => splitShopNames(shop)).map(shop => [foldCaseAndAccents(shop), shop])
     )
-    const ticks = ticked.flatMap(({ name = '', shop = '', doneAt }) =>
-      doneAt
-        ? [{ name: foldCaseAndAccents(name), shops: splitShopNames(shop).map(foldCaseAndAccents), at: doneAt }]
+    shopNames.set(ANY_SHOP_ROW_KEY, '')
+    const ticks = ticked.flatMap(({ name = '', shop = '', doneAt }) => {
+      const shops = splitShopNames(shop).map(foldCaseAndAccents)
+      return doneAt
+        ? { name: foldCaseAndAccents(name), shops: shops.length > 0 ? shops : [ANY_SHOP_ROW_KEY], at: doneAt }
         : []
-    )
+    })
     const trips = groupTicksIntoTrips(ticks)
     if (trips.length === 0) return
     const db = createJobSession('learning', LEARN_TIMEOUT_MS)

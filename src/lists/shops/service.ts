@@ -7,13 +7,14 @@ import {
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
-import { groupItemsByShop } from './groups.ts'
+import { findShopGroup, groupItemsByShop } from './groups.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './item-order-from-trips.ts'
 import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
 import type { ShopSortOrderRow } from './queries.ts'
 import type { ReorderTarget } from './schema.ts'
 import { splitShopNames } from './shop-names.ts'
 import {
+  ANY_SHOP_ROW_KEY,
   buildShopAndItemOrdering,
   ORDER_OF_SHOPS_ROW_KEY,
   type ShopAndItemOrdering,
@@ -89,7 +90,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     shop: string
   ): ShopView | undefined => {
     const key = foldCaseAndAccents(shop)
-    const group = groups.find(candidate => foldCaseAndAccents(candidate.shop) === key)
+    const group = findShopGroup(groups, key === ANY_SHOP_ROW_KEY ? '' : key)
     if (key === '' || !group) return undefined
     const orderedNames = ordering.names.get(key) ?? []
     const orderedKeys = new Set(orderedNames.map(foldCaseAndAccents))
@@ -143,7 +144,10 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       return [...ordered.map(({ name }) => name), ...toOrdering(ordered).shops, ...fields.flatMap(splitShopNames)]
     },
 
-    /** Returns a shop's item names in order, or undefined if the account has no such shop. */
+    /**
+     * Returns a shop's item names in order, or undefined if the account has no such shop. ANY_SHOP_ROW_KEY stands for
+     * the items without a shop.
+     */
     findShop: async (db: DbSession, accountId: number, shop: string): Promise<ShopView | undefined> =>
       toShopView(await loadShopData(db, accountId), shop),
 

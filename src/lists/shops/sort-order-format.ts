@@ -4,7 +4,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 export interface ShopAndItemOrdering {
   /** Shop names in order. The empty name is the group of items that can be bought anywhere. */
   shops: readonly string[]
-  /** Item names in order, keyed by the shop's folded name. */
+  /** Item names in order, keyed by the shop's folded name or ANY_SHOP_ROW_KEY. */
   names: ReadonlyMap<string, readonly string[]>
 }
 
@@ -12,6 +12,9 @@ export const EMPTY_SHOP_ORDERING: ShopAndItemOrdering = { shops: [], names: new 
 
 /** The `shop` value of the row that stores the order of the shops themselves, rather than of one shop's items. */
 export const ORDER_OF_SHOPS_ROW_KEY = ''
+
+/** The `shop` value of the row that orders the items without a shop. No shop has a comma in its name. */
+export const ANY_SHOP_ROW_KEY = ','
 
 /** A request that set an order. It is stored with the order, so that a retry has no further effect. */
 export interface AppliedReorderRequest {

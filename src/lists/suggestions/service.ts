@@ -6,16 +6,16 @@ import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../items/known-names.ts'
 import { inflectUnit } from '../items/quantity.ts'
 import type { ListStore } from '../store.ts'
-import { getPurchaseRecencyScore, type SuggestionRow } from './queries.ts'
+import { getPurchaseRecencyScore } from './queries.ts'
 
 /** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
 const MAX_NAMES_PER_ACCOUNT = 10_000
-const DEFAULT_SUGGESTION_COUNT = 8
+export const DEFAULT_SUGGESTION_COUNT = 8
 /**
  * The minimum length of a search text that also matches later words of a name. A shorter one matches only the beginning
  * of a name, as it would match too many other words.
  */
-const MIN_WORD_PREFIX_LENGTH = 3
+export const MIN_WORD_PREFIX_LENGTH = 3
 /** The average number of additions between two trims of an account's names. Trimming happens at random. */
 const TRIM_EVERY = 100
 /** The limit of queued score updates. Further ones are dropped, as they are while the database is unavailable. */
@@ -44,16 +44,17 @@ export interface ItemSuggestion extends PurchasedItem {
 const REMOVING_KINDS: readonly ListChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
 /**
- * An event that changes a name's score. `deleted` means removed without being bought, and subtracts its last addition
+ * An event that changes a name's score. A purchase counts as another addition. `deleted` means removed or renamed
+ * without being bought, and subtracts its last addition
  * from the score.
  */
-type ItemEvent = 'added' | 'bought' | 'deleted'
+type ItemEvent = 'added' | 'deleted'
 
 export type SuggestionService = ReturnType<typeof createSuggestionService>
 
 export const isSameFoldedItemName = (a: string, b: string): boolean => foldItemName(a) === foldItemName(b)
 
-const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: SuggestionRow): ItemSuggestion => ({
+export const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: ItemSuggestion): ItemSuggestion => ({
   name,
   shop,
   // The quantity may have been changed since, with the − and + buttons.
@@ -94,10 +95,6 @@ export function createSuggestionService(
       return
     }
     const row = { accountId, folded, name, shop, unit, thousandths, score: getPurchaseRecencyScore(at), boughtAt: at }
-    if (event === 'bought') {
-      await db.withRetry(() => suggestions.addIfExists(db, row))
-      return
-    }
     await db.withRetry(async () => {
       try {
         await suggestions.add(db, row)
@@ -158,13 +155,17 @@ export function createSuggestionService(
     listen({ actorId, kind, detail, added }: ListChangeEvent): void {
       const record = (items: readonly (Partial<ItemContent> | null)[], event: ItemEvent) =>
         enqueue(actorId, (items as ItemContent[]).map(toPurchasedItem), Date.now(), event)
+      if (kind === 'edit') {
+        const oldNames = detail.items.flatMap(({ before }) => (before?.name === undefined ? [] : before))
+        record(oldNames, 'deleted')
+      }
       record(added, 'added')
       // An item that is moved, or deleted with its list, is still wanted.
       if (!REMOVING_KINDS.includes(kind) || detail.pair) return
       const removed = detail.items.flatMap(({ before, after }) => (after === null ? [before] : []))
       const [ticked, open] = [removed.filter(item => item?.doneAt), removed.filter(item => !item?.doneAt)]
       // A ticked item that leaves a list was bought. Counting it at the tick would cost each tick another write.
-      if (kind !== 'undo') record(ticked, 'bought')
+      if (kind !== 'undo') record(ticked, 'added')
       record(open, 'deleted')
       if (kind !== 'undo') return
       const restored = detail.items.flatMap(({ before, after }) => (before === null ? [after] : []))

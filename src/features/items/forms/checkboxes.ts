@@ -2,12 +2,12 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { wantsJson } from '../../../http/request/language.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
-import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
+import type { ChangeApplied, ChangeRejected, Item, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { getRowButtonIdempotencyKey, parseTickedAndUntickedIds } from './row-forms.ts'
 
 type SaveTicksResult =
-  | ChangeApplied<{ missing: number[]; requestedIds: number[]; message: MessageDescriptor }>
+  | ChangeApplied<{ missing: number[]; ticked: Item[]; requestedIds: number[]; message: MessageDescriptor }>
   | ChangeRejected
 
 /**

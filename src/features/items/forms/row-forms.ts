@@ -16,7 +16,7 @@ import { getFilterAndDraftInputs } from './filter.ts'
  */
 export const itemRowButtonsForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'boxes', 'seen', 'was', 'step', 'version', 'id', 'artigo', 'loja', 'pagina'],
+  hidden: ['operation', 'boxes', 'seen', 'shown', 'saw', 'was', 'step', 'version', 'id', 'artigo', 'loja', 'pagina'],
   repeated: ['done'],
   afterLogin: raw => ({ inputs: getFilterAndDraftInputs(raw), ...encodePreLoginTicks(raw) })
 }

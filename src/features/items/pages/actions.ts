@@ -21,6 +21,7 @@ import {
   parseItemIdAndQuantityDelta,
   parseItemIdVersionPairs
 } from '../forms/row-forms.ts'
+import { buildKeepRestOffer } from '../presenters/raised-quantities.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 interface ListActionDeps {
@@ -88,7 +89,25 @@ export function registerItemButtonRoutes(
     if (missing.length === requestedIds.length) {
       return respondItemsAlreadyRemoved(historyService, request, reply, missing, { status, missing })
     }
-    return respondDone(request, reply, version, message, { status, missing })
+    const offer = await buildKeepRestOffer(historyService, request, saved)
+    if (!offer) return respondDone(request, reply, version, message, { status, missing })
+    return sendRouteOutcome(request, reply, {
+      redirectTo: getReturnUrl(request),
+      flash: {
+        kind: 'info',
+        ...message,
+        also: [...(message.also ?? []), offer.message],
+        undo: { path: `${request.list.base}/anular`, version },
+        ...(offer.action && { action: offer.action })
+      },
+      json: {
+        status,
+        missing,
+        version,
+        quantityRaised: true,
+        message: translateMessage(getRequestTranslator(request), offer.message)
+      }
+    })
   })
 
   scope.post('/quantidade', options, async (request, reply) => {

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../../config/config.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
-import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../../http/request/language.ts'
 import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
@@ -11,8 +11,11 @@ import { parseNumericId } from '../../../lists/ids.ts'
 import {
   buildRecordFromItemFields,
   formatItemFieldValue,
+  getItemFieldSpec,
   ITEM_FIELD_KEYS,
-  type ItemFieldKey
+  type ItemFieldKey,
+  type ItemFieldValue,
+  toItemFormValue
 } from '../../../lists/items/fields.ts'
 import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm, parseItemForm } from '../../../lists/items/schema.ts'
@@ -51,7 +54,7 @@ export function registerEditItemRoutes(
   const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> =>
     buildRecordFromItemFields((key, { form }) => [
       form.field,
-      formatItemFieldValue(key, item[key], getRequestLanguage(request))
+      toItemFormValue(key, item[key], getRequestLanguage(request))
     ])
 
   interface EditPageState {
@@ -63,15 +66,32 @@ export function registerEditItemRoutes(
     choices: FieldConflict[]
   }
 
+  const findAuthors = async (request: FastifyRequest, item: ItemWithSharedFlag) =>
+    item.isShared
+      ? runWithHistoryReadLimit(request, () => historyService.findItemAuthors(request.db, request.list, item))
+      : undefined
+
+  /** Describes conflicts for the list's script. `seen` is what it must send to overwrite the other user's value. */
+  const toConflictsJson = async (
+    request: FastifyRequest,
+    item: ItemWithSharedFlag,
+    choices: readonly FieldConflict[]
+  ) => {
+    const [authors, savedValues] = [await findAuthors(request, item), toFormValues(request, item)]
+    return choices.map(({ field, theirs, yours }) => {
+      const { name } = itemFieldsForm.fields[field]
+      const label = getRequestTranslator(request)(getItemFieldSpec(field).columnTitle)
+      return { name, label, theirs, yours, seen: savedValues[name], who: authors?.others[field]?.split(' ', 1)[0] }
+    })
+  }
+
   const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
     { item, form, seen, choices }: EditPageState,
     formErrors: FormErrors
   ) => {
-    const writers = item.isShared
-      ? await runWithHistoryReadLimit(request, () => historyService.findItemAuthors(request.db, request.list, item))
-      : undefined
+    const writers = await findAuthors(request, item)
     return reply.page('items/item', {
       base: request.list.base,
       item,
@@ -169,7 +189,11 @@ export function registerEditItemRoutes(
         })
       }
       const edits = Object.fromEntries(
-        changed.map(name => [name, { value: checked.value[name], ...(before.ok ? { seen: before.value[name] } : {}) }])
+        changed.map(name => {
+          // A row that was added offline does not know its aisle.
+          const isSeen = before.ok && (name !== 'aisle' || before.value.aisle !== '')
+          return [name, { value: checked.value[name], ...(isSeen && { seen: before.value[name] }) }]
+        })
       )
       const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request))
       if (result.status === 'notThere') return respondItemRemoved(request, reply)
@@ -182,27 +206,33 @@ export function registerEditItemRoutes(
         const { item } = result
         if (!item) return respondItemRemoved(request, reply)
         const savedValues = toFormValues(request, item)
-        const choices = result.conflicts.map(({ field }) => {
-          const name = itemFieldsForm.fields[field as ItemFieldKey].name
-          return { field: field as ItemFieldKey, theirs: savedValues[name] ?? '', yours: form[name] ?? '' }
+        const choices = result.conflicts.map(conflict => {
+          const field = conflict.field as ItemFieldKey
+          const format = (value: ItemFieldValue) => formatItemFieldValue(field, value, getRequestLanguage(request))
+          return { field, theirs: format(item[field]), yours: format(checked.value[field]) }
         })
         // All other fields show the item as it is now, or the next save would put their old values back.
-        const yours = Object.fromEntries(choices.map(({ field, yours }) => [itemFieldsForm.fields[field].name, yours]))
-        return rejectForm(request, reply, 'conflict', pageWith({ item, form: { ...savedValues, ...yours }, choices }))
+        const yours = Object.fromEntries(
+          choices.map(({ field }) => itemFieldsForm.fields[field]).map(({ name }) => [name, form[name] ?? ''])
+        )
+        return rejectForm(request, reply, 'conflict', {
+          ...pageWith({ item, form: { ...savedValues, ...yours }, choices }),
+          ...(wantsJson(request) && { json: { conflicts: await toConflictsJson(request, item, choices) } })
+        })
       }
       if (!('listId' in result)) {
         if (result.status === 'noList') throw notFoundError()
         throw new Error(`unexpected result of a validated edit: ${result.status}`)
       }
+      const { status, version } = result
+      const isCorrection = changed.join() === 'aisle'
+      const key = isCorrection ? 'aisles.corrected' : 'flash.edited'
+      const aisle = formatItemFieldValue('aisle', checked.value.aisle, getRequestLanguage(request))
+      const params = { type: result.item?.name ?? checked.value.name, ...(isCorrection && { aisle }) }
       return sendRouteOutcome(request, reply, {
         redirectTo: `${list.base}/`,
-        flash: {
-          kind: 'success',
-          key: 'flash.edited',
-          params: { type: result.item?.name ?? checked.value.name },
-          undo: { path: `${list.base}/anular`, version: result.version }
-        },
-        json: { status: result.status, version: result.version }
+        flash: { kind: 'success', key, params, undo: { path: `${list.base}/anular`, version } },
+        json: { status, version, ...(isCorrection && { message: getRequestTranslator(request)(key, params) }) }
       })
     }
   )

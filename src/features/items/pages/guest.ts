@@ -18,7 +18,7 @@ import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { describeAddItemsResult } from '../presenters/add-response.ts'
-import { buildListPageView, formatItemForListPage, type ListPageItemRow } from '../presenters/list-view.ts'
+import { buildListPageView, presentListRows } from '../presenters/list-view.ts'
 
 /** The whole guest page is one form: either of its buttons saves the checkboxes and adds the entered text. */
 const guestForm: AnyFormDefinition = {
@@ -45,9 +45,8 @@ export async function registerGuestLinkRoutes(
     const view = await itemService.findListView(db, { ...list, actorId: list.ownerId })
     if (!view) throw notFoundError()
     const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
-    const { groups, done, page, pages } = buildListPageView(view.items, view.ordering, { ...filter, shop: undefined })
-    const presentRows = (rows: readonly ListPageItemRow[]) =>
-      rows.map(row => formatItemForListPage(row, getRequestLanguage(request)))
+    const pageView = buildListPageView(view, { ...filter, shop: undefined })
+    const { page, pages } = pageView
     return reply.page('items/guest', {
       base: list.base,
       version: view.list.version,
@@ -55,9 +54,7 @@ export async function registerGuestLinkRoutes(
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
       isGuest: true,
-      groups: groups.map(({ shop, rows }) => ({ shop, rows: presentRows(rows) })),
-      basket: presentRows(done),
-      was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
+      ...presentListRows(pageView, getRequestLanguage(request)),
       pageNumber: page,
       older: page < pages ? buildPageUrl(request, page + 1) : null,
       newer: page > 1 ? buildPageUrl(request, page - 1) : null,

@@ -19,7 +19,7 @@ export interface FollowUpButtonContext {
 }
 
 /** Builds a button that adds items, replacing those in `replacedIds`. Returns undefined if the items do not fit. */
-function buildAddAction(
+export function buildAddAction(
   { base, language }: FollowUpButtonContext,
   label: MessageDescriptor,
   items: readonly FollowUpItem[],

@@ -3,14 +3,18 @@ import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
+import type { HistoryService } from '../../../lists/history/service.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
+import type { ListSuggestionService } from '../../../lists/suggestions/list-service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
-import { buildListPageView, formatItemForListPage, type ListPageItemRow } from './list-view.ts'
+import { serializeChangeAuthors } from './change-authors.ts'
+import { buildListPageView, presentListRows } from './list-view.ts'
+import { buildRegularsOffer } from './regulars-offer.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
 export interface AddItemFormState {
@@ -25,41 +29,59 @@ export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddIt
   return { entry: rawValue(raw, 'entry'), form: { ...itemFieldsForm.rawValues(raw), operation }, isQuick }
 }
 
+export interface ListPageRendererDeps {
+  itemService: ItemService
+  historyService: HistoryService
+  listSuggestionService: ListSuggestionService
+}
+
 export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
 /** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
-export function createListPageRenderer({ itemService }: { itemService: ItemService }) {
+export function createListPageRenderer({ itemService, historyService, listSuggestionService }: ListPageRendererDeps) {
   return async (request: FastifyRequest, reply: FastifyReply, formState: AddItemFormState, formErrors: FormErrors) => {
     const { list } = request
     const { base } = list
     const view = await itemService.findListView(request.db, list)
     if (!view) throw notFoundError()
     const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
-    const { groups, done, ticked, page, pages: pageCount, shops } = buildListPageView(view.items, view.ordering, filter)
+    const pageView = buildListPageView(view, filter)
+    const { groups, done, ticked, page, pages: pageCount, shops } = pageView
     if (!formState.isQuick)
       return reply.page('items/new-item', { base, shops, fields: itemFieldsForm.fields, ...formState, ...formErrors })
     const lang = getRequestLanguage(request)
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
-    const presentRows = (rows: readonly ListPageItemRow[]) =>
-      rows.map(row => formatItemForListPage(row, lang, tickedBy))
+    const mayWrite = list.role !== 'reader'
+    // A first list that has never been written to belongs to a new user.
+    const isUsed = view.list.version > 0 || !view.list.isFirst
+    const offersRegulars =
+      mayWrite && isUsed && (view.items.length === 0 || 'habituais' in (request.query as RawFormValues))
+    const shopLinks = shops.map(shop => ({
+      shop,
+      isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? '')
+    }))
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),
       isNamed: view.list.name !== '',
       number: view.list.id,
       version: view.list.version,
-      mayWrite: list.role !== 'reader',
+      mayWrite,
+      isShared: view.isShared,
+      hasAisles: view.list.hasAisles,
       base,
-      // A first list that has never been written to belongs to a new user.
-      isUsed: view.list.version > 0 || !view.list.isFirst,
-      shops: shops.map(shop => ({ shop, isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? '') })),
+      isUsed,
+      // The chosen shop comes first, where it is in sight.
+      shops: shopLinks.sort((a, b) => Number(b.isHere) - Number(a.isHere)),
+      regulars: offersRegulars ? await buildRegularsOffer(listSuggestionService, request, view) : null,
+      authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
       hasRows: groups.length > 0 || done.length > 0,
-      groups: groups.map(({ shop, rows }) => ({ shop, rows: presentRows(rows) })),
-      basket: presentRows(done),
+      ...presentListRows(pageView, lang, tickedBy),
+      left: pageView.left,
+      leftElsewhere: pageView.leftElsewhere,
       ticked,
       pages: pageCount,
-      was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
       operation: generateRandomId(),
       isOneShop: filter.shop !== undefined,
       shop: filter.shop ?? '',

@@ -1,7 +1,10 @@
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
+import type { Aisle } from '../../../lists/aisles/aisle.ts'
+import { showsAisles } from '../../../lists/aisles/groups.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
-import type { Item } from '../../../lists/items/service.ts'
-import { findShopGroup, groupItemsByShop, type ShopItemGroup } from '../../../lists/shops/groups.ts'
+import type { Item, ListInfo } from '../../../lists/items/service.ts'
+import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
+import { arrangeOpenItems } from '../../../lists/shops/sections.ts'
 import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
 import type { PageAndShopFilter } from '../forms/filter.ts'
 
@@ -19,6 +22,7 @@ interface ItemView {
   name: string
   note: string
   shop: string
+  aisle: string
   amount: string
   /** The item's name followed by its amount. */
   label: string
@@ -27,7 +31,7 @@ interface ItemView {
   tickedBy: string | undefined
 }
 
-export interface ListPageItemRow {
+interface ListPageItemRow {
   /** The HTML id of the row, as in `ItemView`. */
   row: string
   item: Item
@@ -36,7 +40,10 @@ export interface ListPageItemRow {
 interface ListPageView {
   /** The shops that have unticked items, on any page of the list. */
   shops: string[]
-  groups: { shop: string; rows: ListPageItemRow[] }[]
+  groups: { shop: string; aisles: { aisle: Aisle | undefined; rows: ListPageItemRow[] }[] }[]
+  /** The number of unticked items on all pages, and on the other pages alone. */
+  left: number
+  leftElsewhere: number
   done: ListPageItemRow[]
   /** The number of ticked items on all pages; `done` holds only those of this page. */
   ticked: number
@@ -44,12 +51,12 @@ interface ListPageView {
   pages: number
 }
 
-export function formatItemForListPage(
+function formatItemForListPage(
   { item, row }: ListPageItemRow,
   lang: Language,
   tickedBy?: ReadonlyMap<number, string | null>
 ): ItemView {
-  const { id, version, doneAt, name, note, shop, unit, thousandths, pictures } = item
+  const { id, version, doneAt, name, note, shop, aisle, unit, thousandths, pictures } = item
   const amount = formatItemQuantityLabel(thousandths, unit, lang)
   const tickerName = tickedBy?.get(id)
   return {
@@ -60,6 +67,7 @@ export function formatItemForListPage(
     name,
     note,
     shop,
+    aisle,
     amount,
     label: amount ? `${name}, ${amount}` : name,
     hasPictures: pictures !== null,
@@ -67,31 +75,48 @@ export function formatItemForListPage(
   }
 }
 
+/** Formats a page's rows for the templates of the list and of its guest page. */
+export function presentListRows(
+  { groups, done }: ListPageView,
+  lang: Language,
+  tickedBy?: ReadonlyMap<number, string | null>
+) {
+  const present = (rows: readonly ListPageItemRow[]) => rows.map(row => formatItemForListPage(row, lang, tickedBy))
+  return {
+    groups: groups.map(({ shop, aisles }) => ({
+      shop,
+      aisles: aisles.map(({ aisle, rows }) => ({ aisle, rows: present(rows) }))
+    })),
+    basket: present(done),
+    was: done.map(({ item }) => `${item.id}:${item.version}`).join()
+  }
+}
+
 /**
- * Builds one page of a list: unticked items grouped by shop in the account's order, then ticked items. With a shop
+ * Builds one page of a list: unticked items grouped by shop and aisle in the account's order, then ticked items. With a shop
  * filter, items without a shop follow that shop's items.
  */
 export function buildListPageView(
-  items: readonly Item[],
-  ordering: ShopAndItemOrdering,
+  {
+    list,
+    items,
+    ordering
+  }: { list: Pick<ListInfo, 'hasAisles'>; items: readonly Item[]; ordering: ShopAndItemOrdering },
   filter: PageAndShopFilter
 ): ListPageView {
-  const open = groupItemsByShop(
-    items.filter(item => item.doneAt === null),
-    ordering
-  )
+  const open = arrangeOpenItems(items, ordering, showsAisles(list, items))
   const ticked = items.filter(item => item.doneAt !== null)
   const { shop } = filter
-  const applyShopFilter = (groups: ShopItemGroup<Item>[]) =>
+  const applyShopFilter = <G extends { shop: string }>(groups: G[]): G[] =>
     shop === undefined ? groups : [...new Set([shop, ''])].flatMap(name => findShopGroup(groups, name) ?? [])
   const groups = applyShopFilter(open)
   const done =
     shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupItemsByShop([item], ordering)).length > 0)
 
   // Every page shows some ticked items; otherwise they could be cleared from the last page only.
-  const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
+  const allRows = groups.flatMap(({ aisles }) => aisles.flatMap(aisle => aisle.items))
   const basketPages = Math.max(1, Math.ceil(done.length / TICKED_ROWS_PER_PAGE))
-  const pages = Math.max(1, Math.ceil(rowCount / UNTICKED_ROWS_PER_PAGE), basketPages)
+  const pages = Math.max(1, Math.ceil(allRows.length / UNTICKED_ROWS_PER_PAGE), basketPages)
   const page = Math.min(Math.max(filter.page, 1), pages)
   const basketStart = (Math.min(page, basketPages) - 1) * TICKED_ROWS_PER_PAGE
   let skip = (page - 1) * UNTICKED_ROWS_PER_PAGE
@@ -108,11 +133,18 @@ export function buildListPageView(
     })
   }
   const inBasket = done.slice(basketStart, basketStart + TICKED_ROWS_PER_PAGE)
+  const pageGroups = groups.map((group, index) => ({
+    shop: group.shop,
+    aisles: group.aisles
+      .map(({ aisle, items: aisleItems }) => ({ aisle, rows: take(aisleItems, index) }))
+      .filter(({ rows }) => rows.length > 0)
+  }))
+  const left = new Set(allRows).size
   return {
     shops: open.flatMap(({ shop }) => shop || []),
-    groups: groups
-      .map((group, index) => ({ shop: group.shop, rows: take(group.items, index) }))
-      .filter(group => group.rows.length > 0),
+    groups: pageGroups.filter(({ aisles }) => aisles.length > 0),
+    left,
+    leftElsewhere: left - renderedIds.size,
     done: inBasket.map(item => ({ row: `item-${item.id}`, item })),
     ticked: done.length,
     page,

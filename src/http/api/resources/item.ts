@@ -1,6 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import Type, { type Static, type TOptional } from 'typebox'
 import type { ListId } from '../../../lists/access.ts'
+import { withGuessedAisle } from '../../../lists/aisles/assign.ts'
 import { type ItemRef, isItemId, parseNumericId } from '../../../lists/ids.ts'
 import {
   buildRecordFromItemFields,
@@ -138,7 +139,7 @@ export const getPublicItemId = ({ id: number, uid }: { id: number; uid: string |
 /** Converts an item to its API representation. `list` is used in the URLs of its pictures. */
 export const toItemJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson => ({
   id: getPublicItemId(item),
-  ...itemFieldsToApiJson(item),
+  ...itemFieldsToApiJson(withGuessedAisle(item)),
   done: item.doneAt !== null,
   doneAt: item.doneAt === null ? null : new Date(item.doneAt).toISOString(),
   pictures: toPictureJsonArray(item.pictures, list, getPublicItemId(item)),

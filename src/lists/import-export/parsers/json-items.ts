@@ -1,3 +1,4 @@
+import { findAisleByLabel } from '../../aisles/labels.ts'
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { getRowQuantityInThousandths, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
@@ -32,13 +33,16 @@ export function collectImportedJsonItems(collector: ImportCollector, list: ListD
 }
 
 /** Returns an item's later fields by their form names. The account's data export has them under their keys. */
-const pickLaterFields = (item: JsonObject): JsonObject =>
-  Object.fromEntries(
+const pickLaterFields = (item: JsonObject): JsonObject => ({
+  ...Object.fromEntries(
     POST_V1_ITEM_FIELD_KEYS.map(key => {
       const { form, apiName } = getItemFieldSpec(key)
       return [form.field, item[apiName] ?? item[key] ?? undefined]
     })
-  )
+  ),
+  // Other programs have aisles of their own, which must not cost the item.
+  aisle: findAisleByLabel(firstStringOrNumberAsText(item.aisle))
+})
 
 const isDisplayable = (value: unknown): boolean =>
   typeof value === 'number' || (typeof value === 'string' && value !== '')

@@ -48,6 +48,9 @@ const FILE_COLUMNS = new Map<string, ImportColumnKind>([
   ...['lista', 'nome da lista', 'list', 'list name', 'nombre de la lista'].map(name => [name, 'list'] as const),
   ...['modelo', 'template', 'plantilla'].map(name => [name, 'template'] as const),
   ...['n.o da lista', 'list no', 'n.o de la lista'].map(name => [name, 'number'] as const),
+  ...['categoria', 'seccao', 'secao', 'category', 'section', 'department', 'seccion'].map(
+    name => [name, 'aisle'] as const
+  ),
   ['section name', 'label'],
   ['item name', 'name'],
   ['item description', 'note'],

@@ -1,4 +1,5 @@
 import { hasVisibleCharacters } from '../../../shared/text.ts'
+import { findAisleByLabel } from '../../aisles/labels.ts'
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { joinShopNames } from '../../shops/shop-names.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
@@ -124,22 +125,20 @@ export function parseListsFromTable(
     if (done === undefined) reportWarning(text, { key: 'file.tick' }, line)
     // Extra cells appear when, for example, an unquoted `1,5` is in a comma-separated file.
     if (names.length > 0 && row.length > names.length) reportWarning(text, { key: 'file.moreCells' }, line)
-    const note = [
-      ...getNotes(row, done === undefined ? [...unusedColumns, 'done'] : unusedColumns),
-      label.use()
-    ].filter(Boolean)
+    const aisle = findAisleByLabel(getCell('aisle'))
+    const unread: ImportColumnKind[] = [...unusedColumns]
+    if (done === undefined) unread.push('done')
+    if (aisle === undefined) unread.push('aisle')
+    const note = [...getNotes(row, unread), label.use()].filter(Boolean)
     const shop =
       item.shop && getCell('shop') ? joinShopNames([item.shop, getCell('shop')]) : item.shop || getCell('shop')
     const laterFields = Object.fromEntries(
       POST_V1_ITEM_FIELD_KEYS.map(key => [getItemFieldSpec(key).form.field, getCell(key) || undefined])
     )
-    collector.addItem(
-      getList(getCell),
-      { ...item, shop, note: note.join('\n'), done: done || item.done },
-      text,
-      line,
-      laterFields
-    )
+    collector.addItem(getList(getCell), { ...item, shop, note: note.join('\n'), done: done || item.done }, text, line, {
+      ...laterFields,
+      aisle
+    })
   }
 
   for (const [index, row] of rows.entries()) {

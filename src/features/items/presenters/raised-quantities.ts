@@ -1,0 +1,72 @@
+// A shopper who ticks an item has what the list asked for when they last saw it. If the quantity went up since, the tick
+// offers to keep the rest on the list.
+
+import type { FastifyRequest } from 'fastify'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
+import { getRequestLanguage } from '../../../http/request/language.ts'
+import type { FlashActionButton } from '../../../http/response/flash.ts'
+import type { MessageDescriptor } from '../../../i18n/index.ts'
+import type { HistoryService } from '../../../lists/history/service.ts'
+import { parseListVersion } from '../../../lists/ids.ts'
+import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../lists/items/quantity.ts'
+import type { Item } from '../../../lists/items/service.ts'
+import { rawValue } from '../../../shared/form-schema.ts'
+import { buildAddAction } from './follow-up-actions.ts'
+
+type Amount = Pick<Item, 'thousandths' | 'unit'>
+
+interface TickedItems {
+  listId: number
+  /** The items that the request ticked, as they were before. */
+  ticked: readonly Item[]
+}
+
+/**
+ * Returns the amounts that the shopper saw, by item id. The script sends the amount of its one item as `saw`, such as
+ * `1500 kg`. A page without scripts sends the version that it showed.
+ */
+async function findSeenAmounts(
+  historyService: HistoryService,
+  request: FastifyRequest,
+  { listId, ticked }: TickedItems
+): Promise<ReadonlyMap<number, Amount>> {
+  const fields = getFormBody(request)
+  const [, thousandths, unit = ''] = /^(\d{1,8}) (.{0,40})$/.exec(rawValue(fields, 'saw')) ?? []
+  if (thousandths) return new Map(ticked.map(({ id }) => [id, { thousandths: Number(thousandths), unit }]))
+  const version = parseListVersion(fields.shown)
+  const changedIds = ticked.flatMap(item => (version !== undefined && item.version > version ? item.id : []))
+  if (version === undefined || changedIds.length === 0) return new Map()
+  const shown = { accountId: request.list.ownerId, listId, version }
+  return runWithHistoryReadLimit(request, () => historyService.getItemsAtVersion(request.db, shown, changedIds))
+}
+
+/** Builds the offer for ticked items whose quantity went up. Returns undefined if there are none. */
+export async function buildKeepRestOffer(
+  historyService: HistoryService,
+  request: FastifyRequest,
+  tick: TickedItems
+): Promise<{ message: MessageDescriptor; action: FlashActionButton | undefined } | undefined> {
+  const seenAmounts = await findSeenAmounts(historyService, request, tick)
+  const raised = tick.ticked.flatMap(item => {
+    const seen = seenAmounts.get(item.id)
+    const isRaised =
+      seen && seen.thousandths < item.thousandths && toUnitComparisonKey(seen.unit) === toUnitComparisonKey(item.unit)
+    if (!isRaised) return []
+    const thousandths = item.thousandths - seen.thousandths
+    return { item, seen, rest: { ...item, thousandths, unit: inflectUnit(thousandths, item.unit) } }
+  })
+  const [only, second] = raised
+  if (!only) return undefined
+  const language = getRequestLanguage(request)
+  const format = ({ thousandths, unit }: Amount) => formatQuantityWithUnit(thousandths, unit, language)
+  const { item, seen, rest } = only
+  const [message, label]: [MessageDescriptor, MessageDescriptor] = second
+    ? [{ key: 'flash.raisedMany', params: { count: raised.length } }, { key: 'offer.keepRests' }]
+    : [
+        { key: 'flash.raised', params: { type: item.name, seen: format(seen), amount: format(item) } },
+        { key: 'offer.keepRest', params: { amount: format(rest) } }
+      ]
+  const rests = raised.map(entry => entry.rest)
+  return { message, action: buildAddAction({ base: request.list.base, language }, label, rests) }
+}

@@ -1,0 +1,54 @@
+// Decides an item's aisle: the one that was sent with it, or else the list's correction for its name, or else a guess.
+
+import type { Language } from '../../i18n/index.ts'
+import type { Db } from '../../store/db.ts'
+import type { Aisle } from './aisle.ts'
+import { aisleCorrectionQueries } from './corrections.ts'
+import { guessAisle } from './guess.ts'
+
+/** An item whose aisle is empty if it has none yet. */
+interface NamedItem {
+  name: string
+  aisle: string
+}
+
+/** The language assumed when the writer's is unknown. It is that of the Flask application. */
+const FALLBACK_LANGUAGE: Language = 'pt'
+
+/** Returns the item with an aisle. Without a language, the guess is the same for every reader. */
+export const withGuessedAisle = <I extends NamedItem>(item: I, language: Language = FALLBACK_LANGUAGE): I =>
+  item.aisle === '' ? { ...item, aisle: guessAisle(item.name, language) } : item
+
+/**
+ * Gives items the aisle that the list remembers for their names.
+ * @param replacesAisles whether a correction also replaces the aisle that an item has, as one from another list does
+ */
+export async function applyAisleCorrections<I extends NamedItem>(
+  db: Db,
+  listId: number,
+  items: readonly I[],
+  replacesAisles = false
+): Promise<I[]> {
+  const corrections = await aisleCorrectionQueries.findForNames(
+    db,
+    listId,
+    items.map(({ name }) => name)
+  )
+  return items.map((item, index) => {
+    const aisle = corrections[index]
+    return aisle && (replacesAisles || item.aisle === '') ? { ...item, aisle } : item
+  })
+}
+
+/** Returns the aisle of a renamed item. An aisle that was only guessed is guessed again; a chosen one stays. */
+export async function findAisleAfterRename(
+  db: Db,
+  listId: number,
+  item: NamedItem,
+  name: string,
+  language: Language = FALLBACK_LANGUAGE
+): Promise<Aisle> {
+  const [correction] = await aisleCorrectionQueries.findForNames(db, listId, [name])
+  const wasGuessed = item.aisle === guessAisle(item.name, language)
+  return correction ?? (wasGuessed ? guessAisle(name, language) : (item.aisle as Aisle))
+}

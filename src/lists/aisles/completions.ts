@@ -1,0 +1,43 @@
+import type { Language } from '../../i18n/index.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { stemItemName } from '../items/name-stems.ts'
+import { AISLES } from './aisle.ts'
+import { listProductNames } from './lexicon.ts'
+
+/** A single letter begins too many names to be of use. */
+const MIN_PREFIX_LENGTH = 2
+
+interface Completion {
+  name: string
+  folded: string
+}
+
+const completionsByLanguage = new Map<Language, readonly Completion[]>()
+
+/** Returns a language's product names, the most common of each aisle first. */
+function getCompletions(language: Language): readonly Completion[] {
+  const completions =
+    completionsByLanguage.get(language) ??
+    AISLES.filter(aisle => aisle !== 'other')
+      .flatMap(aisle => listProductNames(language, aisle).map((name, rank) => ({ name, rank })))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ name }) => ({ name, folded: foldCaseAndAccents(name) }))
+  completionsByLanguage.set(language, completions)
+  return completions
+}
+
+/** Returns up to `limit` product names from the lexicon that begin with a text, other than those in `except`. */
+export function completeProductName(
+  text: string,
+  language: Language,
+  limit: number,
+  except: readonly { name: string }[]
+): string[] {
+  const prefix = foldCaseAndAccents(text)
+  if (prefix.length < MIN_PREFIX_LENGTH) return []
+  const excluded = new Set(except.map(({ name }) => stemItemName(name)))
+  return getCompletions(language)
+    .filter(({ folded }) => folded.startsWith(prefix) && !excluded.has(stemItemName(folded)))
+    .slice(0, limit)
+    .map(({ name }) => name)
+}

@@ -1,0 +1,41 @@
+import type { Db } from '../../store/db-session.ts'
+import { type ItemChange, isEffectiveChange } from '../changes/diff.ts'
+import type { ListStore } from '../store.ts'
+import type { ChangeWithAuthor } from './queries.ts'
+
+/** An open page that has missed more than this learns only that the list changed. */
+const SCAN_LIMITS = { maxRows: 200, maxSize: 200_000, maxChangeSize: 200_000 }
+
+export type ItemEventKind = 'added' | 'removed' | 'ticked' | 'edited'
+
+export interface ItemEventAuthor extends Pick<ChangeWithAuthor, 'version' | 'accountId' | 'who'> {
+  itemId: number
+  /** `ticked` includes unticking. */
+  kind: ItemEventKind
+}
+
+function getEventKinds({ before, after }: ItemChange): ItemEventKind[] {
+  if (before === null) return ['added']
+  if (after === null) return ['removed']
+  return [...new Set(Object.keys(after).map((field): ItemEventKind => (field === 'doneAt' ? 'ticked' : 'edited')))]
+}
+
+/** Returns who last added, removed, ticked and edited each item, among a list's changes after version `since`. */
+export async function findItemEventAuthors(
+  { history }: Pick<ListStore, 'history'>,
+  db: Db,
+  list: { id: number; version: number },
+  since: number
+): Promise<ItemEventAuthor[]> {
+  const latest = new Map<string, ItemEventAuthor>()
+  const search = { after: since, before: list.version + 1, ...SCAN_LIMITS }
+  for await (const { version, accountId, who, detail } of history.iterateBackwards(db, list.id, search)) {
+    for (const item of detail.items.filter(isEffectiveChange)) {
+      for (const kind of getEventKinds(item)) {
+        const key = `${kind} ${item.id}`
+        if (!latest.has(key)) latest.set(key, { itemId: item.id, kind, version, accountId, who })
+      }
+    }
+  }
+  return [...latest.values()]
+}

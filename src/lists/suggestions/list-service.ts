@@ -1,0 +1,110 @@
+import type { DbSession } from '../../store/db-session.ts'
+import { Rollback } from '../../store/errors.ts'
+import type { ListAccess } from '../access.ts'
+import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
+import { type ListRow, listWriter } from '../changes/list-writer.ts'
+import { MAX_DATABASE_ID } from '../ids.ts'
+import { foldItemName } from '../items/known-names.ts'
+import { toStoredNameStem } from '../items/name-stems.ts'
+import type { ListStore } from '../store.ts'
+import { findPastPurchases, isPurchase, type Purchase, rankPurchases, selectLastTrip } from './purchases.ts'
+import { type ItemSuggestion, MIN_WORD_PREFIX_LENGTH, type SuggestionService, toSuggestion } from './service.ts'
+
+/** How many of a shared list's newest items are searched for ticked ones, which count as bought. */
+const MAX_CURRENT_ITEMS = 500
+
+export interface ListSuggestions {
+  /** Set if the list has members, so that the suggestions are its own purchases rather than the account's. */
+  isShared: boolean
+  suggestions: (ItemSuggestion & { aisle: string })[]
+}
+
+export type ListSuggestionService = ReturnType<typeof createListSuggestionService>
+
+/** Keeps the purchases that a text completes, as `suggestionQueries` does. Matches on the first word come first. */
+function filterByText(purchases: readonly Purchase[], text: string): readonly Purchase[] {
+  const prefix = foldItemName(text)
+  if (prefix === '') return purchases
+  const [first, later]: [Purchase[], Purchase[]] = [[], []]
+  for (const purchase of purchases) {
+    const name = foldItemName(purchase.name)
+    if (name.startsWith(prefix)) first.push(purchase)
+    else if (prefix.length >= MIN_WORD_PREFIX_LENGTH && name.includes(` ${prefix}`)) later.push(purchase)
+  }
+  return [...first, ...later]
+}
+
+/**
+ * Creates the service that suggests items for one list. A list with members suggests what anybody bought on it, and
+ * nothing from other lists. Any other list suggests what its owner buys.
+ */
+export function createListSuggestionService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
+  const { items, members, hiddenSuggestions } = store
+
+  const hasMembers = async (db: DbSession, { role }: ListAccess, { id }: ListRow): Promise<boolean> =>
+    role !== 'owner' || (await members.findNames(db, [id])).length > 0
+
+  /** Returns the latest purchase of each name that is not hidden, by its stem, most bought first. */
+  const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<Map<string, Purchase>> => {
+    const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
+    const inBasket = (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
+    const regulars = rankPurchases([...inBasket, ...(await findPastPurchases(store, db, row))])
+    for (const [stem, hiddenUntil] of await hiddenSuggestions.findAll(db, row.id))
+      if ((regulars.get(stem)?.doneAt ?? 0) <= hiddenUntil) regulars.delete(stem)
+    return regulars
+  }
+
+  return {
+    /**
+     * Completes the beginning of a name, or of a word in it. An empty text returns the most bought items. Returns
+     * undefined if the list does not exist.
+     */
+    async suggest(db: DbSession, list: ListAccess, text: string, limit: number): Promise<ListSuggestions | undefined> {
+      const row = await items.findList(db, list)
+      if (!row) return undefined
+      const isShared = await hasMembers(db, list, row)
+      const found = isShared
+        ? filterByText([...(await findRegulars(db, list, row)).values()], text)
+            .slice(0, limit)
+            .map(purchase => toSuggestion({ ...purchase, boughtAt: purchase.doneAt }))
+        : await accountSuggestions.suggest(db, list.actorId, text, limit)
+      const withoutAisles = found.map(suggestion => ({ ...suggestion, aisle: '' }))
+      const corrected = await applyAisleCorrections(db, row.id, withoutAisles)
+      return { isShared, suggestions: corrected.map(suggestion => withGuessedAisle(suggestion, list.language)) }
+    },
+
+    /** Returns what was bought on the list's latest trip, among the changes up to a version. */
+    async findLastTrip(db: DbSession, list: ListAccess, version: number): Promise<Purchase[]> {
+      const row = await items.findList(db, list)
+      if (!row) return []
+      return selectLastTrip(await findPastPurchases(store, db, { id: row.id, version: Math.min(version, row.version) }))
+    },
+
+    /**
+     * Stops a shared list from suggesting names, unless they were bought again after `seenAt`. Returns how many it
+     * hid, or undefined if the list has no members.
+     */
+    async hide(db: DbSession, list: ListAccess, names: readonly string[], seenAt: number): Promise<number | undefined> {
+      const row = await items.findList(db, list)
+      if (!row || !(await hasMembers(db, list, row))) return undefined
+      const regulars = await findRegulars(db, list, row)
+      const rows = [...new Set(names.map(toStoredNameStem))].flatMap(stem => {
+        const boughtAt = regulars.get(stem)?.doneAt
+        return boughtAt !== undefined && boughtAt <= seenAt ? { listId: row.id, stem, boughtAt } : []
+      })
+      const write = () =>
+        db.transaction(async tx => {
+          await listWriter.lockForWriter(tx, list)
+          for (const hidden of rows) await hiddenSuggestions.set(tx, hidden)
+          return rows.length
+        })
+      return db.withRetry(() =>
+        write().catch(error => {
+          // The caller may no longer write to the list.
+          if (error instanceof Rollback) return 0
+          throw error
+        })
+      )
+    }
+  }
+}

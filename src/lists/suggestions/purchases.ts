@@ -1,0 +1,64 @@
+// Reads what was bought on a list from its history, which every member can see anyway.
+
+import type { Db } from '../../store/db-session.ts'
+import type { ItemContent } from '../changes/diff.ts'
+import { toStoredNameStem } from '../items/name-stems.ts'
+import type { ListStore } from '../store.ts'
+import { getPurchaseRecencyScore } from './queries.ts'
+
+/** How far back purchases are read: about a year of a family's weekly trips. */
+const MAX_VERSIONS = 10_000
+const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000, maxChangeSize: 400_000 }
+/** Items that were ticked within this time before the last one belong to the same trip. */
+const TRIP_MS = 12 * 60 * 60_000
+const DAY_MS = 24 * 60 * 60_000
+
+/** An item that was ticked. */
+export type Purchase = ItemContent & { doneAt: number }
+
+export const isPurchase = (item: Partial<ItemContent> | null): item is Purchase => Boolean(item?.doneAt)
+
+/** Returns the ticked items that left a list up to a version, latest change first. Undone changes do not count. */
+export async function findPastPurchases(
+  { history }: Pick<ListStore, 'history'>,
+  db: Db,
+  { id, version }: { id: number; version: number }
+): Promise<Purchase[]> {
+  const range = { after: Math.max(0, version - MAX_VERSIONS), before: version + 1 }
+  const purchases: Purchase[] = []
+  for await (const change of history.iterateBackwards(db, id, {
+    ...range,
+    ...SCAN_LIMITS,
+    kinds: ['clear', 'remove']
+  })) {
+    if (change.undoneBy !== null) continue
+    for (const { before, after } of change.detail.items)
+      if (after === null && isPurchase(before)) purchases.push(before)
+  }
+  return purchases
+}
+
+/** Returns the latest purchase of each name, ranked by how often and how recently the name was bought. */
+export function rankPurchases(purchases: readonly Purchase[]): Map<string, Purchase> {
+  const stems = new Map<string, string>()
+  const byStem = new Map<string, { latest: Purchase; score: number }>()
+  for (const purchase of purchases) {
+    const stem = stems.get(purchase.name) ?? toStoredNameStem(purchase.name)
+    stems.set(purchase.name, stem)
+    const { latest = purchase, score = 0 } = byStem.get(stem) ?? {}
+    byStem.set(stem, {
+      latest: purchase.doneAt > latest.doneAt ? purchase : latest,
+      score: score + getPurchaseRecencyScore(purchase.doneAt - (purchase.doneAt % DAY_MS))
+    })
+  }
+  // Purchases of one day score the same, and then follow the order of the trip.
+  const ranked = [...byStem].sort(([, a], [, b]) => b.score - a.score || a.latest.doneAt - b.latest.doneAt)
+  return new Map(ranked.map(([stem, { latest }]) => [stem, latest]))
+}
+
+/** Returns the purchases of the latest shopping trip, each name once, in the order of their ticks. */
+export function selectLastTrip(purchases: readonly Purchase[]): Purchase[] {
+  const end = purchases.reduce((latest, { doneAt }) => Math.max(latest, doneAt), 0)
+  const trip = rankPurchases(purchases.filter(({ doneAt }) => doneAt > end - TRIP_MS))
+  return [...trip.values()].sort((a, b) => a.doneAt - b.doneAt)
+}
