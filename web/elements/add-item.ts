@@ -11,7 +11,7 @@ import { createElement, querySelectorOrThrow } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { t } from '../shared/texts.ts'
 import type { ItemListElement } from './item-list.ts'
-import type { ToastFollowUpButton } from './list-actions.ts'
+import { isAmidBacklog, type ToastFollowUpButton } from './list-actions.ts'
 import { showToast } from './toast-region.ts'
 
 /** After this long, the form shows that it is still sending. */
@@ -36,7 +36,7 @@ class AddItem extends HTMLElement {
       void this.send()
     })
     this.field.addEventListener('keydown', this.onKeyDown)
-    this.addEventListener('click', this.copyTextToLink)
+    document.addEventListener('click', this.copyTextToLink)
   }
 
   private get form(): HTMLFormElement {
@@ -115,7 +115,7 @@ class AddItem extends HTMLElement {
     this.showError('')
     this.showState('')
     this.form.reset()
-    this.field.focus()
+    this.field.focus({ preventScroll: true })
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
   }
 
@@ -126,6 +126,7 @@ class AddItem extends HTMLElement {
       changes.reportNotice(entry)
       return
     }
+    if (isAmidBacklog(entry)) return
     const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: ToastFollowUpButton }
     showToast(
       String(message),

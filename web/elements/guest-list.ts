@@ -6,8 +6,9 @@ import { parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '..
 import { fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
+import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
-import { describeRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
+import { announceRemoteChanges, findRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
 import { captureScrollAnchor } from './scroll-anchor.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
 
@@ -35,6 +36,7 @@ class GuestList extends HTMLElement {
       })
     }
     this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
+    attachKeyboardNavigation(this)
     for (const box of this.checkboxes) if (box.checked !== box.defaultChecked) this.tick(box)
     this.closest('form')?.addEventListener('submit', event => {
       event.preventDefault()
@@ -133,12 +135,8 @@ class GuestList extends HTMLElement {
     this.replaceChildren(...Array.from(fresh.childNodes))
     if (focused) findItemRowCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
     restoreScroll()
-    const after = snapshotDisplayedItems(this)
-    const serializeTicks = (rows: typeof before) =>
-      String(Array.from(rows, ([id, { isTicked }]) => [id, isTicked]).sort())
-    // The guest's own ticks move into the basket unannounced.
-    if (serializeTicks(before) !== serializeTicks(after))
-      setElementTextIfChanged(document.getElementById('others'), describeRemoteChanges(before, after))
+    // A guest does not get the members' names. The guest's own ticks were already in the first snapshot.
+    announceRemoteChanges(findRemoteChanges(before, snapshotDisplayedItems(this), () => ''))
   }
 
   private get basePath(): string {

@@ -1,60 +1,168 @@
-import { formatQuantity } from '../../src/lists/items/quantity.ts'
-import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
-import { formatItemAsQuickEntry } from '../../src/lists/quick-entry/format.ts'
+// The editor and the aisle picker, which open in a row's panel.
+
+import { AISLES } from '../../src/lists/aisles/aisle.ts'
+import {
+  formatQuantity,
+  MAX_QUANTITY,
+  MAX_UNIT_LENGTH,
+  parseQuantityField,
+  parseUnitField
+} from '../../src/lists/items/quantity.ts'
+import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
+import type { ItemRowTargetState } from '../outbox/entry.ts'
 import { createElement, createNonSubmitButton } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { downscaleImageBeforeUpload } from '../shared/resize-image.ts'
-import { getPageLanguage, t } from '../shared/texts.ts'
-import { findItemRowElements, readDisplayedQuantity, readItemNameFromRow } from './item-rows.ts'
+import { getPageLanguage, type MessageKey, t } from '../shared/texts.ts'
+import type { DisplayedItem } from './item-rows.ts'
 
-type SaveHandler = (fields: Record<string, string>, file?: { name: string; content: Blob }) => void
+export interface ItemEditorHost {
+  item: DisplayedItem
+  /** The URL of the item's own page; undefined if it cannot be opened at present. */
+  pageUrl: string | undefined
+  hasAisles: boolean
+  /** Receives the fields of the item's form, and their effect on the row. */
+  save(fields: Record<string, string>, effect: ItemRowTargetState): void
+  addPicture(content: Blob): void
+  close(): void
+}
 
-/** Builds the fields of the item's form. The note is left out, and so stays unchanged. */
-const buildItemFields = (name: string, thousandths: number, unit: string, shop: string) => ({
+type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
+
+const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedItem): Record<string, string> => ({
   product_type: name,
   quantity: formatQuantity(thousandths, getPageLanguage()),
   unit,
-  local: shop
+  local: shop,
+  note,
+  aisle
 })
 
-/** Shows the offline replacement for an item's page, which edits the item as one line or adds a picture. */
-export function showEditor(panel: Element, row: Element, save: SaveHandler): void {
-  const { thousandths, unit } = readDisplayedQuantity(row)
-  const name = readItemNameFromRow(row)
-  // An item with several shops has a row under each, and an item in the basket is under none.
-  const isInOneShop =
-    !row.closest('.done') &&
-    findItemRowElements(row.closest('item-list') ?? document, row.getAttribute('data-item') ?? '').length === 1
-  const shop = (isInOneShop && row.closest('section')?.dataset.shop) || ''
+/** Saves the fields that differ. The others are sent as seen, so the server leaves them alone. */
+function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem): void {
+  const keys = (['name', 'shop', 'note', 'aisle'] as const).filter(key => edited[key] !== item[key])
+  const { thousandths, unit } = edited
+  const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
+  close()
+  if (keys.length === 0 && !hasNewAmount) return
+  const seen = Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value])
+  save(
+    { ...toFormFields(edited), ...Object.fromEntries(seen) },
+    {
+      id: item.id,
+      ...Object.fromEntries(keys.map(key => [key, edited[key]])),
+      ...(hasNewAmount && { thousandths, unit })
+    }
+  )
+}
 
-  const editor = createElement('div', 'editor')
-  const field = Object.assign(createElement('input'), {
-    value: formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, getPageLanguage())
+function createField<C extends Control>(label: MessageKey, control: C, attributes: Record<string, string | number>) {
+  for (const [name, value] of Object.entries({ dir: 'auto', autocomplete: 'off', ...attributes }))
+    control.setAttribute(name, String(value))
+  const field = createElement('label', `edit-${attributes.name}`, t(label))
+  field.append(control)
+  return { field, control }
+}
+
+function createAisleSelect({ aisle }: DisplayedItem): HTMLSelectElement {
+  const select = createElement('select')
+  // An unsent item has no aisle yet.
+  if (aisle === '') select.append(Object.assign(createElement('option', '', t('aisles.automatic')), { value: '' }))
+  for (const value of AISLES) select.append(Object.assign(createElement('option', '', t(`aisle.${value}`)), { value }))
+  return select
+}
+
+/** Returns a link to the item's page, or else a control that queues a picture. */
+function createPictureControl({ pageUrl, addPicture }: ItemEditorHost): HTMLElement {
+  if (pageUrl) return Object.assign(createElement('a', 'usual', t('list.js.itemPage')), { href: pageUrl })
+  const label = createElement('label', 'usual', t('pictures.add'))
+  const input = Object.assign(createElement('input', 'unseen'), { type: 'file', accept: 'image/*' })
+  input.addEventListener('change', async () => {
+    const [file] = Array.from(input.files ?? [])
+    if (file) addPicture(await downscaleImageBeforeUpload(file))
   })
-  field.setAttribute('aria-label', t('list.edit'))
-  const label = createElement('label', 'button second', t('pictures.add'))
-  const photo = Object.assign(createElement('input', 'unseen'), { type: 'file', accept: 'image/*' })
-  label.append(photo)
+  label.append(input)
+  return label
+}
 
-  const saveLine = () => {
-    const parsed = parseQuickEntryText(field.value)
-    const [entry] = parsed.ok ? parsed.entries : []
-    if (!entry) return field.focus()
-    const original = Object.entries(buildItemFields(name, thousandths, unit, shop))
-    const edited = buildItemFields(entry.name, entry.thousandths, entry.unit, isInOneShop ? entry.shop : '')
-    save({ ...edited, ...Object.fromEntries(original.map(([key, value]) => [`seen_${key}`, value])) })
+/** Replaces a panel's buttons with the item's fields. The editor has the class `dirty` once something was typed. */
+export function showEditor(panel: Element, host: ItemEditorHost): void {
+  const input = () => createElement('input')
+  const fields = {
+    name: createField('file.column.name', input(), { name: 'product_type', maxlength: MAX_TEXT_FIELD_LENGTH }),
+    quantity: createField('file.column.quantity', input(), { name: 'quantity', inputmode: 'decimal' }),
+    unit: createField('file.column.unit', input(), {
+      name: 'unit',
+      maxlength: MAX_UNIT_LENGTH,
+      autocapitalize: 'none'
+    }),
+    note: createField('file.column.note', createElement('textarea'), {
+      name: 'note',
+      rows: 1,
+      maxlength: MAX_NOTE_LENGTH
+    }),
+    aisle: createField('file.column.aisle', createAisleSelect(host.item), { name: 'aisle' }),
+    shop: createField('file.column.shop', input(), { name: 'local', maxlength: MAX_TEXT_FIELD_LENGTH })
   }
-  editor.append(field, createNonSubmitButton('', t('item.save'), saveLine), label)
-  field.addEventListener('keydown', event => {
-    if (event.key !== 'Enter' || isImeComposing(event)) return
+  const values = toFormFields(host.item)
+  for (const { control } of Object.values(fields)) control.value = values[control.name] ?? ''
+  fields.aisle.field.hidden = !host.hasAisles
+  const error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
+
+  const reject = ({ control }: { control: Control }, text: string) => {
+    error.textContent = text
+    control.setAttribute('aria-invalid', 'true')
+    control.setAttribute('aria-describedby', error.id)
+    control.focus()
+  }
+  const save = () => {
+    for (const { control } of Object.values(fields))
+      for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
+    const read = (key: keyof typeof fields) => fields[key].control.value.trim()
+    const { value: thousandths } = parseQuantityField(read('quantity'))
+    const { value: unit } = parseUnitField(read('unit'))
+    if (!hasVisibleCharacters(read('name'))) return reject(fields.name, t('field.required'))
+    if (thousandths === undefined) return reject(fields.quantity, t('field.amount', { max: MAX_QUANTITY }))
+    if (unit === undefined) return reject(fields.unit, t('field.unit'))
+    const texts = { name: read('name'), note: read('note'), shop: read('shop'), aisle: read('aisle') }
+    saveChanges(host, { ...host.item, ...texts, thousandths, unit })
+  }
+
+  const actions = createElement('div', 'editor-actions')
+  actions.append(
+    createNonSubmitButton('primary', t('item.save'), save),
+    createNonSubmitButton('', t('list.js.cancel'), host.close),
+    createPictureControl(host)
+  )
+  const editor = createElement('div', 'editor')
+  editor.append(...Object.values(fields).map(({ field }) => field), error, actions)
+  editor.addEventListener('input', ({ target }) => {
+    if ((target as Control).type !== 'file') editor.classList.add('dirty')
+  })
+  editor.addEventListener('keydown', event => {
+    if (event.key !== 'Enter' || isImeComposing(event) || !(event.target as Element).matches('input[name]')) return
     // Enter would otherwise press the first button of the list's form.
     event.preventDefault()
-    saveLine()
-  })
-  photo.addEventListener('change', async () => {
-    const [file] = Array.from(photo.files ?? [])
-    if (file) save({}, { name: 'fotografia', content: await downscaleImageBeforeUpload(file) })
+    save()
   })
   panel.replaceChildren(editor)
-  field.focus()
+  fields.name.control.focus({ preventScroll: true })
+  panel.scrollIntoView({ block: 'nearest' })
+}
+
+/** Replaces a panel's buttons with one for each aisle, which saves at once. */
+export function showAislePicker(panel: Element, host: ItemEditorHost): void {
+  const picker = createElement('div', 'editor aisle-picker')
+  for (const aisle of AISLES) {
+    const button = createNonSubmitButton('', t(`aisle.${aisle}`), () => saveChanges(host, { ...host.item, aisle }))
+    button.dataset.aisle = aisle
+    button.setAttribute('aria-pressed', String(aisle === host.item.aisle))
+    picker.append(button)
+  }
+  panel.replaceChildren(picker)
+  ;(picker.querySelector<HTMLElement>('[aria-pressed="true"]') ?? picker.querySelector('button'))?.focus({
+    preventScroll: true
+  })
+  panel.scrollIntoView({ block: 'nearest' })
 }

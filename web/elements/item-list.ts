@@ -13,9 +13,12 @@ import { readAccountIdFromPage } from '../shared/account.ts'
 import type { ListIdAndVersion } from '../shared/connectivity-check.ts'
 import { createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
 import { sleep, withJitter } from '../shared/request.ts'
+import { t } from '../shared/texts.ts'
+import { createAuthorFinder, findSeenVersion } from './change-authors.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
 import { ItemActionsPanel } from './item-panel.ts'
-import { findEnclosingRowElement, findRowQuantityButton, restoreRowFocus } from './item-rows.ts'
+import { findEnclosingRowElement, findNextOpenCheckbox, findRowQuantityButton, restoreRowFocus } from './item-rows.ts'
+import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { ListUserActionHandler } from './list-actions.ts'
 import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refresh.ts'
 import {
@@ -23,10 +26,15 @@ import {
   markRowsWithUnsentChanges,
   moveOfflineTickedRowsToBasket
 } from './optimistic-updates.ts'
-import { describeRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
+import {
+  announceRemoteChanges,
+  findRemoteChanges,
+  type ItemSnapshot,
+  snapshotDisplayedItems
+} from './remote-changes.ts'
 import { captureScrollAnchor } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
-import { MovingRowTapGuard } from './tap-guard.ts'
+import { MovingRowTapGuard, TAP_PAUSE_MS } from './tap-guard.ts'
 
 const MORPH_TIMEOUT_MS = 10_000
 const INITIAL_RETRY_MS = 500
@@ -61,9 +69,8 @@ export class ItemListElement extends HTMLElement {
   private refreshCount = 0
   /** The latest refresh. */
   private refreshing?: Promise<void>
-  /** The version of this page's own latest change. `notifiedVersion` is that of the latest live update. */
+  /** The version of this page's own latest change. */
   private ownVersion = 0
-  private notifiedVersion = 0
 
   connectedCallback(): void {
     this.serverHtml = this.outerHTML
@@ -82,6 +89,7 @@ export class ItemListElement extends HTMLElement {
     })
     this.addEventListener('submit', event => event.preventDefault())
     this.panel.connect()
+    attachKeyboardNavigation(this)
     onOutboxChange(this.showOutbox)
     if (!isPageFromOfflineCache()) void pruneCompletedOutboxEntries(this.copy)
     // Saves boxes that were ticked before this script ran. Browsers do not restore them (`autocomplete="off"`).
@@ -99,7 +107,6 @@ export class ItemListElement extends HTMLElement {
     if (version === null) {
       if (ownListId > 0) void this.refresh()
     } else {
-      this.notifiedVersion = version
       // A lower version also needs a refresh: the database may have been restored.
       if (this.isOffline || (version !== this.version && version !== this.ownVersion)) this.refreshWhenQuiet()
     }
@@ -107,7 +114,7 @@ export class ItemListElement extends HTMLElement {
 
   /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
   async refresh(highlightNew = false): Promise<void> {
-    if (this.isOffline && this.needsRedraw) await this.redraw()
+    if (this.isOffline && this.needsRedraw && !this.panel.hasUnsavedText) await this.redraw()
     const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
     this.refreshing = this.fetchPage()
     await this.refreshing
@@ -118,7 +125,7 @@ export class ItemListElement extends HTMLElement {
   private async fetchPage(): Promise<void> {
     this.refreshCount += 1
     const refreshId = this.refreshCount
-    const fetched = await fetchListHtmlPage(this.sourceUrl)
+    const fetched = await fetchListHtmlPage(this.sourceUrl, findSeenVersion(this.version, this.ownEntries))
     const morph = await this.getMorph()
     // A newer refresh has started, so the caller waits for that one.
     if (refreshId !== this.refreshCount) return this.refreshing
@@ -135,7 +142,7 @@ export class ItemListElement extends HTMLElement {
     if (needsReload && (isTypingQuickEntryDraft() || hasMemoryOnlyOutboxEntries())) this.taps.pause()
     if (fetched.isOtherRelease && this.panel.isOpen) this.taps.pause()
     // The list was touched during the fetch.
-    if (this.taps.remainingMs > 0) return this.refreshWhenQuiet()
+    if (this.holdMs > 0) return this.refreshWhenQuiet()
     if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
     if (needsReload) return reloadPageKeepingDraft()
     this.serverHtml = fetched.html
@@ -149,7 +156,7 @@ export class ItemListElement extends HTMLElement {
     // Additions that were not shown optimistically must be shown now.
     this.needsRedraw ||= this.retryMs === undefined
     this.retryMs = Math.min(2 * (this.retryMs ?? INITIAL_RETRY_MS / 2), MAX_RETRY_MS)
-    if (this.needsRedraw && this.taps.remainingMs === 0) await this.redraw()
+    if (this.needsRedraw && this.holdMs === 0) await this.redraw()
     // A hidden page refreshes when its stream opens again.
     if (!document.hidden) this.refreshWhenQuiet(withJitter(this.retryMs))
   }
@@ -174,8 +181,8 @@ export class ItemListElement extends HTMLElement {
     return this.refresh()
   }
 
-  closePanel(): void {
-    this.panel.close()
+  dismissPanel(): void {
+    this.panel.dismiss()
   }
 
   /** Shows the list of a server's page, with the outbox applied to it. */
@@ -190,9 +197,10 @@ export class ItemListElement extends HTMLElement {
     markRowsWithUnsentChanges(fresh, entries)
     if (this.isOffline) moveOfflineTickedRowsToBasket(fresh, entries)
 
-    const isNewer = version > this.version
-    const before = isNewer && this.notifiedVersion > this.ownVersion ? snapshotDisplayedItems(this) : undefined
+    const before = version > this.version ? snapshotDisplayedItems(this) : undefined
     const focused = this.contains(document.activeElement) ? (document.activeElement as HTMLElement) : null
+    const focusedRow = findEnclosingRowElement(focused)
+    const nextOpen = focusedRow && !focusedRow.closest('.done') ? findNextOpenCheckbox(focusedRow) : null
     const restoreScroll = captureScrollAnchor(this)
     if (morph) morph(this, fresh)
     else this.replaceChildren(...Array.from(fresh.childNodes))
@@ -200,18 +208,42 @@ export class ItemListElement extends HTMLElement {
     for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]'))
       box.checked = box.hasAttribute('checked')
     restoreRowFocus(this, focused)
-    restoreScroll()
-    for (const name of ['list', 'version', 'src']) this.setAttribute(name, fresh.getAttribute(name) ?? '')
-    if (before) this.announceRemoteChanges(before)
+    // The focus does not follow a row into the basket.
+    if (nextOpen && document.activeElement?.closest('.done')) restoreRowFocus(this, nextOpen)
+    for (const name of ['list', 'version', 'src', 'data-elsewhere'])
+      this.setAttribute(name, fresh.getAttribute(name) ?? '')
     copyListHeaderFromFreshPage(page)
+    restoreScroll()
+    if (before) this.reportRemoteChanges(before, page)
+    this.showItemsLeft()
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
-  /** Announces other users' changes to screen readers, and records whether rows moved. */
-  private announceRemoteChanges(before: ReturnType<typeof snapshotDisplayedItems>): void {
+  /** Announces and marks other users' changes, and records whether they moved rows. */
+  private reportRemoteChanges(before: ItemSnapshot, page: Document): void {
     const after = snapshotDisplayedItems(this)
-    setElementTextIfChanged(document.getElementById('others'), describeRemoteChanges(before, after))
-    if ([...before.keys()].join() !== [...after.keys()].join()) this.taps.recordMovement()
+    const changes = findRemoteChanges(before, after, createAuthorFinder(page, this.ownEntries))
+    announceRemoteChanges(changes)
+    document.querySelector('unseen-changes')?.add(changes)
+    if (changes.length > 0 && [...before.keys()].join() !== [...after.keys()].join()) this.taps.recordMovement()
+  }
+
+  private showItemsLeft(): void {
+    const rows = Array.from(this.querySelectorAll<HTMLInputElement>('li:not(.going) input[name="done"]'))
+    const open = new Set(rows.flatMap(({ checked, value }) => (checked ? [] : value)))
+    const count = open.size + Number(this.dataset.elsewhere ?? 0)
+    setElementTextIfChanged(document.getElementById('left'), rows.length > 0 ? t('list.left', { count }) : '')
+  }
+
+  /** The time until the rows may change. They never do while the editor has input. */
+  private get holdMs(): number {
+    return this.panel.hasUnsavedText ? TAP_PAUSE_MS : this.taps.remainingMs
+  }
+
+  /** This device's outbox entries for the list. */
+  private get ownEntries(): OutboxEntry[] {
+    const { paths } = this.copy
+    return pageOutbox.entries.filter(({ list }) => paths.includes(list))
   }
 
   /** Runs a change to the content above the list, and scrolls so that the rows stay where they are. */
@@ -278,9 +310,9 @@ export class ItemListElement extends HTMLElement {
   refreshWhenQuiet(delayMs = 250): void {
     clearTimeout(this.timer)
     this.timer = setTimeout(() => {
-      if (this.taps.remainingMs > 0) this.refreshWhenQuiet()
+      if (this.holdMs > 0) this.refreshWhenQuiet()
       else void this.refresh()
-    }, this.taps.remainingMs || delayMs)
+    }, this.holdMs || delayMs)
   }
 
   private onClick(event: MouseEvent): void {
@@ -295,17 +327,13 @@ export class ItemListElement extends HTMLElement {
 
   /** Applies the outbox entries that are not shown yet, including those of other tabs. */
   readonly showOutbox = (): void => {
-    const { copy } = this
-    const entries = this.findEntriesToShow(copy)
+    const entries = this.findEntriesToShow(this.copy)
     const unapplied = entries.filter(({ key }) => !this.appliedKeys.has(key))
     for (const { key } of unapplied) this.appliedKeys.add(key)
     applyOutboxEntriesToListDom(this, unapplied)
     markRowsWithUnsentChanges(this, entries)
-    const pendingKeys = new Set(
-      pageOutbox.entries
-        .filter(entry => isPendingOutboxEntry(entry) && copy.paths.includes(entry.list))
-        .map(({ key }) => key)
-    )
+    this.showItemsLeft()
+    const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))
     // A receipt only approximates the server's page, and no live update follows one that changed nothing.
     const hasSettled =
       !unapplied.every(isPendingOutboxEntry) || [...this.pendingKeys].some(key => !pendingKeys.has(key))

@@ -1,6 +1,6 @@
 import { getQuantityStep } from '../../src/lists/items/quantity.ts'
-import { isTemporaryItemId } from '../outbox/entry.ts'
 import { querySelectorOrThrow } from '../shared/dom.ts'
+import { isImeComposing } from '../shared/ime-composition.ts'
 import {
   findEnclosingRowElement,
   findRowQuantityButton,
@@ -13,12 +13,12 @@ interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
   remove(id: string): void
-  /** Opens the offline editor. Returns false if the link to the item's page should be followed instead. */
-  edit(id: string, panel: Element): boolean
+  /** Opens the editor or the aisle picker in the panel. `pageUrl` is the item's own page. */
+  edit(id: string, panel: Element, tool: 'showEditor' | 'showAislePicker', pageUrl: string): Promise<void>
 }
 
 /**
- * The panel with an item's actions besides ticking: −, +, edit and delete. A list has one panel. It opens under the row
+ * The panel with an item's actions besides ticking: −, +, edit, aisle and delete. A list has one panel. It opens under the row
  * whose quantity was pressed and covers the next row, so that nothing moves.
  */
 export class ItemActionsPanel {
@@ -38,6 +38,10 @@ export class ItemActionsPanel {
 
   /** Opens the panel under a row, or closes it if it is open there. */
   toggle(row: Element): void {
+    if (this.hasUnsavedText) {
+      this.panel?.querySelector('input')?.focus()
+      return
+    }
     const wasOpenHere = this.row === row
     this.close()
     const template = this.list.querySelector<HTMLTemplateElement>('template')
@@ -46,16 +50,16 @@ export class ItemActionsPanel {
     const id = row.getAttribute('data-item') ?? ''
     panel.setAttribute('aria-label', readItemNameFromRow(row))
     const link = querySelectorOrThrow<HTMLAnchorElement>(panel, 'a')
-    // An unsent item has no page yet.
-    if (isTemporaryItemId(id)) link.remove()
-    else link.href += id
+    link.href += id
     link.addEventListener('click', event => {
-      if (this.actions.edit(id, panel)) event.preventDefault()
+      event.preventDefault()
+      void this.actions.edit(id, panel, 'showEditor', link.href)
     })
     panel.addEventListener('click', ({ target }) => {
       const button = (target as Element).closest('button')
       if (!button || button.closest('.editor')) return
       if (button.classList.contains('bad')) this.actions.remove(id)
+      else if (button.classList.contains('pick-aisle')) void this.actions.edit(id, panel, 'showAislePicker', link.href)
       else this.actions.adjustQuantity(id, Number(button.value) * getQuantityStep(readDisplayedQuantity(row).unit))
       this.update()
     })
@@ -89,6 +93,18 @@ export class ItemActionsPanel {
     this.panel = undefined
   }
 
+  /** Closes the panel, and returns the focus to its row. */
+  dismiss(): void {
+    const button = findRowQuantityButton(this.row)
+    this.close()
+    button?.focus({ preventScroll: true })
+  }
+
+  /** Whether the editor has input, which only its own buttons and the Escape key discard. */
+  get hasUnsavedText(): boolean {
+    return Boolean(this.panel?.querySelector('.dirty'))
+  }
+
   get isOpen(): boolean {
     return this.panel !== undefined
   }
@@ -100,13 +116,10 @@ export class ItemActionsPanel {
   /** A click or focus elsewhere closes the panel, except on the toast: it stays open for an Undo. */
   private readonly onOutsideEvent = ({ target }: Event): void => {
     const ownElements = [this.panel, findRowQuantityButton(this.row), document.querySelector('toast-region')]
-    if (!ownElements.some(element => element?.contains(target as Node))) this.close()
+    if (!this.hasUnsavedText && !ownElements.some(element => element?.contains(target as Node))) this.close()
   }
 
   private readonly onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Escape' || !this.panel) return
-    const button = findRowQuantityButton(this.row)
-    this.close()
-    button?.focus()
+    if (event.key === 'Escape' && this.panel && !isImeComposing(event)) this.dismiss()
   }
 }

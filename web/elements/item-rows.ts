@@ -27,16 +27,32 @@ export const findRowQuantityButton = (row: Element | null | undefined): HTMLButt
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
 export const readDisplayedQuantity = (row: Element | undefined): { thousandths: number; unit: string } =>
-  parseQuantityLabel(findRowQuantityButton(row)?.textContent ?? '')
+  parseQuantityLabel(row?.querySelector(`:scope > .${ITEM_ROW_CSS_CLASSES.amount}`)?.textContent ?? '')
 
-/** Reads from a row all the state that is needed to show it again, as after an undo. */
-export const readItemStateFromDomRow = (row: Element | undefined, id: string): Required<ItemRowTargetState> => ({
-  id,
+/** An item as its row shows it. The aisle is empty until a server has assigned one. */
+export type DisplayedItem = Required<Omit<ItemRowTargetState, 'isRemoved'>>
+
+/** A row in the basket shows its shop and who ticked it in place of its note. */
+const showsNote = (row: Element): boolean => !row.hasAttribute('data-note')
+
+const findRowDetails = (row: Element): Element | null => row.querySelector(`label > .${ITEM_ROW_CSS_CLASSES.details}`)
+
+export const readDisplayedItem = (row: Element): DisplayedItem => ({
+  id: row.getAttribute('data-item') ?? '',
   name: readItemNameFromRow(row),
   ...readDisplayedQuantity(row),
-  isTicked: findItemRowCheckbox(row)?.checked ?? false,
-  isRemoved: false
+  note: (showsNote(row) ? findRowDetails(row)?.textContent : row.getAttribute('data-note')) ?? '',
+  shop: row.getAttribute('data-shops') ?? '',
+  aisle: row.getAttribute('data-aisle') ?? '',
+  isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
+
+export function setDisplayedNote(row: Element, note: string): void {
+  if (showsNote(row)) {
+    findRowDetails(row)?.remove()
+    if (note) row.querySelector('label')?.append(createElement('span', ITEM_ROW_CSS_CLASSES.details, note))
+  } else row.setAttribute('data-note', note)
+}
 
 export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {
   const amount = formatItemQuantityLabel(thousandths, unit, getPageLanguage())
@@ -62,6 +78,15 @@ export function findAdjacentRowCheckbox(row: Element): HTMLInputElement | null {
   const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
   const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
   return findItemRowCheckbox(next ?? rows[rows.length - 1])
+}
+
+/** Returns the checkbox of the next item to buy, or of the previous one at the end of the list. */
+export function findNextOpenCheckbox(row: Element): HTMLInputElement | null {
+  const open = Array.from(row.closest('#list')?.querySelectorAll('li:not(.going)') ?? []).filter(
+    other => findItemRowCheckbox(other)?.checked === false
+  )
+  const next = open.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
+  return findItemRowCheckbox(next ?? open[open.length - 1])
 }
 
 /** Creates an empty row with the markup of views/partials/rows.njk. */

@@ -2,6 +2,7 @@ import { MAX_QUANTITY, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
 import {
   createOutboxEntry,
   getOutboxEntryListVersion,
+  isTemporaryItemId,
   type OutboxEntry,
   type OutboxEntryContent
 } from '../outbox/entry.ts'
@@ -9,14 +10,14 @@ import { getRowStatesToUndoEntry } from '../outbox/optimistic-row-states.ts'
 import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../outbox/page-outbox.ts'
 import type { JsonObject } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
-import type { showEditor } from './item-editor.ts'
+import type * as editor from './item-editor.ts'
 import {
   findAdjacentRowCheckbox,
   findFallbackFocusTarget,
   findItemRowCheckbox,
   findItemRowElements,
   findRowQuantityButton,
-  readItemStateFromDomRow,
+  readDisplayedItem,
   restoreRowFocus
 } from './item-rows.ts'
 import { showToast } from './toast-region.ts'
@@ -33,7 +34,7 @@ export interface ToastFollowUpButton {
 interface ActionTarget extends HTMLElement {
   readonly isOffline: boolean
   readonly entryTarget: Pick<OutboxEntry, 'account' | 'list'>
-  closePanel(): void
+  dismissPanel(): void
   recordOwnChange(entry: OutboxEntry): void
   redraw(): Promise<void>
   refreshNow(): Promise<void>
@@ -43,10 +44,14 @@ interface ActionTarget extends HTMLElement {
 
 type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<OutboxEntry, 'list'>>
 
+/** Whether an entry is one of several that are sent after a reconnect. Only the last of those gets a toast. */
+export const isAmidBacklog = ({ hasWaited }: OutboxEntry): boolean =>
+  hasWaited === true && pageOutbox.pending.some(entry => entry.hasWaited)
+
 /** The user's actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
 export class ListUserActionHandler {
-  /** Loads the offline editor; app.ts sets this. */
-  static loadEditor: () => Promise<{ showEditor?: typeof showEditor }> = async () => ({})
+  /** Loads the editor; app.ts sets this. */
+  static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
 
   private readonly list: ActionTarget
 
@@ -56,8 +61,14 @@ export class ListUserActionHandler {
 
   tick(box: HTMLInputElement): void {
     const { value: id, checked } = box
-    const { name } = this.readRow(id)
-    const fields: OutboxEntry['fields'] = checked ? { done: id } : { open: id }
+    const item = this.readRow(id)
+    const { name } = item
+    const unseen = document.querySelector('unseen-changes')
+    const { thousandths, unit } = unseen?.findLastSeen(id) ?? item
+    unseen?.markSeen(id)
+    // An unsent addition may be merged into an item with another quantity, which is reported separately.
+    const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}` }
+    const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
     const text = t(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
     void this.sendAndReport({ action: 'marcar', fields, name, before: [{ id, name, isTicked: !checked }] }, () => text)
   }
@@ -73,7 +84,7 @@ export class ListUserActionHandler {
 
   remove(id: string): void {
     const [row] = findItemRowElements(this.list, id)
-    const rowState = this.readRow(id)
+    const rowState = { ...this.readRow(id), isRemoved: false }
     const { name } = rowState
     const text = () => t('list.js.removed', { type: name })
     void this.sendAndReport({ action: 'apagar', fields: { id }, name, before: [rowState] }, text).then(isDone => {
@@ -81,30 +92,53 @@ export class ListUserActionHandler {
         for (const itemRow of findItemRowElements(this.list, id))
           itemRow.classList.toggle('gone', itemRow.matches('.going'))
     })
-    this.list.closePanel()
+    this.list.dismissPanel()
     if (row) (findAdjacentRowCheckbox(row) ?? findRowQuantityButton(row))?.focus({ preventScroll: true })
   }
 
-  /** Opens the offline editor. Returns false when online, where the item's own page is used. */
-  edit(id: string, panel: Element): boolean {
-    if (!this.list.isOffline && navigator.onLine) return false
-    const [row] = findItemRowElements(this.list, id)
-    const save = (fields: Record<string, string>, file?: OutboxEntry['file']) => {
-      this.list.closePanel()
-      const { name, thousandths, unit } = readItemStateFromDomRow(row, id)
-      const action = file ? `artigo/${id}/fotografias` : `artigo/${id}`
-      const change = { action, fields, name, before: [{ id, name, thousandths, unit }], ...(file && { file }) }
-      void this.sendAndReport(change, () => t('flash.edited', { type: fields.product_type ?? name }))
+  async edit(id: string, panel: Element, tool: keyof typeof editor, pageUrl: string): Promise<void> {
+    const show = (await ListUserActionHandler.loadEditor())[tool]
+    if (!show) return location.assign(pageUrl)
+    const item = this.readRow(id)
+    const { name } = item
+    const sendEdit = (change: Pick<EntryDraft, 'action' | 'fields' | 'after' | 'file'>) => {
+      const text = () => t('flash.edited', { type: change.fields.product_type ?? name })
+      const { isTicked: _, ...before } = item
+      void this.sendAndReport({ ...change, name, before: [before] }, text)
     }
-    void ListUserActionHandler.loadEditor().then(({ showEditor }) => row && showEditor?.(panel, row, save))
-    return true
+    show(panel, {
+      item,
+      // An unsent item has no page yet.
+      pageUrl: this.list.isOffline || !navigator.onLine || isTemporaryItemId(id) ? undefined : pageUrl,
+      hasAisles: panel.querySelector('.pick-aisle') !== null,
+      save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields, after: [effect] }),
+      addPicture: content => {
+        if (!panel.querySelector('.dirty')) this.list.dismissPanel()
+        sendEdit({ action: `artigo/${id}/fotografias`, fields: {}, file: { name: 'fotografia', content } })
+      },
+      close: () => this.list.dismissPanel()
+    })
+  }
+
+  /** Sends an edit again, with fields that overwrite what another user saved. */
+  async overwrite({ list, action, name }: OutboxEntry, fields: Record<string, string>): Promise<void> {
+    const text = () => t('flash.edited', { type: fields.product_type ?? name })
+    if (await this.sendAndReport({ list, action, fields, name }, text)) await this.list.refreshNow()
+  }
+
+  /** Adds one line of quick-entry text. Returns true if it succeeded. */
+  async addLine(entry: string, name: string): Promise<boolean> {
+    const change = { action: '', fields: { entry }, name, rows: [{ type: name, amount: '' }] }
+    const isAdded = await this.sendAndReport(change, () => name)
+    await this.list.refreshNow()
+    return isAdded
   }
 
   async clearBasket(button: HTMLButtonElement): Promise<void> {
     const rows = Array.from(this.list.querySelectorAll('.done li:not(.going)')).filter(
       row => findItemRowCheckbox(row)?.checked
     )
-    const before = rows.map(row => readItemStateFromDomRow(row, findItemRowCheckbox(row)?.value ?? ''))
+    const before = rows.map(row => ({ ...readDisplayedItem(row), isRemoved: false }))
     const versionedIds = rows
       .map(row => `${findItemRowCheckbox(row)?.value}:${row.getAttribute('data-version')}`)
       .join()
@@ -163,20 +197,29 @@ export class ListUserActionHandler {
     this.list.refreshWhenQuiet()
   }
 
-  /** Shows a toast that points to the notice above the list, which may be out of sight. */
-  reportNotice({ name }: OutboxEntry): void {
-    const show = async () => document.querySelector<HTMLElement>('#questions .wrong:last-of-type button')?.focus()
+  /** Shows a toast about the notice above the list, which may be out of sight. */
+  reportNotice(entry: OutboxEntry): void {
+    const { key, name, refusal = '', outcome } = entry
+    const offer = outcome?.json.action as ToastFollowUpButton | undefined
+    if (outcome?.json.quantityRaised && offer) {
+      const onClick = async () =>
+        void (await Promise.all([this.runFollowUp(entry, offer, name), pageOutbox.discard([entry])]))
+      showToast(refusal, 'info', undefined, { text: offer.text, onClick })
+      return
+    }
+    const show = async () => document.querySelector<HTMLElement>(`#questions [data-keys="${key}"] button`)?.focus()
     showToast(t('list.js.seeNotice', { type: name }), 'info', undefined, { text: t('list.js.show'), onClick: show })
   }
 
   private readRow(id: string) {
-    return readItemStateFromDomRow(findItemRowElements(this.list, id)[0], id)
+    return readDisplayedItem(findItemRowElements(this.list, id)[0] as Element)
   }
 
   /** Sends a change, and shows the server's message or else `text`. Returns true if it succeeded. */
   private async sendAndReport(change: EntryDraft, text: (json: JsonObject) => string): Promise<boolean> {
     const entry = await this.send(change)
     if (!entry?.outcome) return false
+    if (isAmidBacklog(entry)) return true
     const { json } = entry.outcome
     const hasChanged = getOutboxEntryListVersion(entry) !== undefined
     const message = typeof json.message === 'string' ? json.message : text(json)
@@ -200,8 +243,9 @@ export class ListUserActionHandler {
     const settled = await settling
     if (settled) this.list.recordOwnChange(settled)
     if (settled?.refusal === undefined) return settled
-    this.reportNotice(entry)
-    await this.list.refreshNow()
+    this.reportNotice(settled)
+    // A tick was saved, and its neighbours must not move under the next tap.
+    if (!settled.outcome?.json.quantityRaised) await this.list.refreshNow()
     return undefined
   }
 }

@@ -21,10 +21,11 @@ const isWritable = (page: Document): boolean => page.querySelector('add-item') !
 const getScriptUrl = (page: Document): string | null | undefined =>
   page.querySelector('script[type="module"]')?.getAttribute('src')
 
-/** Fetches a list's page, and checks whether it has the same account, release and role as the open page. */
-export async function fetchListHtmlPage(url: string): Promise<ListPageFetchResult> {
+/** Fetches a list's page, and checks whether it has the same account, release and role as the open page. The page names the authors of the changes after `seenVersion`. */
+export async function fetchListHtmlPage(url: string, seenVersion: number): Promise<ListPageFetchResult> {
   const requestedAt = Date.now()
-  const response = await fetchOwnAppResponse(url, { headers: { accept: 'text/html' }, timeoutMs: TIMEOUT_MS })
+  const headers = { accept: 'text/html', 'x-seen-version': String(seenVersion) }
+  const response = await fetchOwnAppResponse(url, { headers, timeoutMs: TIMEOUT_MS })
   if (!response || !isOwnAppHtmlResponse(response)) return { state: 'unavailable' }
   if (isSignedOutResponse(response)) return { state: 'signedOut' }
   const page = parseHtmlPage(response.text)
@@ -43,11 +44,15 @@ export async function fetchListHtmlPage(url: string): Promise<ListPageFetchResul
   }
 }
 
-/** Copies the parts outside the rows from a freshly fetched list page: the list's name, and the links to its shops. */
+/** Describes a part without its forms' hidden values, which differ in every response. */
+const describe = (part: Element): string => part.outerHTML.replace(/<input[^>]*>/g, '')
+
+/** Copies the parts outside the rows from a freshly fetched list page: the list's name, the links to its shops, and the user's invitations. */
 export function copyListHeaderFromFreshPage(page: Document): void {
-  for (const selector of ['#ways', '.bar h1']) {
+  for (const selector of ['#ways', '.bar h1', '#invitations']) {
     const [part, freshPart] = [document, page].map(source => source.querySelector(selector))
-    if (part && freshPart && part.outerHTML !== freshPart.outerHTML) part.replaceWith(freshPart)
+    if (part && freshPart && describe(part) !== describe(freshPart)) part.replaceWith(freshPart)
   }
+  document.querySelector('regulars-offer')?.showOfferFrom(page)
   if (page.title) document.title = page.title
 }

@@ -8,10 +8,7 @@ class MarkedCount extends HTMLElement {
     const defaultLabel = button.textContent
     const updateLabel = () => {
       const checkedCount = this.querySelectorAll('input[name="entry"]:checked').length
-      button.textContent =
-        checkedCount === 0
-          ? defaultLabel
-          : t(checkedCount === 1 ? 'usual.js.one' : 'usual.js.many', { count: checkedCount })
+      button.textContent = checkedCount === 0 ? defaultLabel : t('usual.js.add', { count: checkedCount })
     }
     this.addEventListener('change', updateLabel)
     // Some browsers restore the checkboxes when the user returns to the page.

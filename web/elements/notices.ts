@@ -7,6 +7,7 @@ import { isSharedComputer } from '../shared/account.ts'
 import type { ConnectivityAndLoginState } from '../shared/connectivity-check.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { getPageLocale, t } from '../shared/texts.ts'
+import { describeConflicts } from './conflict-card.ts'
 import type { ToastFollowUpButton } from './list-actions.ts'
 
 /** The number of notices from which one button dismisses them all. */
@@ -88,7 +89,7 @@ function createPendingNotices(): HTMLElement[] {
   })
   if (held.length === 0) return lines
   return [
-    createChoice(t('list.js.old', { count: held.length }), held, t('list.js.send'), t('list.js.forget')),
+    createChoice(t('list.js.old', { count: held.length }), held, t('list.js.send'), t('list.js.discard')),
     ...lines
   ]
 }
@@ -119,22 +120,30 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   }
   const createDismissButton = (text: string) => createButton(text, () => pageOutbox.discard([entry]))
 
-  if (outcome?.isAccepted && (action === '' || action === 'mais')) {
+  const conflict = describeConflicts(entry)
+  if (conflict && changes) {
+    const overwrite = createResolveButton(t('list.js.keepYours'), () => changes.overwrite(entry, conflict.overwrite))
+    return createLine('wrong', conflict.text, [entry], createDismissButton(conflict.keepLabel), overwrite)
+  }
+  if (outcome?.isAccepted && ['', 'mais', 'marcar'].includes(action)) {
     const itemName = rows?.find(row => row.outcome === 'present')?.name ?? name
     const accept =
       offer && changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
-    return createLine('wrong', refusal ?? '', [entry], accept, createDismissButton(t('pending.leave')))
+    // A tick with an offer was saved in full.
+    const className = action === 'marcar' ? '' : 'wrong'
+    return createLine(className, refusal ?? '', [entry], accept, createDismissButton(t('pending.leave')))
   }
   const rewrite = (input: HTMLTextAreaElement) => {
     input.value = [input.value, fields.entry].filter(Boolean).join('\n')
     input.focus()
   }
   const reason = refusal || t(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')
-  // The item's page shows both values, and lets the user choose.
+  // The item's page shows both values, and lets the user choose or correct them.
   const isEditable = /^artigo\/\d+$/.test(action) && (!outcome || error === 'conflict' || error === 'invalid')
   return createLine(
     'wrong',
-    t('list.js.refused', { type: name, reason }),
+    // The message about a removed item already names it.
+    removedBy === undefined ? t('list.js.refused', { type: name, reason }) : reason,
     [entry],
     isEditable && createLink(t('list.edit'), `${list}/${action}?${new URLSearchParams(fields)}`),
     action === '' && field !== null && createResolveButton(t('list.js.rewrite'), () => rewrite(field)),

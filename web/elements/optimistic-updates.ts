@@ -16,6 +16,7 @@ import {
   findItemRowElements,
   ITEM_ROW_CSS_CLASSES,
   readDisplayedQuantity,
+  setDisplayedNote,
   setDisplayedQuantity,
   toggleRowDeletedStyle
 } from './item-rows.ts'
@@ -45,12 +46,17 @@ function insertRow(list: ParentNode, id: string): Element {
 }
 
 function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
-  const { id, name, thousandths, unit, delta, isTicked, isRemoved } = effect
+  const { id, name, thousandths, unit, note, shop, aisle, delta, isTicked, isRemoved } = effect
   const found = findItemRowElements(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
     if (delta !== undefined) setDisplayedQuantity(row, Math.max(readDisplayedQuantity(row).thousandths + delta, 1))
-    if (thousandths !== undefined) setDisplayedQuantity(row, thousandths, unit)
+    // This also updates the labels, which contain the name.
+    if (thousandths !== undefined || name !== undefined)
+      setDisplayedQuantity(row, thousandths ?? readDisplayedQuantity(row).thousandths, unit)
+    if (note !== undefined) setDisplayedNote(row, note)
+    if (shop !== undefined) row.setAttribute('data-shops', shop)
+    if (aisle !== undefined) row.setAttribute('data-aisle', aisle)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {
@@ -85,6 +91,8 @@ export function moveOfflineTickedRowsToBasket(list: ParentNode, entries: readonl
     container.append(basket)
   }
   container.querySelector('.done')?.prepend(...rows)
+  for (const heading of container.querySelectorAll('.aisle-name'))
+    if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
   for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
 }
 

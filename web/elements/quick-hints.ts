@@ -21,7 +21,7 @@ interface Suggestion {
   unit: string
 }
 
-/** Shows below the field how its text is parsed, and suggests items that were bought before. */
+/** Shows below the field how its text is parsed, and suggests items that were bought before or are in the lexicon. */
 class QuickHints extends HTMLElement {
   /** The folded names of suggestions, so that the number in a name like `19 Crimes` is not read as a quantity. */
   private readonly names = new Set<string>()
@@ -136,9 +136,13 @@ class QuickHints extends HTMLElement {
     const headers = { accept: 'application/json', 'x-account': readAccountIdFromPage() }
     const response = await fetchOwnAppResponse(url, { headers, timeoutMs: TIMEOUT_MS })
     if (ownRequestId !== this.requestId) return
-    const { suggestions = [] } = (response ? parseOwnAppJsonResponse(response) : {}) as { suggestions?: Suggestion[] }
-    const found = suggestions.slice(0, MAX_SUGGESTIONS)
-    for (const { name } of found) this.names.add(foldCaseAndAccents(name))
+    const json = response ? parseOwnAppJsonResponse(response) : {}
+    const { suggestions = [], completions = [] } = json as { suggestions?: Suggestion[]; completions?: string[] }
+    for (const { name } of suggestions) this.names.add(foldCaseAndAccents(name))
+    const fromLexicon = completions.flatMap(name =>
+      name === entry.name.toLowerCase() ? [] : { name, shop: '', quantity: 1, unit: '' }
+    )
+    const found = [...suggestions, ...fromLexicon].slice(0, MAX_SUGGESTIONS)
     const chips = found.map(suggestion => this.createChip(suggestion, entry, parsed.ok ? (parsed.texts[0] ?? '') : ''))
     const list = createElement('ul', 'chips')
     list.setAttribute('role', 'list')

@@ -1,43 +1,96 @@
-// Describes other users' changes to the open list in a sentence, for a polite screen reader announcement.
+// Finds what others changed on the open list, and announces it to screen readers.
 
+import { isTemporaryItemId } from '../outbox/entry.ts'
 import { t } from '../shared/texts.ts'
-import { findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
+import { type DisplayedItem, readDisplayedItem } from './item-rows.ts'
 
 /** The maximum number of items that a message names. Any further items are counted. */
 const MAX_NAMES = 3
+/** Changes that arrive within this time make one announcement. */
+const BATCH_MS = 700
 
-interface ItemSnapshot {
-  type: string
-  isTicked: boolean
+/** The kinds of change that the server attributes (src/lists/history/authors.ts). */
+export type AuthoredKind = 'added' | 'removed' | 'ticked' | 'edited'
+
+export interface RemoteChange {
+  kind: AuthoredKind | 'unticked'
+  /** The author's name; empty if it is the user's own account on another device, or is not disclosed. */
+  who: string
+  item: DisplayedItem
+  /** The item before an edit. */
+  earlier?: DisplayedItem
 }
 
-/** Returns the name and ticked state of each item that a list currently shows, by id. */
-export const snapshotDisplayedItems = (list: Element): Map<string, ItemSnapshot> =>
-  new Map(
-    Array.from(list.querySelectorAll('li[data-item]:not(.gone)'), row => [
-      row.getAttribute('data-item') ?? '',
-      { type: readItemNameFromRow(row), isTicked: findItemRowCheckbox(row)?.checked ?? false }
-    ])
-  )
+export type ItemSnapshot = ReadonlyMap<string, DisplayedItem>
 
-const formatNames = (items: readonly ItemSnapshot[]): string => {
-  const names = items.slice(0, MAX_NAMES).map(({ type }) => type)
-  return items.length > MAX_NAMES ? `${names.join(', ')} +${items.length - MAX_NAMES}` : names.join(', ')
+/** Returns the items that a list currently shows, by id. Unsent additions are left out, as they will get another id. */
+export function snapshotDisplayedItems(list: Element): ItemSnapshot {
+  const items = Array.from(list.querySelectorAll('li[data-item]:not(.gone)'), readDisplayedItem)
+  return new Map(items.filter(({ id }) => !isTemporaryItemId(id)).map(item => [item.id, item]))
 }
 
-export function describeRemoteChanges(
-  before: ReadonlyMap<string, ItemSnapshot>,
-  after: ReadonlyMap<string, ItemSnapshot>
-): string {
-  const added = [...after].filter(([id]) => !before.has(id))
-  const removed = [...before].filter(([id]) => !after.has(id))
-  const ticked = [...after].filter(([id, { isTicked }]) => isTicked && before.get(id)?.isTicked === false)
-  const parts = [
-    ['list.js.others.came', added],
-    ['list.js.others.ticked', ticked],
-    ['list.js.others.went', removed]
-  ] as const
-  const nonEmpty = parts.filter(([, items]) => items.length > 0)
-  if (nonEmpty.length === 0) return t('list.js.others')
-  return nonEmpty.map(([key, items]) => t(key, { names: formatNames(items.map(([, item]) => item)) })).join(' ')
+const EDITABLE_FIELDS = ['name', 'thousandths', 'unit', 'note', 'shop', 'aisle'] as const
+
+/**
+ * Compares two snapshots.
+ * @param findAuthor returns who made a change, or undefined if that is unknown or was this device
+ */
+export function findRemoteChanges(
+  before: ItemSnapshot,
+  after: ItemSnapshot,
+  findAuthor: (id: string, kind: AuthoredKind) => string | undefined
+): RemoteChange[] {
+  const changes: RemoteChange[] = []
+  const add = (authored: AuthoredKind, item: DisplayedItem, details: Partial<RemoteChange> = {}) => {
+    const who = findAuthor(item.id, authored)
+    if (who !== undefined) changes.push({ kind: authored, who, item, ...details })
+  }
+  for (const [id, item] of after) {
+    const earlier = before.get(id)
+    if (!earlier) add(item.isTicked ? 'ticked' : 'added', item)
+    else if (earlier.isTicked !== item.isTicked) add('ticked', item, item.isTicked ? {} : { kind: 'unticked' })
+    else if (EDITABLE_FIELDS.some(field => earlier[field] !== item[field])) add('edited', item, { earlier })
+  }
+  for (const [id, item] of before) if (!after.has(id)) add('removed', item)
+  return changes
+}
+
+function formatNames(changes: readonly RemoteChange[]): string {
+  const names = changes.slice(0, MAX_NAMES).map(({ item }) => item.name)
+  return changes.length > MAX_NAMES ? `${names.join(', ')} +${changes.length - MAX_NAMES}` : names.join(', ')
+}
+
+/** Returns one sentence, without a full stop, for each author and kind of change. */
+export function describeRemoteChanges(changes: readonly RemoteChange[]): string[] {
+  const groups = new Map<string, RemoteChange[]>()
+  for (const change of changes) {
+    const key = `${change.kind} ${change.who}`
+    groups.set(key, [...(groups.get(key) ?? []), change])
+  }
+  return Array.from(groups.values(), group => {
+    const { kind, who } = group[0] as RemoteChange
+    return t(who ? `news.js.${kind}By` : `news.js.${kind}`, { who, names: formatNames(group) })
+  })
+}
+
+/** The latest unannounced change of each item, by id. */
+const waiting = new Map<string, RemoteChange>()
+let isScheduled = false
+
+export function announceRemoteChanges(changes: readonly RemoteChange[]): void {
+  for (const change of changes) {
+    const { id } = change.item
+    const wasAdded = waiting.get(id)?.kind === 'added'
+    if (wasAdded && change.kind === 'removed') waiting.delete(id)
+    else if (!wasAdded || change.kind !== 'edited') waiting.set(id, change)
+  }
+  if (waiting.size === 0 || isScheduled) return
+  isScheduled = true
+  setTimeout(() => {
+    const region = document.getElementById('others')
+    const sentences = describeRemoteChanges(Array.from(waiting.values()))
+    if (region) region.textContent = sentences.map(sentence => `${sentence}.`).join(' ')
+    waiting.clear()
+    isScheduled = false
+  }, BATCH_MS)
 }

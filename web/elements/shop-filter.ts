@@ -2,13 +2,6 @@ import { splitShopNames } from '../../src/lists/shops/shop-names.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { createElement, parseHtmlPage } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import { ITEM_ROW_CSS_CLASSES } from './item-rows.ts'
-
-/** Reads the shops of a row in the basket. Its label shows them, followed by who ticked the item. */
-function readRowShops(row: Element): string[] {
-  const label = row.querySelector(`.${ITEM_ROW_CSS_CLASSES.details}`)?.firstChild
-  return splitShopNames(label?.nodeType === Node.TEXT_NODE ? (label.textContent ?? '').replace(/ · $/, '') : '')
-}
 
 /** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
 export function filterByShop(html: string, shop: string): string {
@@ -19,7 +12,7 @@ export function filterByShop(html: string, shop: string): string {
   if (chosen && chosen !== sections[0]) sections[0]?.before(chosen)
   for (const section of sections) if (section !== chosen && section.dataset.shop !== '') section.remove()
   for (const row of page.querySelectorAll('.done li')) {
-    const shops = readRowShops(row)
+    const shops = splitShopNames(row.getAttribute('data-shops') ?? '')
     if (shops.length > 0 && !shops.some(isChosen)) row.remove()
   }
   if (!page.querySelector('.done li')) page.querySelector('.basket')?.remove()
@@ -30,7 +23,9 @@ export function filterByShop(html: string, shop: string): string {
   list?.setAttribute('src', withShop(list.getAttribute('src')))
   for (const link of page.querySelectorAll('.pages a')) link.setAttribute('href', withShop(link.getAttribute('href')))
   for (const chip of page.querySelectorAll('#ways a[translate]')) {
-    if (isChosen(chip.textContent)) chip.setAttribute('aria-current', 'page')
+    if (!isChosen(chip.textContent)) continue
+    chip.setAttribute('aria-current', 'page')
+    page.getElementById('ways')?.prepend(chip.parentElement as Element)
   }
   const allShops = createElement('li')
   allShops.append(

@@ -15,7 +15,7 @@ interface ToastAction {
 
 /**
  * The live region for a list page's messages. It is at the window's bottom edge, so that no control is covered and
- * nothing moves under the user's thumb. A toast with Undo stays until the next action.
+ * nothing moves under the user's thumb. A toast with Undo shrinks to that button, and stays until the next action.
  */
 class ToastRegion extends HTMLElement {
   private timer?: number
@@ -53,6 +53,7 @@ class ToastRegion extends HTMLElement {
     this.replaceChildren(note)
     clearTimeout(this.timer)
     if (!undo && !action) this.hideLater()
+    else if (!action) this.timer = setTimeout(() => note.classList.add('compact'), VISIBLE_MS)
   }
 
   private hideLater(): void {

@@ -2,6 +2,8 @@
 // responds.
 
 import '../elements/toast-region.ts'
+import '../elements/unseen-changes.ts'
+import '../elements/regulars-offer.ts'
 import { restoreQuickEntryDraft } from '../elements/draft.ts'
 import { ItemListElement } from '../elements/item-list.ts'
 import { ListUserActionHandler } from '../elements/list-actions.ts'
@@ -42,6 +44,8 @@ ItemListElement.loadMorph = async () => (await loadMorph()).morph
 const list = document.querySelector('item-list')
 if (list) {
   for (const eventType of ['pointerdown', 'keydown']) addEventListener(eventType, loadMorph, { once: true })
+  // The editor is then there if the connection drops, also where there is no service worker.
+  list.addEventListener('click', () => loadHints(), { once: true })
   addEventListener('load', () => {
     subscribeToListUpdates(
       () => list.listId,

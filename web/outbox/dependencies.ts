@@ -1,12 +1,13 @@
 // An entry can refer to an earlier one that has no response yet: `KEY` stands for the version of its change, and `KEY_0` for
 // the id of the first item that it adds.
 
+import { stemItemName } from '../../src/lists/items/name-stems.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { type AddedItemResult, getOutboxEntryItemIds, getOutboxEntryListVersion, type OutboxEntry } from './entry.ts'
 import { getRowStatesToUndoEntry } from './optimistic-row-states.ts'
 
-export const refersToOutboxEntry = ({ fields }: OutboxEntry, key: string): boolean =>
-  Object.values(fields).some(value => value.includes(key))
+export const refersToOutboxEntry = ({ action, fields }: OutboxEntry, key: string): boolean =>
+  [action, ...Object.values(fields)].some(value => value.includes(key))
 
 /**
  * Returns the folded names of an entry's items. An addition that the page could not parse has whole lines as names, so
@@ -17,7 +18,7 @@ const getItemNames = ({ name, rows = [], before = [], after = [], fields }: Outb
     (text = '') => foldCaseAndAccents(text.replace(/^[\d\s.,]+|@.*/g, '')) || []
   )
 
-const normalizeWords = (text: string): string => ` ${foldCaseAndAccents(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
+const normalizeWords = (text: string): string => ` ${stemItemName(text.replace(/[^\p{L}\p{M}]+/gu, ' '))} `
 
 /** The server merges items by name, so an addition concerns every item that its text names. */
 const mentionsSameItem = ({ fields }: OutboxEntry, other: OutboxEntry): boolean => {
@@ -41,8 +42,8 @@ export const mustFollowOutboxEntry = (later: OutboxEntry, earlier: OutboxEntry):
  */
 export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
   const { key, outcome, rows = [] } = parent
-  const { fields, before, after } = entry
-  const text = JSON.stringify({ fields, before, after })
+  const { action, fields, before, after } = entry
+  const text = JSON.stringify({ action, fields, before, after })
   if (!text.includes(key)) return entry
   const version = outcome?.isAccepted ? getOutboxEntryListVersion(parent) : undefined
   const allIds = (outcome?.json.ids ?? []) as (number | null)[]

@@ -68,6 +68,9 @@ export interface ItemRowTargetState {
   name?: string
   thousandths?: number
   unit?: string
+  note?: string
+  shop?: string
+  aisle?: string
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean
@@ -111,6 +114,6 @@ export const isTemporaryItemId = (id: string): boolean => id.includes('_')
 /** Returns the ids of the items that an outbox entry changes. */
 export function getOutboxEntryItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
   const { done, open, id, step, was = '' } = fields
-  const references = [done, open, id, step, ...was.split(','), /^artigo\/(\d+)/.exec(action)?.[1]]
+  const references = [done, open, id, step, ...was.split(','), /^artigo\/([^/]+)/.exec(action)?.[1]]
   return [...references.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]
 }

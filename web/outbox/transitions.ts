@@ -15,9 +15,9 @@ function hasPresentItem(json: JsonObject): boolean {
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */
 function needsAttention({ hasWaited }: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
-  const { status, deleted, quantityDropped } = json
+  const { status, deleted, quantityDropped, quantityRaised } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
-  if (!isAccepted || quantityDropped === true || kept?.length) return true
+  if (!isAccepted || quantityDropped === true || quantityRaised === true || kept?.length) return true
   // The list was already as the user wanted it. That needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
   return wasUnnecessary && hasWaited === true
@@ -67,7 +67,7 @@ function resolveAll(entries: readonly OutboxEntry[], parent: OutboxEntry): reado
 /** Resolves a new entry's references to entries that were settled while its page still showed them as unsent. */
 export function resolveRefsToSettledOutboxEntries(entries: readonly OutboxEntry[]): readonly OutboxEntry[] {
   const referring = entries.filter(
-    entry => isPendingOutboxEntry(entry) && /[\da-f]{8}-/.test(Object.values(entry.fields).join())
+    entry => isPendingOutboxEntry(entry) && /[\da-f]{8}-/.test([entry.action, ...Object.values(entry.fields)].join())
   )
   return entries
     .filter(parent => !isPendingOutboxEntry(parent) && referring.some(entry => refersToOutboxEntry(entry, parent.key)))

@@ -12,12 +12,13 @@ export const getPageLocale = (): string => document.body.dataset.lang ?? 'pt'
 /** Returns the page's language without its region: `pt` for `pt-PT`. */
 export const getPageLanguage = () => getPageLocale().slice(0, 2) as 'pt' | 'en' | 'es'
 
-let texts: Partial<Record<MessageKey, string>> | undefined
+let texts: Partial<Record<string, string>> | undefined
 
 /** Returns the translated text for a message key from the page's `#texts`, with its `{…}` placeholders filled in. */
 export function t(key: MessageKey, params: Record<string, unknown> = {}): string {
-  texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<MessageKey, string>>
-  return (texts[key] ?? key).replace(/\{(\w+)\}/g, (placeholder, name: string) =>
+  texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<string, string>>
+  const singular = params.count === 1 ? texts[`${key}#one`] : undefined
+  return (singular ?? texts[key] ?? key).replace(/\{(\w+)\}/g, (placeholder, name: string) =>
     isolateBidi(String(params[name] ?? placeholder))
   )
 }

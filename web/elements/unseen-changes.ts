@@ -1,0 +1,136 @@
+import { createNonSubmitButton, setElementTextIfChanged } from '../shared/dom.ts'
+import { type DisplayedItem, findItemRowCheckbox, findItemRowElements } from './item-rows.ts'
+import { describeRemoteChanges, type RemoteChange } from './remote-changes.ts'
+
+/** A row counts as seen after this long on the screen. */
+const SEEN_AFTER_MS = 4_000
+
+/** Whether a change gives the shopper more to buy. */
+const needsAttention = ({ kind, item, earlier }: RemoteChange): boolean =>
+  kind === 'added' || kind === 'unticked' || (!item.isTicked && item.thousandths > (earlier ?? item).thousandths)
+
+/** Returns an arrow towards a row that is out of sight, or an empty string. */
+function getDirection(row: Element): string {
+  const { top, bottom } = row.getBoundingClientRect()
+  const middle = (top + bottom) / 2
+  if (middle < getHeaderBottom()) return '↑'
+  return middle > innerHeight ? '↓' : ''
+}
+
+const getHeaderBottom = (): number =>
+  Math.max(0, ...Array.from(document.querySelectorAll('.bar, add-item'), part => part.getBoundingClientRect().bottom))
+
+/**
+ * Marks the rows that others added or raised until the user has seen them. A button below the header names them, wherever
+ * the page is scrolled, and leads to the first.
+ */
+class UnseenChanges extends HTMLElement {
+  private changes = new Map<string, RemoteChange>()
+  private readonly timers = new Map<string, number>()
+  private readonly button = createNonSubmitButton('', '', () => this.showFirst())
+
+  connectedCallback(): void {
+    for (const type of ['scroll', 'visibilitychange', 'items-changed'])
+      document.addEventListener(type, () => this.update())
+    try {
+      this.changes = new Map(JSON.parse(sessionStorage.getItem(this.storageKey) ?? '[]'))
+    } catch {
+      // Storage is disabled, so marks last only as long as the page.
+    }
+    this.update()
+  }
+
+  add(changes: readonly RemoteChange[]): void {
+    for (const change of changes.filter(needsAttention)) {
+      const { id } = change.item
+      const [row] = findItemRowElements(document, id)
+      const isInSight = row !== undefined && !document.hidden && getDirection(row) === ''
+      // The amount that the user knows is the one before the first change that they missed.
+      const earlier = isInSight ? undefined : (this.changes.get(id)?.earlier ?? change.earlier)
+      const { earlier: _, ...rest } = change
+      this.changes.set(id, { ...rest, ...(earlier && { earlier }) })
+    }
+    if (changes.length > 0) this.save()
+  }
+
+  /** Returns an item as the user last saw it, if its quantity has gone up since. */
+  findLastSeen(id: string): DisplayedItem | undefined {
+    return this.changes.get(id)?.earlier
+  }
+
+  markSeen(id: string): void {
+    this.removeMark(id)
+    this.update()
+  }
+
+  private removeMark(id: string): void {
+    this.stopTimer(id)
+    if (!this.changes.delete(id)) return
+    for (const row of findItemRowElements(document, id)) row.classList.remove('unread')
+    this.save()
+  }
+
+  private stopTimer(id: string): void {
+    clearTimeout(this.timers.get(id))
+    this.timers.delete(id)
+  }
+
+  private get storageKey(): string {
+    return `carrinho-unseen-${document.body.dataset.user}-${document.querySelector('item-list')?.getAttribute('list')}`
+  }
+
+  private save(): void {
+    try {
+      if (this.changes.size === 0) sessionStorage.removeItem(this.storageKey)
+      else sessionStorage.setItem(this.storageKey, JSON.stringify(Array.from(this.changes)))
+    } catch {
+      // See above.
+    }
+  }
+
+  /** Marks an item's rows and times how long they are in sight. Returns the arrow towards them. */
+  private updateRows(id: string): string {
+    const rows = findItemRowElements(document, id)
+    for (const row of rows) row.classList.add('unread')
+    const directions = rows.map(getDirection)
+    const isInSight = directions.includes('')
+    if (document.hidden || !isInSight) this.stopTimer(id)
+    else if (!this.timers.has(id)) {
+      const timer = setTimeout(() => this.markSeen(id), SEEN_AFTER_MS)
+      this.timers.set(id, timer)
+    }
+    return isInSight ? '' : (directions[0] as string)
+  }
+
+  private update(): void {
+    for (const id of Array.from(this.changes.keys()))
+      if (findItemRowCheckbox(findItemRowElements(document, id)[0])?.checked !== false) this.removeMark(id)
+    if (this.changes.size === 0) {
+      this.button.remove()
+      return
+    }
+    const arrow = Array.from(this.changes.keys(), id => this.updateRows(id)).find(Boolean) ?? ''
+    const sentences = describeRemoteChanges(Array.from(this.changes.values()))
+    setElementTextIfChanged(this.button, `${sentences.join(' · ')} ${arrow}`.trim())
+    this.style.top = `${getHeaderBottom()}px`
+    if (!this.button.isConnected) this.append(this.button)
+  }
+
+  /** Scrolls to the first row that is out of sight, or else to the first one, which then counts as seen. */
+  private showFirst(): void {
+    const rows = Array.from(this.changes.keys()).flatMap(id => findItemRowElements(document, id)[0] ?? [])
+    const row = rows.find(candidate => getDirection(candidate) !== '') ?? rows[0]
+    if (!row) return
+    row.scrollIntoView({ block: 'center' })
+    findItemRowCheckbox(row)?.focus({ preventScroll: true })
+    row.classList.add('new')
+    this.markSeen(row.getAttribute('data-item') ?? '')
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'unseen-changes': UnseenChanges
+  }
+}
+customElements.define('unseen-changes', UnseenChanges)
