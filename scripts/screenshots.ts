@@ -169,7 +169,7 @@ async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<vo
   await capture('1-waiting')
 
   await phone.setOffline(false)
-  await page.locator('outbox-state', { hasText: 'Guardadas' }).waitFor()
+  await page.locator('outbox-state', { hasText: 'Tudo guardado' }).waitFor()
   await page.locator('.unsent').waitFor({ state: 'detached' })
   await capture('2-sent')
   await phone.close()

@@ -209,6 +209,7 @@ const authenticatedPages: PageCase[] = [
       await page.goto('/carrinho/')
       await page.locator('#items li > button').first().click()
       await page.locator('.panel').getByRole('link').click()
+      await page.getByRole('link', { name: translateToPortuguese('list.js.itemPage') }).click()
       await page.waitForURL(/artigo/)
     }
   },

@@ -198,6 +198,14 @@ export async function clickItemAction(page: Page, type: string, labelKey: 'list.
     .click()
 }
 
+/** Opens the editor in an item's row, and returns it. */
+export async function openRowEditor(page: Page, type: string): Promise<Locator> {
+  await locateQuantityButton(page, type).click()
+  await page.locator('.panel').getByRole('link').click()
+  await page.locator('.editor').waitFor()
+  return page.locator('.editor')
+}
+
 export const clickRemoveItem = (page: Page, type: string): Promise<void> => clickItemAction(page, type, 'list.remove')
 
 /** Opens the page with the detailed add-item form, unless it is already open. */
@@ -407,9 +415,16 @@ export async function setBrowserFontSize(page: Page, percent: number): Promise<v
   await devtools.send('Page.setFontSizes', { fontSizes: { standard: size, fixed: size } })
 }
 
-/** Waits until the page reports how many pending changes were sent, and how many of them were saved. */
-export const expectOutboxSentMessage = (page: Page, sent: number, saved = sent): Promise<void> =>
-  page.locator('outbox-state').getByText(translateToPortuguese('list.js.sent', { sent, saved })).waitFor()
+/** Waits until the page reports that every change that had to wait was saved. */
+export const expectAllSavedMessage = (page: Page): Promise<void> =>
+  page.locator('outbox-state').getByText(translateToPortuguese('list.js.allSaved')).waitFor()
+
+/** Waits until the page reports that the pending changes were sent, and that this many need the user's attention. */
+export const expectNeedLookMessage = (page: Page, count: number): Promise<void> =>
+  page
+    .locator('outbox-state')
+    .getByText(translateToPortuguese('list.js.needLook', { count }), { exact: true })
+    .waitFor()
 
 /** Waits until every outbox entry in IndexedDB has received a response from the server. */
 export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<void> =>

@@ -3,9 +3,9 @@ import { describe, test } from 'node:test'
 import { eventually } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
+  expectAllSavedMessage,
   expectItemsOnServer,
   expectListRows,
-  expectOutboxSentMessage,
   locateItemCheckbox,
   recordLiveRegionTexts,
   refreshListInPage,
@@ -58,7 +58,7 @@ describe('browser storage failures', BROWSER_SUITE_OPTIONS, () => {
       await expectListRows(page, ['5 Ovos Mercado', '5 Sal Mercado', '✓ Leite 5', '✓ Pão 5'])
       assert.equal(await getAnnouncements(), '')
       proxy.intercept()
-      await expectOutboxSentMessage(page, 2)
+      await expectAllSavedMessage(page)
       await expectItemsOnServer(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
     })
   }

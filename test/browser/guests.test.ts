@@ -2,12 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { createSignedInBrowser } from '../helper.ts'
+import { createSignedInBrowser, eventually } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
+  expectAllSavedMessage,
   expectFocus,
   expectItemsOnServer,
-  expectOutboxSentMessage,
+  expectNeedLookMessage,
   findCoveredElements,
   locateItemCheckbox,
   openIsolatedPage,
@@ -40,7 +41,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     await ana.addItem({ tipo: 'Chá' })
     await locateItemCheckbox(page, 'Chá').waitFor()
     await page.locator('.done').getByText('Sal', { exact: true }).waitFor()
-    for (const type of [/Chá/, /Sal/]) assert.match(await getAnnouncements(), type)
+    for (const type of [/Chá/, /Sal/]) await eventually(async () => assert.match(await getAnnouncements(), type))
     assert.ok(await locateItemCheckbox(page, 'Leite').isChecked(), 'the guest’s own tick stays')
     await expectFocus(locateItemCheckbox(page, 'Leite'))
     assert.equal(await page.getByLabel(translateToPortuguese('quick.label')).inputValue(), 'ov')
@@ -75,7 +76,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(await locateItemCheckbox(page, 'Pão').isChecked())
     await ana.postJson('/apagar_artigo', { id: (await ana.items()).find(({ tipo }) => tipo === 'Sal')?.id })
     proxy.intercept()
-    await expectOutboxSentMessage(page, 2, 1)
+    await expectNeedLookMessage(page, 1)
     await locateNoticeByText(page, 'Sal').waitFor()
     await expectItemsOnServer(ana, ['✓ 5 Leite', '✓ 5 Pão'])
   })
@@ -95,7 +96,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translateToPortuguese('list.js.tickFirst', { type: 'Leite' })).waitFor()
     assert.equal(await field.inputValue(), '2 leite')
     proxy.intercept()
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await field.press('Enter')
     await expectItemsOnServer(ana, ['2 Leite'])
   })

@@ -48,7 +48,7 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
     t.diagnostic(`seen after ${Math.round(performance.now() - startedAt)} ms`)
     await expectFocus(box)
     assert.ok(Math.abs((await getRowTop()) - before) <= 1, 'the row is where it was')
-    for (const type of [/Sal/, /Produto 30/]) assert.match(await getAnnouncements(), type)
+    for (const type of [/Sal/, /Produto 30/]) await eventually(async () => assert.match(await getAnnouncements(), type))
   })
 
   test('does not scroll when a ticked item moves to the basket', async t => {
@@ -76,20 +76,22 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('button', { name: translateToPortuguese('undo.button') }).tap()
     await page.getByText(translateToPortuguese('undo.done')).waitFor()
     await eventually(async () => assert.ok(!(await locateItemCheckbox(page, 'Produto 1').isChecked())))
+    // Outlasts the time for which announcements are collected.
+    await page.waitForTimeout(1_000)
     assert.equal(await page.locator('#others').textContent(), '')
   })
 
   test('ignores a tap on a row that has just moved', async t => {
     const { rui, base, page } = await openSharedList(t, 3)
     // Simulate a tap at the moment when the list changes.
-    const tapped = page.evaluate(`new Promise(done => new MutationObserver(() => {
+    const tapped = page.evaluate(`new Promise(done => document.addEventListener('items-changed', () => {
       const label = document.querySelector('#items li label')
       const options = { bubbles: true, detail: 1 }
       label.dispatchEvent(new PointerEvent('pointerdown', options))
       label.dispatchEvent(new PointerEvent('pointerup', options))
       label.dispatchEvent(new MouseEvent('click', { ...options, cancelable: true }))
       done(label.textContent)
-    }).observe(document.getElementById('others'), { childList: true }))`)
+    }, { once: true }))`)
     await add(rui, base, 'Sal')
     assert.equal(await tapped, 'Sal')
     const row = locateItemCheckbox(page, 'Sal')

@@ -6,16 +6,17 @@ import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
   clickRemoveItem,
+  expectAllSavedMessage,
   expectItemsOnServer,
   expectListRows,
+  expectNeedLookMessage,
   expectOutboxDrained,
-  expectOutboxSentMessage,
   findCoveredElements,
   locateItemCheckbox,
-  locateQuantityButton,
   locateQuickEntryField,
   logInInBrowser,
   logOutInBrowser,
+  openRowEditor,
   setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
@@ -63,7 +64,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual(await reopened.locator('.waits[data-item*="_"] .i').allTextContents(), ['arroz', 'pilhas'])
 
     await proxy.restore()
-    await expectOutboxSentMessage(reopened, 5)
+    await expectAllSavedMessage(reopened)
     await expectItemsOnServer(client, ['5 Pão', '6 Ovos', '✓ 5 Leite', '2 arroz', '✓ 1 pilhas'])
     await expectOutboxDrained(reopened)
     await expectListRows(reopened, [
@@ -86,7 +87,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await locateItemCheckbox(page, 'Ovos').check()
   })
 
-  test('the inline editor shows its whole line on a phone, and none of its controls is covered', async t => {
+  test('the inline editor shows its values in full on a phone, and none of its controls is covered', async t => {
     const { page } = await signUpAndOpenListPage(t, site, {
       items: SAMPLE_ITEMS,
       allowsNetworkErrors: true,
@@ -95,9 +96,8 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await locateQuickEntryField(page).focus()
     await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
     await page.context().setOffline(true)
-    await locateQuantityButton(page, 'Leite').click()
-    await page.locator('.panel a').click()
-    assert.ok(await page.locator('.editor > input').evaluate(field => field.scrollWidth <= field.clientWidth))
+    for (const input of await (await openRowEditor(page, 'Leite')).locator('input[name]').all())
+      assert.ok(await input.evaluate(field => field.scrollWidth <= field.clientWidth))
     assert.deepEqual(await findCoveredElements(page, '.editor > *'), [])
   })
 
@@ -190,7 +190,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await client.postJson('/apagar_artigo', { id: findId('Leite') })
     await client.postJson('/carrinho/quantidade', { step: `${findId('Ovos')}:2000` })
     await proxy.restore()
-    await expectOutboxSentMessage(page, 3, 2)
+    await expectNeedLookMessage(page, 1)
     await expectItemsOnServer(client, ['5 Sal', '8 Ovos', '✓ 5 Pão'])
     const rejectionNotice = page.locator('#questions .wrong').filter({ hasText: 'Leite' })
     await rejectionNotice.getByRole('button', { name: translateToPortuguese('list.js.forget') }).click()
@@ -203,15 +203,12 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await proxy.cut()
     await locateItemCheckbox(page, 'Sal').click()
     await expectUnsentChangeCount(page, 1)
-    await locateQuantityButton(page, 'Leite').click()
-    await page.locator('.panel a').click()
-    const editor = page.locator('.editor')
-    assert.equal(await editor.getByLabel(translateToPortuguese('list.edit')).inputValue(), '5 Leite @Mercado')
-    await editor.getByLabel(translateToPortuguese('list.edit')).fill('2 l leite magro @Mercado')
+    const editor = await openRowEditor(page, 'Leite')
+    for (const [name, value] of Object.entries({ product_type: 'leite magro', quantity: '2', unit: 'l' }))
+      await editor.locator(`[name="${name}"]`).fill(value)
     await editor.getByRole('button', { name: translateToPortuguese('item.save') }).click()
     await expectUnsentChangeCount(page, 2)
-    await locateQuantityButton(page, 'Pão').click()
-    await page.locator('.panel a').click()
+    await openRowEditor(page, 'Pão')
     await editor
       .locator('input[type="file"]')
       .setInputFiles({ name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer: await generateTestJpeg() })
@@ -223,7 +220,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('.done .going').waitFor()
 
     await proxy.restore()
-    await expectOutboxSentMessage(page, 4)
+    await expectAllSavedMessage(page)
     await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado'])
     await expectItemsOnServer(client, ['5 Ovos', '2 leite magro', '5 Pão'])
     await page.locator('#items a.ph').waitFor()

@@ -13,13 +13,15 @@ import {
 import {
   BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
+  expectAllSavedMessage,
   expectItemsOnServer,
   expectListRows,
+  expectNeedLookMessage,
   expectOutboxDrained,
-  expectOutboxSentMessage,
   findAxeViolations,
   locateItemCheckbox,
   locateQuickEntryField,
+  openRowEditor,
   recordLiveRegionTexts,
   setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
@@ -56,7 +58,7 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
       await client.addItem({ tipo: 'peras', quantidade: 2 })
       if (sender !== 'the page') await page.goto('about:blank')
       proxy.intercept()
-      if (sender === 'the page') await expectOutboxSentMessage(page, 2, 1)
+      if (sender === 'the page') await expectNeedLookMessage(page, 1)
       else await triggerBackgroundSync(page, proxy.url)
       await expectItemsOnServer(client, [...untouched, '2 peras', '1 doce'])
 
@@ -73,29 +75,24 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test('every change that was counted as pending is counted as sent', async t => {
-    const { page, proxy } = await openListBehindTestProxy(t, site)
+  test('"All saved" is shown only once a change that was made while sending is saved too', async t => {
+    const { page, client, proxy } = await openListBehindTestProxy(t, site)
     dropAllRequests(proxy)
     await locateItemCheckbox(page, 'Leite').click()
     await expectUnsentChangeCount(page, 1)
     const getAnnouncements = await recordLiveRegionTexts(page, 'outbox-state')
     // The second tick happens during the first tick's successful attempt, so it never fails an attempt itself.
-    const isTicked = new Promise<void>(resolve => {
-      const tickBread = async (route: Route) => {
-        proxy.intercept()
-        await locateItemCheckbox(page, 'Pão').click()
-        await route.continue().then(resolve)
-      }
-      void page.route('**/marcar', tickBread, { times: 1 })
-    })
-    await isTicked
-    await expectOutboxDrained(page)
-    const texts = (await getAnnouncements()).split('\n')
-    const [oneSent, twoSent] = [1, 2].map(count => translateToPortuguese('list.js.sent', { sent: count, saved: count }))
-    const expected = texts.includes(translateToPortuguese('list.js.unsentCount', { count: 2 }))
-      ? [twoSent]
-      : [oneSent, twoSent]
-    assert.ok(expected.includes(texts.findLast(Boolean)), texts.join(' → '))
+    const holdNextTick = () => new Promise<Route>(resolve => void page.route('**/marcar', resolve, { times: 1 }))
+    const first = await holdNextTick()
+    proxy.intercept()
+    await locateItemCheckbox(page, 'Pão').click()
+    const holdingSecond = holdNextTick()
+    await first.continue()
+    const second = await holdingSecond
+    assert.ok(!(await getAnnouncements()).includes(translateToPortuguese('list.js.allSaved')))
+    await second.continue()
+    await expectAllSavedMessage(page)
+    await expectItemsOnServer(client, ['5 Sal', '✓ 5 Pão', '✓ 5 Leite', '5 Ovos'])
   })
 
   test('logging out deletes receipts and preserves pending changes', async t => {
@@ -174,14 +171,12 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
     await locateQuickEntryField(page).focus()
     await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
     await page.context().setOffline(true)
-    await page.locator('#items li', { hasText: 'Sal' }).getByRole('button').click()
-    await page.locator('.panel a').click()
-    await page.locator('.editor > input').fill('2 Sal grosso')
+    await (await openRowEditor(page, 'Sal')).locator('[name="product_type"]').fill('Sal grosso')
     await page.keyboard.press('Enter')
     await expectUnsentChangeCount(page, 1)
     await client.postJson('/apagar_artigo', { id: (await client.items()).find(({ tipo }) => tipo === 'Sal')?.id })
     await page.context().setOffline(false)
-    await expectOutboxSentMessage(page, 1, 0)
+    await expectNeedLookMessage(page, 1)
     await locateNoticeByText(page, translateToPortuguese('flash.goneOne', { type: 'Sal' })).waitFor()
   })
 
@@ -232,7 +227,7 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
     for (const tipo of ['B1', 'B2']) await client.addItem({ tipo })
     proxy.target = server.port
     proxy.intercept()
-    await expectOutboxSentMessage(page, 2, 0)
+    await expectNeedLookMessage(page, 2)
     for (const name of ['A1', 'A2']) await locateNoticeByText(page, name).waitFor()
     await expectItemsOnServer(client, [...untouched, '5 B1', '5 B2'])
     await expectListRows(

@@ -6,10 +6,10 @@ import type { Page } from 'playwright-core'
 import { createSignedInBrowser, createTempFolder, generateTestJpeg, PHONE_PHOTO_DIMENSIONS } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
+  expectAllSavedMessage,
   expectFocus,
   expectLoginWithPendingChanges,
   expectOutboxDrained,
-  expectOutboxSentMessage,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
@@ -53,6 +53,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.goto('/carrinho/')
     await locateQuantityButton(page, 'Iogurte').click()
     await page.locator('.panel').getByRole('link').click()
+    await page.getByRole('link', { name: translateToPortuguese('list.js.itemPage') }).click()
     await page.getByRole('link', { name: translateToPortuguese('pictures.add') }).click()
     assert.deepEqual(await findAxeViolations(page), [])
     assert.deepEqual(await findOverflowingElements(page), [])
@@ -117,7 +118,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await submit(page)
     await expectLoginWithPendingChanges(page)
     await submitLoginForm(page, client.account)
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await page.getByRole('link', { name: `${translateToPortuguese('pictures.link')}: Iogurte` }).waitFor()
   })
 

@@ -5,9 +5,9 @@ import { eventually, generateTestJpeg } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
+  expectAllSavedMessage,
   expectItemsOnServer,
   expectOutboxDrained,
-  expectOutboxSentMessage,
   hasNoReloadMarker,
   locateItemCheckbox,
   locateQuantityButton,
@@ -58,7 +58,7 @@ describe('responses that come from a proxy instead of the application', BROWSER_
       assert.ok(await hasNoReloadMarker(page))
       assert.ok(await locateItemCheckbox(page, 'Leite').isChecked())
       proxy.intercept()
-      await expectOutboxSentMessage(page, 2)
+      await expectAllSavedMessage(page)
       await expectItemsOnServer(client, ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos', '1 pilhas'])
     })
   }

@@ -7,11 +7,12 @@ import {
   clearBrowserCookies,
   clickItemAction,
   clickRemoveItem,
+  expectAllSavedMessage,
   expectItemsOnServer,
   expectListRows,
   expectLoginWithPendingChanges,
+  expectNeedLookMessage,
   expectOutboxDrained,
-  expectOutboxSentMessage,
   locateItemCheckbox,
   locateQuickEntryButton,
   locateQuickEntryField,
@@ -56,7 +57,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await client.login(client.account)
     await expectItemsOnServer(client, ['5 Leite', '5 Ovos', '5 Pão', '5 Sal'])
     await submitLoginForm(page, client.account)
-    await expectOutboxSentMessage(page, 9)
+    await expectAllSavedMessage(page)
     await expectItemsOnServer(client, ['8 Sal', '5 Ovos', '✓ 7 Leite'].sort())
     await expectListRows(page, ['5 Ovos Mercado', '8 Sal Mercado', '✓ Leite 7 · Mercado'])
 
@@ -90,7 +91,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     for (const route of held) await route.continue()
     await expectLoginWithPendingChanges(page)
     await submitLoginForm(page, client.account)
-    await expectOutboxSentMessage(page, 7)
+    await expectAllSavedMessage(page)
     await client.login(client.account)
     await expectItemsOnServer(client, ['5 Pão', '✓ 5 Leite', '✓ 5 Ovos'])
     await expectListRows(page, ['5 Pão Mercado', '✓ Ovos 5 · Mercado', '✓ Leite 5 · Mercado'])
@@ -119,7 +120,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await clearBrowserCookies(page)
     await page.goto('/login?next=/carrinho/')
     await submitLoginForm(page, client.account)
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await expectListRows(page, ['5 Ovos Mercado', '5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
   })
 
@@ -234,7 +235,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     const milk = (await client.items()).find(({ tipo }) => tipo === 'Leite')
     await client.postJson('/apagar_artigo', { id: milk?.id })
     await submitLoginForm(page, client.account)
-    await expectOutboxSentMessage(page, 1, 0)
+    await expectNeedLookMessage(page, 1)
     await page.locator('#questions .wrong').getByText('Leite').waitFor()
     await expectListRows(
       page,

@@ -5,8 +5,8 @@ import { eventually, type TestAccountDetails } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clearBrowserCookies,
+  expectAllSavedMessage,
   expectItemsOnServer,
-  expectOutboxSentMessage,
   locateItemCheckbox,
   setUpSuiteSiteWithChromium,
   submitLoginForm,
@@ -65,7 +65,7 @@ describe('a session marked as on a shared computer', BROWSER_SUITE_OPTIONS, () =
     await page.close({ runBeforeUnload: true })
     await (await prompted).dismiss()
     proxy.intercept()
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await expectItemsOnServer(client, MILK_TICKED)
     page.on('dialog', () => assert.fail('the page prompts although nothing is pending'))
     await page.reload()
@@ -87,7 +87,7 @@ describe('a session marked as on a shared computer', BROWSER_SUITE_OPTIONS, () =
     await clearBrowserCookies(page)
     proxy.intercept()
     await logInShared(page, client.account)
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await expectItemsOnServer(client, MILK_TICKED)
     await eventually(async () => assert.deepEqual(await readOutboxEntries(page), []))
   })

@@ -5,10 +5,10 @@ import { createSignedInBrowser, eventually, type TestAccountDetails, type TestBr
 import {
   BROWSER_SUITE_OPTIONS,
   clickLogOut,
+  expectAllSavedMessage,
   expectListRows,
   expectLoginWithPendingChanges,
   expectOutboxDrained,
-  expectOutboxSentMessage,
   expectSuggestionOnServer,
   locateItemCheckbox,
   logInInBrowser,
@@ -80,7 +80,7 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
 
   /** Asserts that Ana's tick is saved and reported, and that Bea's list is as Bea left it. */
   async function expectBothTicksSaved(page: Page, ana: SignedInClient, bea: SignedInClient): Promise<void> {
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await ana.login(ana.account)
     await expectTicked(ana, ['Leite'])
     await bea.login(bea.account)

@@ -5,9 +5,9 @@ import {
   addItemViaQuickEntry,
   BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
+  expectAllSavedMessage,
   expectListRows,
   expectLoginWithPendingChanges,
-  expectOutboxSentMessage,
   locateQuickEntryButton,
   locateQuickEntryField,
   setUpSuiteSiteWithChromium,
@@ -35,7 +35,7 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
       .waitFor()
     assert.equal(await locateQuickEntryField(page).inputValue(), '')
     lossyProxy.isLosing = false
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await expectListRows(page, ['6 Leite Mercado'])
     assert.ok(lossyProxy.posts > 1)
     assert.equal(lossyProxy.keys.size, 1)
@@ -76,7 +76,7 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
       .getByText(translateToPortuguese('list.js.unsentCount', { count: 2 }))
       .waitFor()
     await proxy.restore()
-    await expectOutboxSentMessage(page, 2)
+    await expectAllSavedMessage(page)
     await expectListRows(page, ['6 Leite Mercado'])
     await page.reload()
     await expectListRows(page, ['6 Leite Mercado'])
@@ -95,7 +95,7 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
     await clickRemoveItem(page, 'Sal')
     await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Sal' })).waitFor()
     isLosing = false
-    await expectOutboxSentMessage(page, 1)
+    await expectAllSavedMessage(page)
     await page.locator('#items', { hasNotText: 'Sal' }).waitFor()
     assert.deepEqual(
       (await client.items()).map(({ tipo }) => tipo),
