@@ -39,6 +39,9 @@ const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedI
   aisle
 })
 
+const toSeenFields = (item: DisplayedItem): Record<string, string> =>
+  Object.fromEntries(Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value]))
+
 /** Saves the fields that differ. The others are sent as seen, so the server leaves them alone. */
 function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem): void {
   const keys = (['name', 'shop', 'note', 'aisle'] as const).filter(key => edited[key] !== item[key])
@@ -46,9 +49,8 @@ function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedIte
   const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
   close()
   if (keys.length === 0 && !hasNewAmount) return
-  const seen = Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value])
   save(
-    { ...toFormFields(edited), ...Object.fromEntries(seen) },
+    { ...toFormFields(edited), ...toSeenFields(item) },
     {
       id: item.id,
       ...Object.fromEntries(keys.map(key => [key, edited[key]])),
@@ -129,16 +131,25 @@ export function showEditor(panel: Element, host: ItemEditorHost): void {
     saveChanges(host, { ...host.item, ...texts, thousandths, unit })
   }
 
+  const pictureControl = createPictureControl(host)
   const actions = createElement('div', 'editor-actions')
   actions.append(
     createNonSubmitButton('primary', t('item.save'), save),
     createNonSubmitButton('', t('list.js.cancel'), host.close),
-    createPictureControl(host)
+    pictureControl
   )
   const editor = createElement('div', 'editor')
   editor.append(...Object.values(fields).map(({ field }) => field), error, actions)
   editor.addEventListener('input', ({ target }) => {
-    if ((target as Control).type !== 'file') editor.classList.add('dirty')
+    if ((target as Control).type === 'file') return
+    editor.classList.add('dirty')
+    if (!host.pageUrl) return
+    // The item's page takes over what was typed.
+    const typed = Object.fromEntries(Object.values(fields).map(({ control }) => [control.name, control.value]))
+    pictureControl.setAttribute(
+      'href',
+      `${host.pageUrl}?${new URLSearchParams({ ...typed, ...toSeenFields(host.item) })}`
+    )
   })
   editor.addEventListener('keydown', event => {
     if (event.key !== 'Enter' || isImeComposing(event) || !(event.target as Element).matches('input[name]')) return

@@ -32,7 +32,7 @@ import {
   type ItemSnapshot,
   snapshotDisplayedItems
 } from './remote-changes.ts'
-import { captureScrollAnchor } from './scroll-anchor.ts'
+import { captureScrollAnchor, describeVisibleRows } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
 import { MovingRowTapGuard, TAP_PAUSE_MS } from './tap-guard.ts'
 
@@ -114,7 +114,7 @@ export class ItemListElement extends HTMLElement {
 
   /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
   async refresh(highlightNew = false): Promise<void> {
-    if (this.isOffline && this.needsRedraw && !this.panel.hasUnsavedText) await this.redraw()
+    if (this.isOffline && this.needsRedraw && !this.panel.isEditing) await this.redraw()
     const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
     this.refreshing = this.fetchPage()
     await this.refreshing
@@ -198,6 +198,8 @@ export class ItemListElement extends HTMLElement {
     if (this.isOffline) moveOfflineTickedRowsToBasket(fresh, entries)
 
     const before = version > this.version ? snapshotDisplayedItems(this) : undefined
+    const hasRemoteChanges = findSeenVersion(this.version, this.ownEntries) < version
+    const layout = describeVisibleRows(this)
     const focused = this.contains(document.activeElement) ? (document.activeElement as HTMLElement) : null
     const focusedRow = findEnclosingRowElement(focused)
     const nextOpen = focusedRow && !focusedRow.closest('.done') ? findNextOpenCheckbox(focusedRow) : null
@@ -214,18 +216,17 @@ export class ItemListElement extends HTMLElement {
       this.setAttribute(name, fresh.getAttribute(name) ?? '')
     copyListHeaderFromFreshPage(page)
     restoreScroll()
+    if (hasRemoteChanges && describeVisibleRows(this) !== layout) this.taps.recordMovement()
     if (before) this.reportRemoteChanges(before, page)
     this.showItemsLeft()
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
-  /** Announces and marks other users' changes, and records whether they moved rows. */
+  /** Announces and marks other users' changes. */
   private reportRemoteChanges(before: ItemSnapshot, page: Document): void {
-    const after = snapshotDisplayedItems(this)
-    const changes = findRemoteChanges(before, after, createAuthorFinder(page, this.ownEntries))
+    const changes = findRemoteChanges(before, snapshotDisplayedItems(this), createAuthorFinder(page, this.ownEntries))
     announceRemoteChanges(changes)
     document.querySelector('unseen-changes')?.add(changes)
-    if (changes.length > 0 && [...before.keys()].join() !== [...after.keys()].join()) this.taps.recordMovement()
   }
 
   private showItemsLeft(): void {
@@ -235,9 +236,9 @@ export class ItemListElement extends HTMLElement {
     setElementTextIfChanged(document.getElementById('left'), rows.length > 0 ? t('list.left', { count }) : '')
   }
 
-  /** The time until the rows may change. They never do while the editor has input. */
+  /** The time until the rows may change. They never do while the editor or the aisle picker is open. */
   private get holdMs(): number {
-    return this.panel.hasUnsavedText ? TAP_PAUSE_MS : this.taps.remainingMs
+    return this.panel.isEditing ? TAP_PAUSE_MS : this.taps.remainingMs
   }
 
   /** This device's outbox entries for the list. */

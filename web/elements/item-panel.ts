@@ -18,8 +18,8 @@ interface ItemActions {
 }
 
 /**
- * The panel with an item's actions besides ticking: −, +, edit, aisle and delete. A list has one panel. It opens under the row
- * whose quantity was pressed and covers the next row, so that nothing moves.
+ * The panel with an item's actions besides ticking: −, +, edit, aisle and delete. A list has one panel. It opens
+ * under the row whose quantity was pressed and covers the next row, so that nothing moves.
  */
 export class ItemActionsPanel {
   private readonly list: Element
@@ -76,7 +76,7 @@ export class ItemActionsPanel {
       this.close()
       return
     }
-    if (panel.querySelector('.editor')) return
+    if (this.isEditing) return
     const { thousandths, unit } = readDisplayedQuantity(row)
     const amount = findRowQuantityButton(row)
     amount?.setAttribute('aria-expanded', 'true')
@@ -103,6 +103,11 @@ export class ItemActionsPanel {
   /** Whether the editor has input, which only its own buttons and the Escape key discard. */
   get hasUnsavedText(): boolean {
     return Boolean(this.panel?.querySelector('.dirty'))
+  }
+
+  /** Whether the editor or the aisle picker is open. */
+  get isEditing(): boolean {
+    return Boolean(this.panel?.querySelector('.editor'))
   }
 
   get isOpen(): boolean {

@@ -83,7 +83,7 @@ export function findAdjacentRowCheckbox(row: Element): HTMLInputElement | null {
 /** Returns the checkbox of the next item to buy, or of the previous one at the end of the list. */
 export function findNextOpenCheckbox(row: Element): HTMLInputElement | null {
   const open = Array.from(row.closest('#list')?.querySelectorAll('li:not(.going)') ?? []).filter(
-    other => findItemRowCheckbox(other)?.checked === false
+    other => findItemRowCheckbox(other)?.checked === false && other !== row
   )
   const next = open.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
   return findItemRowCheckbox(next ?? open[open.length - 1])

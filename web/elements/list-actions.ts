@@ -63,9 +63,7 @@ export class ListUserActionHandler {
     const { value: id, checked } = box
     const item = this.readRow(id)
     const { name } = item
-    const unseen = document.querySelector('unseen-changes')
-    const { thousandths, unit } = unseen?.findLastSeen(id) ?? item
-    unseen?.markSeen(id)
+    const { thousandths, unit } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
     // An unsent addition may be merged into an item with another quantity, which is reported separately.
     const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}` }
     const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
@@ -98,6 +96,8 @@ export class ListUserActionHandler {
 
   async edit(id: string, panel: Element, tool: keyof typeof editor, pageUrl: string): Promise<void> {
     const show = (await ListUserActionHandler.loadEditor())[tool]
+    // The user may have closed the panel while the editor was loading.
+    if (!panel.isConnected) return
     if (!show) return location.assign(pageUrl)
     const item = this.readRow(id)
     const { name } = item
@@ -121,9 +121,10 @@ export class ListUserActionHandler {
   }
 
   /** Sends an edit again, with fields that overwrite what another user saved. */
-  async overwrite({ list, action, name }: OutboxEntry, fields: Record<string, string>): Promise<void> {
+  async overwrite({ list, action, name, after }: OutboxEntry, fields: Record<string, string>): Promise<void> {
     const text = () => t('flash.edited', { type: fields.product_type ?? name })
-    if (await this.sendAndReport({ list, action, fields, name }, text)) await this.list.refreshNow()
+    if (await this.sendAndReport({ list, action, fields, name, ...(after && { after }) }, text))
+      await this.list.refreshNow()
   }
 
   /** Adds one line of quick-entry text. Returns true if it succeeded. */
@@ -237,6 +238,7 @@ export class ListUserActionHandler {
       await this.list.redraw()
       return undefined
     }
+    for (const { id } of change.before ?? []) document.querySelector('unseen-changes')?.markSeen(id)
     const entry = createOutboxEntry({ ...this.list.entryTarget, ...change })
     const settling = pageOutbox.enqueue(entry, () => this.reportWaiting(entry))
     this.list.showOutbox()

@@ -125,12 +125,13 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     const overwrite = createResolveButton(t('list.js.keepYours'), () => changes.overwrite(entry, conflict.overwrite))
     return createLine('wrong', conflict.text, [entry], createDismissButton(conflict.keepLabel), overwrite)
   }
-  if (outcome?.isAccepted && ['', 'mais', 'marcar'].includes(action)) {
+  const isRaised = outcome?.json.quantityRaised === true
+  if (outcome?.isAccepted && (action === '' || action === 'mais' || isRaised)) {
     const itemName = rows?.find(row => row.outcome === 'present')?.name ?? name
     const accept =
       offer && changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
     // A tick with an offer was saved in full.
-    const className = action === 'marcar' ? '' : 'wrong'
+    const className = isRaised ? '' : 'wrong'
     return createLine(className, refusal ?? '', [entry], accept, createDismissButton(t('pending.leave')))
   }
   const rewrite = (input: HTMLTextAreaElement) => {

@@ -9,11 +9,12 @@ const SUMMARY_VISIBLE_MS = 10_000
 const COUNTDOWN_DELAY_MS = 1_000
 
 function summarize(): string {
-  const { entries, pending, sent, saved } = pageOutbox
+  const { entries, pending, sent, saved, isPaused } = pageOutbox
   const count = entries.filter(({ refusal }) => refusal !== undefined).length
   if (sent === 0) return ''
   if (count > 0) return t('list.js.needLook', { count })
-  return saved === sent && pending.length === 0 ? t('list.js.allSaved') : ''
+  // Storage that cannot be read may hold more changes.
+  return saved === sent && pending.length === 0 && !isPaused ? t('list.js.allSaved') : ''
 }
 
 /** Shows how many changes wait, and how they fared once they were sent. */

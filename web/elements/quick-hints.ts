@@ -66,8 +66,10 @@ class QuickHints extends HTMLElement {
   get rows(): EnteredNameAndAmount[] | undefined {
     const parsed = this.parse()
     if (!parsed.ok) return undefined
-    return parsed.entries.map(({ name, thousandths, unit }) => ({
+    return parsed.entries.map(({ name, thousandths, unit, shop, note }) => ({
       type: name,
+      shop,
+      note,
       amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage())
     }))
   }

@@ -23,3 +23,10 @@ export function captureScrollAnchor(list: Element): () => void {
     if (row) scrollBy(0, isAtTop ? -scrollY : row.getBoundingClientRect().top - anchor.top)
   }
 }
+
+/** Returns a text that changes whenever a row on the screen moves. */
+export const describeVisibleRows = (list: Element): string =>
+  Array.from(list.querySelectorAll('li'), row => {
+    const { top, bottom } = row.getBoundingClientRect()
+    return bottom > 0 && top < innerHeight ? `${row.id} ${Math.round(top)},` : ''
+  }).join('')

@@ -62,6 +62,7 @@ class ToastRegion extends HTMLElement {
 
   private createButton(className: string, text: string, onClick: () => Promise<void>): HTMLButtonElement {
     const button = createNonSubmitButton(className, text, () => {
+      if (button.hasAttribute('aria-disabled')) return
       button.setAttribute('aria-disabled', 'true')
       void onClick().finally(() => button.removeAttribute('aria-disabled'))
     })

@@ -1,3 +1,4 @@
+import { isSharedComputer } from '../shared/account.ts'
 import { createNonSubmitButton, setElementTextIfChanged } from '../shared/dom.ts'
 import { type DisplayedItem, findItemRowCheckbox, findItemRowElements } from './item-rows.ts'
 import { describeRemoteChanges, type RemoteChange } from './remote-changes.ts'
@@ -43,12 +44,9 @@ class UnseenChanges extends HTMLElement {
   add(changes: readonly RemoteChange[]): void {
     for (const change of changes.filter(needsAttention)) {
       const { id } = change.item
-      const [row] = findItemRowElements(document, id)
-      const isInSight = row !== undefined && !document.hidden && getDirection(row) === ''
-      // The amount that the user knows is the one before the first change that they missed.
-      const earlier = isInSight ? undefined : (this.changes.get(id)?.earlier ?? change.earlier)
-      const { earlier: _, ...rest } = change
-      this.changes.set(id, { ...rest, ...(earlier && { earlier }) })
+      // The first change that the user missed has the amount that they know, and says whether the item is new to them.
+      this.changes.set(id, { ...(this.changes.get(id) ?? change), item: change.item })
+      this.stopTimer(id)
     }
     if (changes.length > 0) this.save()
   }
@@ -80,6 +78,7 @@ class UnseenChanges extends HTMLElement {
   }
 
   private save(): void {
+    if (isSharedComputer()) return
     try {
       if (this.changes.size === 0) sessionStorage.removeItem(this.storageKey)
       else sessionStorage.setItem(this.storageKey, JSON.stringify(Array.from(this.changes)))

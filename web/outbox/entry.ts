@@ -51,6 +51,8 @@ export interface OutboxEntry {
 export interface EnteredNameAndAmount {
   type: string
   amount: string
+  shop?: string
+  note?: string
 }
 
 /** The server's result for one line of an addition. */

@@ -61,7 +61,7 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
     const itemIds = (json.ids ?? []) as unknown[]
     const lines =
       (json.rows as AddedItemResult[] | undefined) ??
-      rows.map(row => ({ name: row.type, ...parseQuantityLabel(row.amount) }))
+      rows.map(({ type, amount, ...details }) => ({ ...details, name: type, ...parseQuantityLabel(amount) }))
     return lines.map((line, index) => ({
       ...line,
       id: String(itemIds[index] ?? createTemporaryItemId(key, index)),
