@@ -189,6 +189,11 @@ export class SimulationActionLedger {
     }
   }
 
+  /** Returns true if no confirmation of the action has reached its device, and the user has not given it up. */
+  isOutstanding(action: SimulatedActionWithOutcome): boolean {
+    return action.confirmedAt === undefined && !action.isDismissed && !action.diedWithPage && !this.isCancelled(action)
+  }
+
   /** Returns true if the action was withdrawn, or withdraws one that had no effect. */
   private isCancelled(action: SimulatedActionWithOutcome): boolean {
     const withdraws = ({ kind, parent }: SimulatedActionWithOutcome) =>

@@ -18,10 +18,12 @@ const SHOWN_WITHIN_MS = 15_000
 const UNLOCKED_WITHIN_MS = 5_000
 /** The time that a page gets to read its storage after it starts. */
 const STARTUP_GRACE_MS = 500
+/** The time that a page gets to learn of an action that another tab has stored. */
+const OTHER_TAB_DELAY_MS = 100
 
 interface PageRecord {
-  savedCount: number
-  /** The actions that account for the counts that the page has shown. */
+  showsAllSaved: boolean
+  /** The actions that account for the "All saved" messages that the page has shown. */
   credited: Set<SimulatedActionWithOutcome>
   lockedSince?: number
 }
@@ -51,9 +53,9 @@ export class SimulatedPageChecker {
   check(device: SimulatedDevice): void {
     if (device.storage.mode !== 'working') this.storageFaultAt.set(device, this.clock.now)
     for (const page of device.pages.filter(candidate => screen.findDisplayedListId(candidate) !== undefined)) {
-      const record = this.records.get(page) ?? { savedCount: 0, credited: new Set() }
+      const record = this.records.get(page) ?? { showsAllSaved: false, credited: new Set() }
       this.records.set(page, record)
-      this.checkSavedCount(device, page, record)
+      this.checkAllSaved(device, page, record)
       this.checkControls(device, page, record)
       const rejectedText = screen.readRejectedQuickEntryText(page)
       const rejected = this.ledger.actions.findLast(action => action.page === page && action.kind === 'add')
@@ -103,19 +105,30 @@ export class SimulatedPageChecker {
     if (screen.hasAddItemForm(page) !== list.isWritable) report('shows an old role')
   }
 
-  private checkSavedCount(device: SimulatedDevice, page: SimulatedPage, record: PageRecord): void {
-    const count = screen.readDisplayedSavedCount(page)
-    if (count === undefined) return
+  /**
+   * Checks "All saved". Each time it needs a confirmation that no earlier message has used, and no action that the
+   * page can know of may be waiting or have an unread rejection.
+   */
+  private checkAllSaved(device: SimulatedDevice, page: SimulatedPage, record: PageRecord): void {
+    const wasShown = record.showsAllSaved
+    record.showsAllSaved = screen.showsAllSaved(page)
+    if (!record.showsAllSaved) return
+    const report = (reason: string) => this.ledger.report('saved is true', `"All saved" ${reason}`)
+    const user = this.desktopUsers.findUser(page)
+    const own = this.ledger.actions.filter(action => action.device === device && action.user === user)
+    const hasStorageFault = this.storageFaultAt.has(device)
     // While the storage fails, another tab or the worker may hold a confirmation in memory for a long time.
-    const since = this.storageFaultAt.has(device) ? 1 : (page.startedAt ?? 0) - 1_000
-    const confirmed = this.ledger.actions.filter(
-      action => action.device === device && (action.confirmedAt ?? 0) >= since && !record.credited.has(action)
-    )
-    const increase = Math.max(0, count - record.savedCount)
-    if (increase > confirmed.length)
-      this.ledger.report('saved is true', `"Saved: ${count}" without so many confirmations`)
-    for (const action of confirmed.slice(0, increase)) record.credited.add(action)
-    record.savedCount = count
+    const since = hasStorageFault ? 1 : (page.startedAt ?? 0) - 1_000
+    if (!wasShown) {
+      const confirmed = own.find(action => (action.confirmedAt ?? 0) >= since && !record.credited.has(action))
+      if (confirmed) record.credited.add(confirmed)
+      else report('without a new confirmation')
+    }
+    const isKnown = (action: SimulatedActionWithOutcome) =>
+      action.page === page ||
+      (!hasStorageFault && (findTimeStoredInBrowser(action) ?? this.clock.now) < this.clock.now - OTHER_TAB_DELAY_MS)
+    const unsaved = own.find(action => isKnown(action) && this.ledger.isOutstanding(action))
+    if (unsaved) report(`although ${unsaved.description} is not confirmed`)
   }
 
   private checkControls(device: SimulatedDevice, page: SimulatedPage, record: PageRecord): void {

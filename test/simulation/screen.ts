@@ -50,11 +50,8 @@ export const readFailedActionKeys = ({ document }: SimulatedPage): string[] =>
 export const hasNoticeWithText = ({ document }: SimulatedPage, text: string): boolean =>
   document.querySelector('#questions')?.textContent?.includes(text) === true
 
-/** Returns the second number in "Sent: 3. Saved: 3.", or undefined if the page shows no such message. */
-export function readDisplayedSavedCount({ document }: SimulatedPage): number | undefined {
-  const [, count] = /Saved: (\d+)/.exec(document.querySelector('outbox-state')?.textContent ?? '') ?? []
-  return count === undefined ? undefined : Number(count)
-}
+export const showsAllSaved = ({ document }: SimulatedPage): boolean =>
+  document.querySelector('outbox-state')?.textContent === translateToEnglish('list.js.allSaved')
 
 /** Returns the text in the quick-entry field if it is shown with an error, otherwise undefined. */
 export function readRejectedQuickEntryText({ document }: SimulatedPage): string | undefined {

@@ -56,7 +56,7 @@ export class SimulatedShopper {
   }
 
   async tap(kind: SimulatedItemActionKind, name: string): Promise<string | undefined> {
-    const { random, ledger, device } = this.context
+    const { random, ledger } = this.context
     const rows = screen.readDisplayedItemRows(this.page)
     const found = rows.find(candidate => candidate.name === name) ?? random.pick(rows)
     if (!found) return undefined
@@ -82,19 +82,24 @@ export class SimulatedShopper {
       return this.perform({ ...details, expected }, () => press(`.panel [value="${delta}"]`))
     }
 
-    // Online, the link leads to the item's own page, which has no outbox.
-    if (device.isOnline()) return undefined
     press('.panel a')
     await drainEventLoop()
-    const input = element.querySelector<HTMLInputElement>(kind === 'edit' ? '.editor > input' : '.editor [type="file"]')
-    if (!input) return undefined
+    const input = element.querySelector<HTMLInputElement>(
+      `.editor ${kind === 'edit' ? '[name="quantity"]' : '[type="file"]'}`
+    )
+    if (!input) {
+      // The editor is still loading, or it links to the pictures' page, which has no list.
+      this.page.document.dispatchEvent(new this.page.window.KeyboardEvent('keydown', { key: 'Escape' }))
+      return undefined
+    }
     if (kind === 'photograph') {
       Object.defineProperty(input, 'files', { value: [new Blob(['picture'])] })
       return this.perform(details, () => input.dispatchEvent(new this.page.window.Event('change')))
     }
     const quantity = row.quantity + 5
-    input.value = input.value.replace(/^(\d+ )?/, `${quantity} `)
-    return this.perform({ ...details, expected: { quantity } }, () => press('.editor button'))
+    input.value = String(quantity)
+    input.dispatchEvent(new this.page.window.Event('input', { bubbles: true }))
+    return this.perform({ ...details, expected: { quantity } }, () => press('.editor .primary'))
   }
 
   async clear(): Promise<string | undefined> {

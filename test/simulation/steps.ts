@@ -11,7 +11,7 @@ export const SIMULATED_SHOP_BY_ITEM_NAME = { milk: 'Lidl', eggs: 'Lidl', bread: 
 export const SIMULATED_ITEM_NAMES = Object.keys(SIMULATED_SHOP_BY_ITEM_NAME) as [string, ...string[]]
 
 const ROW_ACTIONS = ['tick', 'more', 'less', 'delete', 'edit', 'photograph'] as const
-const USER_STEPS = { add: 6, tick: 7, more: 3, less: 1, delete: 3, edit: 1, photograph: 1, clear: 1, undo: 3 }
+const USER_STEPS = { add: 6, tick: 7, more: 3, less: 1, delete: 3, edit: 3, photograph: 1, clear: 1, undo: 3 }
 const BROWSING_STEPS = { decide: 3, open: 4, 'close tab': 1, 'switch tab': 2, 'sign in': 1, 'network back': 5 }
 /**
  * The kinds of fault step, each with its weight. A run enables only some of them, because one fault often hides another
