@@ -5,16 +5,24 @@ import { generateAccountDetails, createSignedInBrowser as signUpClient, type Tes
 import {
   addItemViaForm,
   BROWSER_SUITE_OPTIONS,
+  expectNeedLookMessage,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
+  locateItemCheckbox,
+  locateQuantityButton,
+  locateQuickEntryField,
   logInInBrowser,
   openIsolatedPage,
+  openRowEditor,
   setBrowserFontSize,
   setUpSuiteSiteWithChromium,
+  signUpAndOpenListPage,
   signUpInBrowser,
   translateToPortuguese
 } from './browser.ts'
+import { goOffline, openFamilyList, refreshListNow, SHORT_LIST } from './family.ts'
+import { expectUnsentChangeCount } from './outbox.ts'
 
 const longWord = 'Rindfleischetikettierungsüberwachungsaufgabenübertragungsgesetz'.repeat(2).slice(0, 140)
 
@@ -254,6 +262,65 @@ const authenticatedPages: PageCase[] = [
   { name: 'the logout confirmation', open: page => page.goto('/logout') }
 ]
 
+/** The states of a shared list. Each case starts with the list as the one before left it. */
+const createSharedListStates = (rui: Awaited<ReturnType<typeof openFamilyList>>['rui']): PageCase[] => [
+  { name: 'the list with aisles', open: page => page.locator('#list h3').first().waitFor() },
+  {
+    name: 'the editor in a row, with an error',
+    async open(page) {
+      await (await openRowEditor(page, 'arroz')).locator('[name="quantity"]').fill('0')
+      await page.keyboard.press('Enter')
+      await page.locator('.editor [aria-invalid]').waitFor()
+    }
+  },
+  {
+    name: 'the aisle picker',
+    async open(page) {
+      await page.reload()
+      await locateQuantityButton(page, 'arroz').click()
+      await page.locator('.pick-aisle').click()
+      await page.locator('.aisle-picker').waitFor()
+    }
+  },
+  {
+    name: 'a conflict, and the offer after a raised quantity',
+    async open(page) {
+      await page.reload()
+      await goOffline(page)
+      await (await openRowEditor(page, 'café')).locator('[name="product_type"]').fill(longWord)
+      await page.keyboard.press('Enter')
+      await locateItemCheckbox(page, 'leite').click()
+      await expectUnsentChangeCount(page, 2)
+      await rui.edit('café', { product_type: 'café moído' })
+      await rui.raise('leite', 2)
+      await page.context().setOffline(false)
+      await expectNeedLookMessage(page, 2)
+      await page.locator('.done li').waitFor()
+    }
+  },
+  {
+    name: 'a partner’s addition',
+    async open(page) {
+      await page.reload()
+      // The mark stays for as long as the page is hidden.
+      await page.evaluate("Object.defineProperty(document, 'hidden', { value: true })")
+      await rui.add(longWord)
+      await refreshListNow(page)
+      await page.locator('unseen-changes button').waitFor()
+    }
+  },
+  {
+    name: 'the empty list with regulars',
+    async open(page) {
+      for (const box of await page.locator('#list input[name="done"]:not(:checked)').all())
+        await rui.post('marcar', { done: String(await box.getAttribute('value')) })
+      await page.reload()
+      await page.locator('.clear').click()
+      await page.locator('.regulars').waitFor()
+    }
+  }
+]
+
 async function checkPage(
   page: Page,
   account: TestAccountDetails,
@@ -305,6 +372,31 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
     })
   }
 
+  test('the states of a shared list log no errors and fit a phone', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, SHORT_LIST, { isMobile: false, blocksEventStream: true })
+    for (const state of createSharedListStates(rui)) {
+      await t.test(`${state.name} is accessible in light and dark mode, and has large enough tap targets`, () =>
+        checkPage(page, ana.account, state)
+      )
+    }
+  })
+
+  // Axe does not check placeholders.
+  test('the placeholder of the add field has a contrast of 4.5:1 in light and dark mode', async t => {
+    const { page } = await signUpAndOpenListPage(t, site)
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme })
+      const { colors, opacity } = await locateQuickEntryField(page).evaluate(field => {
+        const window = field.ownerDocument.defaultView
+        const { color, opacity } = window.getComputedStyle(field, '::placeholder')
+        return { colors: [color, window.getComputedStyle(field).backgroundColor] as string[], opacity }
+      })
+      assert.equal(opacity, '1')
+      const [darker = 0, lighter = 0] = colors.map(getLuminance).sort((a, b) => a - b)
+      assert.ok((lighter + 0.05) / (darker + 0.05) >= 4.5, `${colorScheme}: ${colors.join(' on ')}`)
+    }
+  })
+
   test('a first visit transfers less than 36 KB, and hashed assets are cached for a year', async t => {
     const client = await signUpClient(t, site.server)
     for (const path of ['/', '/carrinho/']) {
@@ -329,6 +421,15 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
     }
   })
 })
+
+/** Returns the relative luminance of an opaque colour, as WCAG defines it. */
+function getLuminance(color: string): number {
+  const [, ...channels] = /^rgb\((\d+), (\d+), (\d+)\)$/.exec(color) ?? assert.fail(`${color} is not opaque`)
+  const [red = 0, green = 0, blue = 0] = channels
+    .map(channel => Number(channel) / 255)
+    .map(value => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4))
+  return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+}
 
 /** Returns the brightness of the page background, from 0 to 255. */
 async function getBackgroundBrightness(page: Page): Promise<number> {

@@ -69,8 +69,8 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await expectOutboxDrained(reopened)
     await expectListRows(reopened, [
       '2 kg arroz Em qualquer loja',
-      '6 Ovos Mercado',
       '5 Pão Mercado',
+      '6 Ovos Mercado',
       '✓ pilhas 1',
       '✓ Leite 5 · Mercado'
     ])

@@ -147,16 +147,21 @@ describe('the built assets', () => {
   /** Without these features a page looks plainer, but nothing moves, overlaps or is cut off. */
   const harmlessFeatures = [
     ':focus-visible',
+    ':has', // without it the links to the shops stay while the user types
     'appearance', // supported there under its older name
+    'break-after: avoid',
     'color-scheme',
     'container-type',
+    'cursor: default',
     'cursor: pointer',
     'cursor: progress',
     'field-sizing', // guarded by @supports; without it the note field does not grow
     'forced-color-adjust',
     'hyphens',
+    'mask-size', // supported there with a prefix
     // Browsers without this property do no scroll anchoring anyway.
     'overflow-anchor',
+    'print-color-adjust', // supported there with a prefix
     'resize',
     'scrollbar-width', // without it the list's navigation links show a scroll bar
     'text-size-adjust',

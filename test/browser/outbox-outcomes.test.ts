@@ -193,8 +193,8 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
     await page.waitForURL(`**${base}/`)
     await expectListRows(page, [
       '1 doce Em qualquer loja',
-      '5 Ovos Mercado',
       '5 Pão Mercado',
+      '5 Ovos Mercado',
       '5 Sal Mercado',
       '✓ Leite 5 · Mercado'
     ])
@@ -232,7 +232,7 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(client, [...untouched, '5 B1', '5 B2'])
     await expectListRows(
       page,
-      ['B2', 'B1', 'Ovos', 'Leite', 'Pão', 'Sal'].map(name => `5 ${name} Mercado`)
+      ['Pão', 'Ovos', 'Leite', 'Sal', 'B2', 'B1'].map(name => `5 ${name} Mercado`)
     )
   })
 })

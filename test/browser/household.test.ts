@@ -1,0 +1,181 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import {
+  BROWSER_SUITE_OPTIONS,
+  clickItemAction,
+  expectAllSavedMessage,
+  expectFocus,
+  expectItemsOnServer,
+  expectNeedLookMessage,
+  expectOutboxDrained,
+  locateItemCheckbox,
+  recordLiveRegionTexts,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
+} from './browser.ts'
+import {
+  expectText,
+  goOffline,
+  locateRow,
+  openFamilyList,
+  readTop,
+  refreshListNow,
+  SHORT_LIST,
+  scrollToCentre,
+  WEEKLY_LIST
+} from './family.ts'
+import { clickButton, expectUnsentChangeCount, submitQuickEntry, waitUntilTappable } from './outbox.ts'
+
+const KEEP_TWO = translateToPortuguese('offer.keepRest', { amount: '2' })
+
+const locateNewsButton = (page: Page) => page.locator('unseen-changes button')
+const describeByRui = (kind: 'added' | 'ticked', names: string) =>
+  translateToPortuguese(`news.js.${kind}By`, { who: 'Rui', names })
+
+describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSiteWithChromium()
+
+  test('an addition off the screen shows a button that outlasts a raise and a reload, and leads to the row', async t => {
+    const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
+    const row = locateRow(page, 'champô')
+    await scrollToCentre(row)
+    const top = await readTop(row)
+    await rui.add('natas')
+    const text = `${describeByRui('added', 'natas')} ↑`
+    await expectText(locateNewsButton(page), text)
+    assert.ok(Math.abs((await readTop(row)) - top) <= 1, 'the list stays where it was')
+    await rui.raise('natas', 1)
+    await expectText(locateRow(page, 'natas').locator('.n'), '2')
+    await expectText(locateNewsButton(page), text)
+    await page.reload()
+    await locateNewsButton(page).tap()
+    await expectFocus(locateItemCheckbox(page, 'natas'))
+    const newTop = await readTop(locateRow(page, 'natas'))
+    assert.ok(newTop > 100 && newTop < 800, `the row is at ${newTop}`)
+    await locateNewsButton(page).waitFor({ state: 'detached' })
+  })
+
+  test('a row keeps its mark until it has been on the screen for a while', async t => {
+    const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
+    await page.clock.install()
+    await rui.add('sabonete')
+    await expectText(locateNewsButton(page), `${describeByRui('added', 'sabonete')} ↓`)
+    await page.clock.runFor(5_000)
+    await scrollToCentre(page.locator('.unread'))
+    await expectText(locateNewsButton(page), describeByRui('added', 'sabonete'))
+    await page.clock.runFor(5_000)
+    assert.equal(await page.locator('.unread, unseen-changes button').count(), 0)
+  })
+
+  test('an offline tick of an item whose quantity went up offers to keep the rest', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
+    await goOffline(page)
+    await locateItemCheckbox(page, 'arroz').tap()
+    await expectUnsentChangeCount(page, 1)
+    await rui.raise('arroz', 2)
+    await page.context().setOffline(false)
+    await expectNeedLookMessage(page, 1)
+    await page.reload()
+    const card = page.locator('#questions p')
+    await card.getByText(translateToPortuguese('flash.raised', { type: 'arroz', seen: '1', amount: '3' })).waitFor()
+    await clickButton(card, KEEP_TWO)
+    await expectItemsOnServer(ana, ['2 arroz'])
+  })
+
+  test('a tick just after the quantity went up offers the rest, once however often it is pressed', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
+    await page.evaluate(
+      `document.addEventListener('items-changed', () => document.querySelector('#list li input').click(), { once: true })`
+    )
+    await rui.raise('arroz', 2)
+    await page
+      .locator('toast-region')
+      .getByRole('button', { name: KEEP_TWO })
+      .evaluate(button => [button.click(), button.click()])
+    await expectItemsOnServer(ana, ['2 arroz'])
+    await expectOutboxDrained(page)
+    await expectItemsOnServer(ana, ['2 arroz'])
+    assert.equal(await page.locator('#questions p').count(), 0)
+  })
+
+  test('a tick offers nothing once the shopper has changed the raised quantity', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
+    await rui.raise('arroz', 2)
+    await page.locator('.unread').waitFor()
+    await waitUntilTappable(page)
+    await clickItemAction(page, 'arroz', 'list.more')
+    await page.getByText(translateToPortuguese('list.js.counted', { type: 'arroz', amount: '4' })).waitFor()
+    await locateItemCheckbox(page, 'arroz').press('Space')
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'arroz' })).waitFor()
+    await expectItemsOnServer(ana, ['✓ 4 arroz'])
+  })
+
+  test('after a tick by keyboard the focus is on the next open item, and the arrow keys move it', async t => {
+    const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST, { isMobile: false, hasTouch: false })
+    const names = await page.locator('#list .i').allTextContents()
+    const locateBox = (index: number) => locateItemCheckbox(page, String(names.at(index)))
+    await locateBox(0).press('ArrowDown')
+    await page.keyboard.press('Space')
+    await expectFocus(locateBox(2))
+    await expectOutboxDrained(page)
+    await refreshListNow(page)
+    await expectText(page.locator('.done .i'), String(names[1]))
+    await expectFocus(locateBox(2))
+    assert.equal(await page.evaluate('scrollY'), 0)
+    // Nor does the focus follow the last item, when the partner ticks it.
+    await locateBox(-1).focus()
+    await rui.tick(String(names.at(-1)))
+    await expectFocus(locateBox(-2))
+  })
+
+  test('a reconnect announces the partner’s changes once, and none of the user’s own', async t => {
+    const { page, rui } = await openFamilyList(t, site, SHORT_LIST)
+    const getAnnouncements = await recordLiveRegionTexts(page, '#others')
+    await goOffline(page)
+    await submitQuickEntry(page, 'gelado')
+    await expectUnsentChangeCount(page, 1)
+    for (const name of ['leite', 'pão']) await locateItemCheckbox(page, name).tap()
+    await expectUnsentChangeCount(page, 3)
+    for (const name of ['peras', 'natas']) await rui.add(name)
+    await rui.tick('café')
+    const getToasts = await recordLiveRegionTexts(page, 'toast-region')
+    await page.context().setOffline(false)
+    await expectAllSavedMessage(page)
+    await refreshListNow(page)
+    const expected = `${describeByRui('added', 'peras, natas')}. ${describeByRui('ticked', 'café')}.`
+    await expectText(page.locator('#others'), expected)
+    assert.equal(await getAnnouncements(), expected)
+    assert.equal((await getToasts()).split('\n').filter(Boolean).length, 1, 'only the last change gets a toast')
+  })
+
+  test('a partner’s tick just before the user’s own is announced', async t => {
+    const { page, rui } = await openFamilyList(t, site, SHORT_LIST, { blocksEventStream: true })
+    await rui.tick('café')
+    await locateItemCheckbox(page, 'leite').tap()
+    await expectText(page.locator('#others'), `${describeByRui('ticked', 'café')}.`)
+  })
+
+  test('the empty list offers what the partner bought, with one tap each, until the offer is closed', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['leite', '6 ovos'])
+    for (const name of ['leite', 'ovos']) await rui.tick(name)
+    await page.locator('.done li').nth(1).waitFor()
+    await waitUntilTappable(page)
+    await page.locator('.clear').tap()
+    const locateChip = (disabled: boolean) => page.locator('.regulars').getByRole('button', { name: 'ovos', disabled })
+    await locateChip(false).waitFor()
+    const top = await readTop(locateChip(false))
+    await locateChip(false).tap()
+    await locateItemCheckbox(page, 'ovos').waitFor()
+    await expectItemsOnServer(ana, ['6 ovos'])
+    assert.equal(await readTop(locateChip(true)), top)
+    await rui.add('sal')
+    await clickButton(page.locator('toast-region'), translateToPortuguese('undo.button'))
+    await locateChip(false).waitFor()
+    await rui.post('apagar', { id: Number((await ana.items())[0]?.id) })
+    await page.locator('#empty').waitFor()
+    await page.getByRole('link', { name: translateToPortuguese('usual.close') }).tap()
+    await refreshListNow(page)
+    assert.equal(await page.locator('.regulars').count(), 0)
+  })
+})

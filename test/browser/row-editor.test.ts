@@ -1,0 +1,159 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { Locator, Route } from 'playwright-core'
+import { eventually } from '../helper.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  expectAllSavedMessage,
+  expectFocus,
+  expectItemsOnServer,
+  expectNeedLookMessage,
+  expectOutboxDrained,
+  hasNoReloadMarker,
+  locateQuantityButton,
+  openRowEditor,
+  refreshListInPage,
+  setNoReloadMarker,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
+} from './browser.ts'
+import {
+  expectText,
+  goOffline,
+  locateRow,
+  openFamilyList,
+  readTop,
+  refreshListNow,
+  SHORT_LIST,
+  scrollToCentre,
+  WEEKLY_LIST
+} from './family.ts'
+import { clickButton, expectUnsentChangeCount, submitQuickEntry } from './outbox.ts'
+
+const locateField = (editor: Locator, name: string) => editor.locator(`[name="${name}"]`)
+
+async function save(editor: Locator, values: Record<string, string>): Promise<void> {
+  for (const [name, value] of Object.entries(values)) await locateField(editor, name).fill(value)
+  await clickButton(editor, translateToPortuguese('item.save'))
+}
+
+describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSiteWithChromium()
+
+  test('saves name, quantity and note without losing the place or the focus, and can be undone', async t => {
+    const { page, ana } = await openFamilyList(t, site, WEEKLY_LIST)
+    await setNoReloadMarker(page)
+    const row = page.locator(`#${await locateRow(page, 'café').getAttribute('id')}`)
+    await scrollToCentre(row)
+    const editor = await openRowEditor(page, 'café')
+    const top = await readTop(row)
+    await save(editor, { product_type: 'café <b>moído', quantity: '1,5', unit: 'kg', note: 'Delta' })
+    await page.getByText(translateToPortuguese('flash.edited', { type: 'café <b>moído' })).waitFor()
+    await refreshListNow(page)
+    await expectText(row, 'café <b>moído Delta1,5 kg')
+    assert.equal(await readTop(row), top)
+    await expectFocus(locateQuantityButton(page, 'café <b>moído'))
+    await clickButton(page.locator('toast-region'), translateToPortuguese('undo.button'))
+    await expectText(row, 'café…')
+    assert.ok((await ana.items()).some(({ tipo }) => tipo === 'café'))
+    assert.ok(await hasNoReloadMarker(page))
+  })
+
+  test('shows an offline edit at once, and merges it with a partner’s edit of another field', async t => {
+    const { page, rui } = await openFamilyList(t, site, SHORT_LIST)
+    await goOffline(page)
+    const editor = await openRowEditor(page, 'arroz')
+    await locateField(editor, 'aisle').selectOption('baby')
+    await save(editor, { product_type: 'arroz agulha', note: 'do bom' })
+    await expectText(page.locator('outbox-state'), translateToPortuguese('list.js.offlineCount', { count: 1 }))
+    await expectText(locateRow(page, 'arroz agulha').locator('.m'), 'do bom')
+    await rui.raise('arroz', 2)
+    await page.context().setOffline(false)
+    await expectAllSavedMessage(page)
+    await expectText(page.locator('h3[data-aisle="baby"] + ul li'), 'arroz agulha do bom3')
+  })
+
+  test('edits a row that has not been sent, including the shop that it was typed with', async t => {
+    const { page, ana } = await openFamilyList(t, site, ['pão'])
+    await goOffline(page)
+    await submitQuickEntry(page, '2 pilhas @Lidl')
+    const editor = await openRowEditor(page, 'pilhas')
+    assert.equal(await locateField(editor, 'local').inputValue(), 'Lidl')
+    await save(editor, { product_type: 'pilhas AAA', quantity: '4', local: 'Aldi' })
+    await expectUnsentChangeCount(page, 2)
+    await page.context().setOffline(false)
+    await expectAllSavedMessage(page)
+    await expectItemsOnServer(ana, ['1 pão', '4 pilhas AAA'])
+    assert.equal((await ana.items())[0]?.local, 'Aldi')
+  })
+
+  test('rejects invalid input at its field, and keeps the rest', async t => {
+    const { page, ana } = await openFamilyList(t, site, ['pão'])
+    const editor = await openRowEditor(page, 'pão')
+    await locateField(editor, 'note').fill('fatiado')
+    for (const [name, invalid, valid] of [
+      ['product_type', ' ', 'broa'],
+      ['quantity', 'muitos', '2'],
+      ['quantity', '0', '2'],
+      ['unit', '12', '']
+    ] as const) {
+      await save(editor, { [name]: invalid })
+      await expectFocus(editor.locator(`[name="${name}"][aria-invalid="true"]`))
+      assert.notEqual(await editor.locator('.wrong').textContent(), '')
+      await locateField(editor, name).fill(valid)
+    }
+    await expectItemsOnServer(ana, ['1 pão'])
+    await page.keyboard.press('Enter')
+    await expectItemsOnServer(ana, ['2 broa'])
+    await expectText(locateRow(page, 'broa').locator('.m'), 'fatiado')
+  })
+
+  test('typed text survives a tap outside, a partner’s change, and the way to the item’s page', async t => {
+    const { page, rui } = await openFamilyList(t, site, SHORT_LIST)
+    const editor = await openRowEditor(page, 'arroz')
+    await locateField(editor, 'note').fill('do bom')
+    await page.locator('#left').tap()
+    await locateQuantityButton(page, 'bananas').tap()
+    await rui.tick('arroz')
+    await refreshListNow(page)
+    assert.equal(await locateField(editor, 'note').inputValue(), 'do bom')
+    await editor.getByRole('link').tap()
+    await page.waitForURL(/artigo/)
+    assert.equal(await page.getByLabel(translateToPortuguese('label.note')).inputValue(), 'do bom')
+  })
+
+  test('does not open in a panel that was closed while the editor was loading', async t => {
+    const { page } = await openFamilyList(t, site, ['pão', 'sal'])
+    const loading = new Promise<Route>(resolve => void page.route('**/hints.*.js', resolve))
+    await locateQuantityButton(page, 'pão').tap()
+    await page.locator('.panel a').tap()
+    await page.keyboard.press('Escape')
+    await (await loading).abort()
+    await refreshListInPage(page)
+    assert.equal(new URL(page.url()).pathname, '/carrinho/')
+  })
+
+  for (const [label, kept] of [
+    [translateToPortuguese('list.js.keepTheirs', { who: 'Rui' }), 'café descafeinado'],
+    [translateToPortuguese('list.js.keepYours'), 'café em grão']
+  ] as const) {
+    test(`a conflict names the partner and both values, and "${label}" keeps ${kept}`, async t => {
+      const { page, ana, rui } = await openFamilyList(t, site, ['café'])
+      await goOffline(page)
+      await save(await openRowEditor(page, 'café'), { product_type: 'café em grão', quantity: '2' })
+      await expectUnsentChangeCount(page, 1)
+      await rui.edit('café', { product_type: 'café descafeinado' })
+      await page.context().setOffline(false)
+      await expectNeedLookMessage(page, 1)
+      const card = page.locator('#questions p')
+      assert.match(String(await card.textContent()), /Rui .*«café descafeinado».*«café em grão»/)
+      assert.equal(await card.getByRole('button').count(), 2)
+      await clickButton(card, label)
+      await card.waitFor({ state: 'detached' })
+      await expectOutboxDrained(page)
+      // The quantity was not in conflict, so it is saved either way.
+      await expectItemsOnServer(ana, [`2 ${kept}`])
+      await eventually(async () => assert.equal(await page.locator('#list li').textContent(), `${kept}2`))
+    })
+  }
+})
