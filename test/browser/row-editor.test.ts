@@ -113,7 +113,10 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     const editor = await openRowEditor(page, 'arroz')
     await locateField(editor, 'note').fill('do bom')
     await page.locator('#left').tap()
-    await locateQuantityButton(page, 'bananas').tap()
+    for (const control of [locateQuantityButton(page, 'bananas'), locateRow(page, 'bananas').locator('label')]) {
+      await control.tap()
+      await expectFocus(locateField(editor, 'product_type'))
+    }
     await rui.tick('arroz')
     await refreshListNow(page)
     assert.equal(await locateField(editor, 'note').inputValue(), 'do bom')

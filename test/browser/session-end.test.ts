@@ -171,7 +171,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
 
   for (const [choice, expectedMilk] of [
     ['list.js.send', '✓ 5 Leite'],
-    ['list.js.forget', '5 Leite']
+    ['list.js.discard', '5 Leite']
   ] as const) {
     test(`a tick made 13 hours before the login is held until the user chooses "${translateToPortuguese(choice)}"`, async t => {
       const { page, client } = await signUpAndOpenListPage(t, site, { items })

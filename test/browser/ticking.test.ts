@@ -94,7 +94,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     // Advance no further, or the page's list request would time out on the same clock.
     await page.clock.runFor(1_000)
     await expectListRows(page, ['5 Pão Mercado', '✓ Sal 5 · Mercado', '✓ Leite 5 · Mercado'])
-    await expectFocus(locateItemCheckbox(page, 'Sal'))
+    await expectFocus(locateItemCheckbox(page, 'Pão'))
   })
 
   // Use a new page for each case: after an undo the page refetches the list, which would remove the next item.
@@ -182,7 +182,8 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.keyboard.press('Tab')
     await expectFocus(undo)
     await page.keyboard.press('Shift+Tab')
-    await expectFocus(locateItemCheckbox(page, 'Leite'))
+    // The tick has moved the focus on.
+    await expectFocus(locateItemCheckbox(page, 'Pão'))
     await locateQuickEntryField(page).fill('c')
     await undo.waitFor({ state: 'detached' })
   })

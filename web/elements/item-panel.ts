@@ -38,10 +38,7 @@ export class ItemActionsPanel {
 
   /** Opens the panel under a row, or closes it if it is open there. */
   toggle(row: Element): void {
-    if (this.hasUnsavedText) {
-      this.panel?.querySelector('input')?.focus()
-      return
-    }
+    if (this.hasUnsavedText) return
     const wasOpenHere = this.row === row
     this.close()
     const template = this.list.querySelector<HTMLTemplateElement>('template')
@@ -101,7 +98,7 @@ export class ItemActionsPanel {
   }
 
   /** Whether the editor has input, which only its own buttons and the Escape key discard. */
-  get hasUnsavedText(): boolean {
+  private get hasUnsavedText(): boolean {
     return Boolean(this.panel?.querySelector('.dirty'))
   }
 
@@ -118,10 +115,16 @@ export class ItemActionsPanel {
     return findEnclosingRowElement(this.panel ?? null)
   }
 
-  /** A click or focus elsewhere closes the panel, except on the toast: it stays open for an Undo. */
-  private readonly onOutsideEvent = ({ target }: Event): void => {
-    const ownElements = [this.panel, findRowQuantityButton(this.row), document.querySelector('toast-region')]
-    if (!this.hasUnsavedText && !ownElements.some(element => element?.contains(target as Node))) this.close()
+  /**
+   * A click or focus elsewhere closes the panel, except on the toast: it stays open for an Undo. An editor with input stays
+   * open too. It blocks taps on the rows, so they lead back to it.
+   */
+  private readonly onOutsideEvent = ({ type, target }: Event): void => {
+    const isWithin = (element: Element | null | undefined) => element?.contains(target as Node)
+    if (isWithin(this.panel) || isWithin(document.querySelector('toast-region'))) return
+    if (this.hasUnsavedText) {
+      if (type === 'click' && isWithin(this.list)) this.panel?.querySelector('input')?.focus()
+    } else if (!isWithin(findRowQuantityButton(this.row))) this.close()
   }
 
   private readonly onKey = (event: KeyboardEvent): void => {
