@@ -13,6 +13,7 @@ import {
 import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
 import { MIN_SESSION_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
+import { readSupportContact, type SupportContact } from './support-contact.ts'
 
 /** The connection pool size and the database timeouts, in milliseconds. */
 export interface DatabasePoolAndTimeouts {
@@ -64,6 +65,8 @@ export interface Config {
   openId: OpenIdConfig | undefined
   /** The SMTP settings; undefined disables mail. */
   mail: MailConfig | undefined
+  /** Shown to users who forgot their password on a site without mail. */
+  supportContact: SupportContact | undefined
   trustProxy: string[]
   /** Whether to send Strict-Transport-Security over TLS, and whether it covers subdomains. */
   hsts: 'on' | 'off' | 'subdomains'
@@ -134,6 +137,7 @@ export function readConfig(env: EnvVariables = process.env): Config {
     publicUrl,
     openId: readOpenIdConfig(reader, publicUrl),
     mail: readMailConfig(reader, publicUrl),
+    supportContact: readSupportContact(reader),
     trustProxy: readTrustProxy(reader),
     hsts: reader.oneOf('HSTS', 'on', ['on', 'off', 'subdomains']),
     signup: reader.oneOf('SIGNUP', 'open', ['open', 'closed']),

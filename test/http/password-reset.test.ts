@@ -208,6 +208,22 @@ describe('password reset: limit per network', () => {
   })
 })
 
+for (const [contact, html] of Object.entries({
+  'ana@example.org': '<a href="mailto:ana@example.org">ana@example.org</a>',
+  'https://example.org/ajuda': '<a href="https://example.org/ajuda">https://example.org/ajuda</a>',
+  'Ana <912 345 678>': 'Ana &lt;912 345 678&gt;'
+})) {
+  describe(`password reset: no mail, and SUPPORT_CONTACT=${contact}`, () => {
+    const site = setUpSuiteSite('sqlite', { SUPPORT_CONTACT: contact })
+
+    test('the login and forgotten-password pages show the contact', async t => {
+      const client = new TestBrowser(t, site.server)
+      for (const path of ['/login', '/recuperar'])
+        assert.ok((await client.get(path)).text.includes(`<bdi translate="no">${html}</bdi>`), path)
+    })
+  })
+}
+
 describe('password reset: mail not configured', () => {
   const site = setUpSuiteSite('sqlite')
 

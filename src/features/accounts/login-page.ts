@@ -55,7 +55,8 @@ export function registerLoginRoutes(
         isShared: isSharedComputerBoxChecked(raw)
       },
       ...formErrors,
-      hasMail: config.mail !== undefined
+      hasMail: config.mail !== undefined,
+      contact: config.supportContact
     })
 
   app.get<{ Querystring: RawFormValues }>('/login', async (request, reply) => {

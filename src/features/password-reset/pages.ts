@@ -35,6 +35,7 @@ export async function registerPasswordResetRoutes(
       fields: forgotPasswordForm.fields,
       form: forgotPasswordForm.rawValues(raw),
       hasMail,
+      contact: config.supportContact,
       isSent,
       ...formErrors
     })

@@ -5,6 +5,7 @@ export const passwordResetTexts: Translations<typeof pt> = {
   'forgotten.title': 'Forgot your password?',
   'forgotten.text': 'Type the email that you sign in with. We’ll send you a link to choose a new password.',
   'forgotten.ask': 'Ask whoever runs this site for a link to choose a new password.',
+  'forgotten.contact': 'Contact:',
   'forgotten.submit': 'Send the link',
   'forgotten.throttled': 'Too many links were asked for. Wait {wait} and try again.',
   'forgotten.sent.title': 'Check your email',

@@ -5,6 +5,7 @@ export const passwordResetTexts: Translations<typeof pt> = {
   'forgotten.title': '¿Has olvidado la contraseña?',
   'forgotten.text': 'Escribe el correo con el que entras aquí. Te enviamos un enlace para elegir una contraseña nueva.',
   'forgotten.ask': 'Pide a quien gestiona este sitio un enlace para elegir una contraseña nueva.',
+  'forgotten.contact': 'Contacto:',
   'forgotten.submit': 'Enviar el enlace',
   'forgotten.throttled': 'Se han pedido demasiados enlaces. Espera {wait} e inténtalo otra vez.',
   'forgotten.sent.title': 'Mira tu correo',

@@ -3,6 +3,7 @@ export const passwordResetTexts = {
   'forgotten.text':
     'Escreva o e-mail com que entra aqui. Enviamos-lhe uma ligação para escolher uma palavra-passe nova.',
   'forgotten.ask': 'Peça a quem gere este site uma ligação para escolher uma palavra-passe nova.',
+  'forgotten.contact': 'Contacto:',
   'forgotten.submit': 'Enviar a ligação',
   'forgotten.throttled': 'Foram pedidas demasiadas ligações. Espere {wait} e tente outra vez.',
   'forgotten.sent.title': 'Veja o seu e-mail',

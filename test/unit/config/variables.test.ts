@@ -57,6 +57,7 @@ describe('invalid environment variables', () => {
       ['LOGIN_LIMIT', ['0', '-1', '10001', 'many'], ['1', '50', '10000']],
       ['CLUSTER_PAGE', ['yes', '0', 'open'], ['on', 'off', 'OFF']],
       ['SERVER_LINE', ['yes', '1'], ['on', 'off']],
+      ['SUPPORT_CONTACT', ['a\nb', 'a'.repeat(201)], ['ana@example.org', 'Ana, 912 345 678']],
       ['LOG_LEVEL', ['verbose'], ['trace', 'silent', 'info']],
       [
         'TRUST_PROXY',
