@@ -5,7 +5,6 @@ import { isApiUrl, registerApi, sendProblem } from './http/api/plugin.ts'
 import { lazySerializerController } from './http/api/validation.ts'
 import { registerCsrf } from './http/auth/csrf.ts'
 import { registerDeviceCookie } from './http/auth/device-cookie.ts'
-import { registerLastViewedListCookie } from './http/auth/list-access.ts'
 import { requireLogin } from './http/auth/require-login.ts'
 import { registerSessions } from './http/auth/session.ts'
 import { createLogThrottle } from './http/logging/log-throttle.ts'
@@ -61,7 +60,6 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     await pageScope.register(async authenticatedScope => {
       requireLogin(authenticatedScope)
       registerWriteRateLimit(authenticatedScope, services.countWrite)
-      registerLastViewedListCookie(authenticatedScope)
       await registerAuthenticatedPageRoutes(authenticatedScope, services)
     })
   })

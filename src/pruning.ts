@@ -33,6 +33,7 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   historyUsage: now - HISTORY_QUOTA_WINDOW_MS,
   lists: now - CHANGE_RETENTION_MS,
   invitations: now - CHANGE_RETENTION_MS,
+  directInvitations: now,
   loginFailures: now - LOGIN_FAILURE_WINDOW_MS,
   servers: now - SERVER_RETENTION_MS,
   fileFolders: now - SERVER_RETENTION_MS,

@@ -36,6 +36,10 @@ import { registerPictureApiRoutes } from './features/pictures/api.ts'
 import { registerPictureExportRoute, registerPictureRoutes } from './features/pictures/pages.ts'
 import { registerSearchRoute } from './features/search/pages.ts'
 import { registerSharingApiRoutes } from './features/sharing/api.ts'
+import {
+  registerDirectInvitationReplyRoutes,
+  registerDirectInviteRoutes
+} from './features/sharing/direct-invitation-pages.ts'
 import { registerInvitationRoutes } from './features/sharing/invitation-page.ts'
 import { registerSharingRoutes } from './features/sharing/pages.ts'
 import { registerShopApiRoutes } from './features/shops/api.ts'
@@ -74,7 +78,7 @@ export async function registerPublicPageRoutes(
   scope: FastifyInstance,
   services: Services & { getOpenApiDocument: () => object }
 ): Promise<void> {
-  registerHomeRoutes(scope)
+  registerHomeRoutes(scope, services)
   registerLoginRoutes(scope, services)
   registerSignupRoutes(scope, services)
   registerLogoutRoutes(scope)
@@ -100,6 +104,7 @@ export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, se
     registerImportUndoRoute(listScope, services)
   })
   registerListOverviewRoutes(scope, services)
+  registerDirectInvitationReplyRoutes(scope, services)
   await registerImportRoutes(scope, services)
   registerAllListsExportRoute(scope, services)
   registerPictureExportRoute(scope, services)
@@ -122,6 +127,7 @@ async function registerListRoutes(scope: FastifyInstance, services: Services): P
   await registerPictureRoutes(scope, services)
   registerListOptionsRoutes(scope, services)
   registerSharingRoutes(scope, services)
+  registerDirectInviteRoutes(scope, services)
   registerMoveItemsRoutes(scope, services)
   registerPrintRoutes(scope, services)
   registerListExportRoute(scope, services)

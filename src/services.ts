@@ -15,6 +15,7 @@ import { createWriteRateLimiter } from './http/request/write-limit.ts'
 import { createHistoryService } from './lists/history/service.ts'
 import { createImportService } from './lists/import-export/service.ts'
 import { createItemService } from './lists/items/service.ts'
+import { createLastListService } from './lists/last-used/service.ts'
 import { MAX_IMPORT_BYTES, MAX_UPLOAD_MB } from './lists/limits.ts'
 import { createPictureService } from './lists/pictures/service.ts'
 import { createSearchService } from './lists/search/service.ts'
@@ -66,6 +67,7 @@ export async function createServices(app: FastifyInstance, { config, serverState
     openId: createOpenIdDeps(config),
     itemService,
     listService,
+    lastListService: createLastListService(store, createBackgroundFailureLogger(app, 'failed to record the last list')),
     shopService,
     suggestionService,
     historyService: createHistoryService(store),

@@ -4,9 +4,11 @@ import type { Db } from '../store/db.ts'
 import { createChangeLogQueries } from './changes/change-log.ts'
 import { historyQueries } from './history/queries.ts'
 import { createItemQueries } from './items/queries.ts'
+import { lastListQueries } from './last-used/queries.ts'
 import { pictureQueries } from './pictures/queries.ts'
 import { listQueries } from './queries.ts'
 import { searchQueries } from './search/queries.ts'
+import { directInvitationQueries } from './sharing/direct-queries.ts'
 import { memberQueries } from './sharing/queries.ts'
 import { shopOrderQueries } from './shops/queries.ts'
 import { suggestionQueries } from './suggestions/queries.ts'
@@ -19,7 +21,9 @@ export const createListDomainQueries = (historyLimitBytes: number) => ({
   items: createItemQueries(),
   search: searchQueries,
   lists: listQueries,
+  lastLists: lastListQueries,
   members: memberQueries,
+  directInvitations: directInvitationQueries,
   history: historyQueries,
   pictures: pictureQueries,
   changes: createChangeLogQueries(historyLimitBytes),

@@ -4,6 +4,7 @@ import { byteLengthSql, selectSizeLimitedBatch } from './batches.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from './db.ts'
 import {
   changes,
+  directInvitations,
   fileFolders,
   historyUsage,
   invitations,
@@ -24,6 +25,7 @@ const PRUNABLE_TABLES = {
   historyUsage: { table: historyUsage, column: historyUsage.at },
   lists: { table: lists, column: lists.removedAt },
   invitations: { table: invitations, column: invitations.expiresAt },
+  directInvitations: { table: directInvitations, column: directInvitations.expiresAt },
   loginFailures: { table: loginFailures, column: loginFailures.failedAt },
   servers: { table: servers, column: servers.seenAt },
   fileFolders: { table: fileFolders, column: fileFolders.seenAt },
@@ -77,6 +79,7 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0
   const ids = padSqlParamsToPowerOfTwo(found.map(({ id }) => id))
-  for (const table of [members, invitations]) await db.delete(table).where(inArray(table.listId, ids))
+  for (const table of [members, invitations, directInvitations])
+    await db.delete(table).where(inArray(table.listId, ids))
   return (await db.delete(lists).where(and(inArray(lists.id, ids), isExpired))).affectedRows
 }

@@ -106,6 +106,27 @@ export const invitations = table('invitations', {
   revokedAt: number('revoked_at')
 })
 
+/** Invitations that are addressed to an account and need no link: the latest one for each list and account. */
+export const directInvitations = table('direct_invitations', {
+  listId: number('list_id').notNull(),
+  /** The invitee. */
+  accountId: number('account_id').notNull(),
+  /** A digest of the request that created the invitation, by which a retry is recognised. */
+  id: text('id').notNull(),
+  role: text('role').$type<MemberRole>().notNull(),
+  /** `closed`: the invitee joined the list, or the invitation was withdrawn. */
+  status: text('status').$type<'open' | 'declined' | 'closed'>().notNull(),
+  createdAt: number('created_at').notNull(),
+  expiresAt: number('expires_at').notNull()
+})
+
+/** The list that each account viewed or joined last. It grants no access. */
+export const lastLists = table('last_lists', {
+  accountId: number('account_id').notNull(),
+  /** 0 for a first list that has no row yet. */
+  listId: number('list_id').notNull()
+})
+
 export type ListChangeKind =
   | 'add'
   | 'remove'
@@ -335,6 +356,8 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
   members,
   invitations,
+  directInvitations,
+  lastLists,
   changes,
   historyUsage,
   rememberedItems,
@@ -379,6 +402,21 @@ export const ACCOUNT_TABLES: readonly OwnedTable[] = [
     keyColumn: members.listId,
     excludedFromExport: ['accountId'],
     grantsAccess: true
+  },
+  {
+    name: 'receivedInvitations',
+    table: directInvitations,
+    ownerColumn: directInvitations.accountId,
+    keyColumn: directInvitations.listId,
+    excludedFromExport: ['accountId', 'id'],
+    grantsAccess: true
+  },
+  {
+    name: 'lastList',
+    table: lastLists,
+    ownerColumn: lastLists.accountId,
+    keyColumn: lastLists.accountId,
+    excludedFromExport: ['accountId']
   },
   { name: 'items', table: items, ownerColumn: items.accountId, keyColumn: items.id, excludedFromExport: ['accountId'] },
   {
@@ -467,6 +505,13 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     ownerColumn: invitations.listId,
     keyColumn: invitations.id,
     excludedFromExport: ['id', 'hash']
+  },
+  {
+    name: 'directInvitations',
+    table: directInvitations,
+    ownerColumn: directInvitations.listId,
+    keyColumn: directInvitations.accountId,
+    excludedFromExport: ['id']
   },
   {
     name: 'changes',

@@ -167,7 +167,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
         await waitUntilServersAlternate(proxy)
         const clients = await Promise.all([1, 2, 3].map(() => createSignedInBrowser(t, proxy)))
-        const loads = clients.map(client => startLoad(client, ['/carrinho/', 'add', '/']))
+        const loads = clients.map(client => startLoad(client, ['/carrinho/', 'add', '/conta']))
         const countResponses = () => loads.reduce((sum, load) => sum + load.responses.length, 0)
         const waitForTraffic = async (mark: number) =>
           eventually(() => assert.ok(countResponses() > mark + 30, 'the load continues'))

@@ -95,7 +95,7 @@ describe('the /cluster demo page', () => {
   test('is linked from the page footer only with SERVER_LINE=on', needsOwnProcess, async t => {
     const client = await createSignedInBrowser(t, site.server)
     const withServerLine = await startTestServerProcess(t, { ...site.database.env, SERVER_LINE: 'on' })
-    for (const path of ['/', '/carrinho/', '/listas/', '/nowhere']) {
+    for (const path of ['/conta', '/carrinho/', '/listas/', '/nowhere']) {
       client.moveTo(site.server)
       const getLinks = async () => findHtmlTagAttributes((await client.get(path)).text, 'a').map(({ href }) => href)
       assert.ok(!(await getLinks()).includes('/cluster'), path)

@@ -83,7 +83,7 @@ describe('cookies', () => {
       assert.doesNotMatch(line, /Domain/i, line)
     }
     assert.ok(await client.isSignedIn())
-    assert.match((await client.get('/')).text, /<html lang="en/)
+    assert.match((await client.get('/conta')).text, /<html lang="en/)
     assert.match((await client.get('/carrinho/')).text, /<html lang="en/)
   })
 
@@ -245,7 +245,7 @@ describe('cookies', () => {
       '.',
       'e30.x'
     ]) {
-      const lines = getSetCookies(await client.get('/', { cookie: `carrinho_flash=${flash}` }))
+      const lines = getSetCookies(await client.get('/servidor', { cookie: `carrinho_flash=${flash}` }))
       assert.ok(!lines.some(line => line.startsWith('carrinho_flash')), flash)
     }
     await client.addItem()

@@ -158,7 +158,7 @@ describe('guest links', () => {
   test('a revoked or expired link returns 410, and an unknown one 404', async t => {
     const { ana, guest, link } = await setUpGuest(t)
     const page = extractVisibleText((await ana.get('/carrinho/partilhar')).text)
-    assert.match(page, /Ligações abertas.*Ver, marcar e adicionar.*sem conta/s)
+    assert.match(page, /Links ativos.*Ver, marcar e adicionar.*sem conta/s)
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     await guest.get(link)
     const staleForm = buildGuestForm(guest.page, { entry: 'sal' })
@@ -202,7 +202,7 @@ describe('guest links', () => {
     const { people } = (await ana.getJson('/carrinho/partilhar')).json() as { people: { id: number }[] }
     await ana.get('/carrinho/partilhar')
     await ana.post('/carrinho/partilhar/papel', { id: String(people[1]?.id), role: 'none', operation: 'tirar-o-rui' })
-    assert.match(extractVisibleText((await ana.get('/carrinho/partilhar')).text), /Foi cancelada 1 ligação/)
+    assert.match(extractVisibleText((await ana.get('/carrinho/partilhar')).text), /Foi desativado 1 link/)
     assert.equal((await guest.get(link)).status, 410)
   })
 
@@ -211,6 +211,6 @@ describe('guest links', () => {
     for (let n = 1; n < 20; n++) assert.equal((await createGuestLink(ana)).status, 200)
     const rejected = await createGuestLink(ana)
     assert.equal(rejected.status, 409)
-    assert.match(rejected.text, /id="e-guest">Há 20 ligações abertas/)
+    assert.match(rejected.text, /id="e-guest">Há 20 links ativos/)
   })
 })

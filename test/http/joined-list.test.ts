@@ -10,10 +10,9 @@ const translate = getTranslatorForLanguage('pt')
 
 test('“back to the list” links lead to the joined list, not to the member’s own empty list', async t => {
   const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
-  await rui.get(`${await shareFirstListViaForms(ana, rui)}/`)
-  for (const path of ['/', '/logout']) {
-    assert.match((await rui.get(path)).text, /<a class="button[^"]*" href="\/listas\/ultima"/, path)
-  }
+  const list = `${await shareFirstListViaForms(ana, rui)}/`
+  assert.match((await rui.get('/logout')).text, /<a class="button[^"]*" href="\/listas\/ultima"/)
+  for (const path of ['/', '/listas/ultima']) assert.equal((await rui.get(path)).headers.location, list, path)
 })
 
 test('a viewer sees no prompt to add items and no row buttons', async t => {
@@ -45,4 +44,10 @@ test('a viewer who fills the list from another list gets 403', async t => {
   const to = (await shareFirstListViaForms(ana, rui, { role: 'reader' })).replace('/listas/', '')
   await rui.addItem()
   assert.equal((await rui.post('/listas/encher', { from: 'first', to })).status, 403)
+})
+
+test('the buttons that create an invitation and a guest link have different names', async t => {
+  const { text } = await (await createSignedInBrowser(t, site.server)).get('/carrinho/partilhar')
+  const names = [...text.matchAll(/<button id="f-(?:invite|guest)">([^<]+)/g)].map(([, name]) => name)
+  assert.deepEqual(names, ['Criar convite', 'Criar link sem conta'])
 })

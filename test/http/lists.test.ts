@@ -203,31 +203,6 @@ forEachEngine('lists', engine => {
     }
   })
 
-  test('login redirects to the list that was last opened in this browser', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const id = await createListViaForm(client, 'Última')
-    const owner = await queryTestBrowserAccountId(site, client)
-    await client.get('/carrinho/')
-    assert.equal(client.cookies.get('carrinho_list'), undefined, 'the first list sets no cookie')
-    await client.get(`/listas/${id}/`)
-    await client.getJson('/carrinho/')
-    await client.get('/listas/')
-    assert.equal(client.cookies.get('carrinho_list'), `${owner}.${id}`)
-    await client.logout()
-    const response = await client.tryLogin(client.account)
-    assert.equal(response.headers.location, '/listas/ultima')
-    assert.equal((await client.get('/listas/ultima')).headers.location, `/listas/${id}/`)
-    await submitForm(client, `/listas/${id}/apagar-lista`)
-    assert.equal((await client.get('/listas/ultima')).headers.location, '/carrinho/')
-    // The cookie is ignored if it names another account's list, or was set for another account.
-    const other = await createSignedInBrowser(t, site.server)
-    other.cookies.set('carrinho_list', `${await queryTestBrowserAccountId(site, other)}.${id}`)
-    assert.equal((await other.get('/listas/ultima')).headers.location, '/carrinho/')
-    other.cookies.set('carrinho_list', `${owner}.${id}`)
-    await other.logout()
-    assert.equal((await other.tryLogin(other.account)).headers.location, '/carrinho/')
-  })
-
   test('the print and text views group by shop, and omit ticked items', async t => {
     const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Pão <b>', quantidade: 2, local: 'Padaria' })

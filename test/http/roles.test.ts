@@ -82,6 +82,8 @@ const ROUTES_BY_ACCESS = {
     POST /conta/sessoes
     GET POST /conta/tokens
     POST /conta/tokens/revogar
+    POST /convites/aceitar
+    POST /convites/recusar
     GET /eventos
     GET POST /listas/
     POST /listas/encher
@@ -163,7 +165,9 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/modelo
     POST /listas/:list/nome
     POST /listas/:list/partilhar
+    POST /listas/:list/partilhar/convidar
     POST /listas/:list/partilhar/papel
+    POST /listas/:list/partilhar/retirar
     POST /listas/:list/partilhar/revogar
     POST /listas/:list/recuperar
     POST /listas/:list/repor

@@ -85,11 +85,11 @@ describe('a session on a shared computer', () => {
     assert.deepEqual(readCookies(await client.get('/carrinho/')), { [SESSION_COOKIE_NAME]: false })
   })
 
-  test('stores the last list and the language only until the browser closes', async t => {
+  test('stores the language only until the browser closes, and the last list not at all', async t => {
     const { client } = await logInShared(t, site)
     await client.get('/listas/')
     const created = await client.post('/listas/', { name: 'Festa' })
-    assert.deepEqual(readCookies(await client.get(String(created.headers.location))), { carrinho_list: false })
+    assert.deepEqual(readCookies(await client.get(String(created.headers.location))), {})
     assert.deepEqual(readCookies(await client.post('/idioma', { lang: 'en' })), { carrinho_lang: false })
   })
 

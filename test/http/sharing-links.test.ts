@@ -51,10 +51,7 @@ forEachEngine('invitation and guest links', engine => {
     ]
     await ana.client.get(`/listas/${list}/partilhar`)
     await ana.client.post(`/listas/${list}/partilhar/papel`, { id: String(rui.id), role: 'reader' })
-    assert.match(
-      extractVisibleText((await ana.client.get(`/listas/${list}/partilhar`)).text),
-      /Foi cancelada 1 ligação/
-    )
+    assert.match(extractVisibleText((await ana.client.get(`/listas/${list}/partilhar`)).text), /Foi desativado 1 link/)
     getChangeVersionFromResponse(await rui.apiClient.delete(`/lists/${list}/members/${rui.id}`))
     assertProblemResponse(await rui.apiClient.post(`/invitations/${editorLink}/accept`), 409, 'invitation_closed')
     assert.equal(parseListResponse(await rui.apiClient.post(`/invitations/${viewerLink}/accept`)).role, 'reader')

@@ -202,7 +202,7 @@ forEachEngine('a shared list', engine => {
       'the history still has the former owner’s changes'
     )
     await rui.get(`${base}/partilhar`)
-    assert.match(extractVisibleText(rui.page), /dono da lista · é você/)
+    assert.match(extractVisibleText(rui.page), /\(eu\) · gere a lista/)
   })
 
   test('ownership can be transferred, and the former owner becomes an editor', async t => {

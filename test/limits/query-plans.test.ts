@@ -49,6 +49,8 @@ const GROWING_TABLES = [
   'login_failures',
   'list_members',
   'invitations',
+  'direct_invitations',
+  'last_lists',
   'password_resets',
   'mails'
 ]
@@ -141,6 +143,8 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   const search = trackCalls('search', store.search)
   const lists = trackCalls('lists', store.lists)
   const members = trackCalls('members', store.members)
+  const directInvitations = trackCalls('directInvitations', store.directInvitations)
+  const lastLists = trackCalls('lastLists', store.lastLists)
   const history = trackCalls('history', store.history)
   const pictures = trackCalls('pictures', store.pictures)
   const sessions = trackCalls('sessions', store.sessions)
@@ -239,6 +243,19 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await members.findInvitation(db, hash, 0)
   await members.revoke(db, id, 'a', now)
   await members.addInvitation(db, { ...unused, id: 'b', hash: 'b', isGuest: 1, expiresAt: now + 60_000 })
+
+  const direct = { listId: id, accountId: id, id: 'a', role: 'writer', createdAt: now, expiresAt: now + 1 } as const
+  await directInvitations.findContacts(db, id)
+  await directInvitations.findByList(db, id, now)
+  await directInvitations.findOpenReceived(db, id, now, 3)
+  await directInvitations.findReceived(db, id, 'a')
+  await directInvitations.replace(db, { ...direct, status: 'open' })
+  await directInvitations.end(db, direct, 'declined', now)
+  await directInvitations.closeAll(db, id)
+  await directInvitations.closeAll(db, id, id)
+  await lastLists.find(db, id)
+  await lastLists.findFirstJoined(db, id)
+  await lastLists.set(db, id, other.id)
 
   const session = { idHash: 'a', accountId: id, createdAt: now, lastSeenAt: now, expiresAt: now }
   await sessions.findLive(db, hash, now)
@@ -389,6 +406,9 @@ async function seedDatabase(database: TestDatabase): Promise<void> {
       select ${owner}, ${position} + ${ACCOUNT_COUNT}, 'writer', ${now} from ${allRows}`,
     `insert into invitations (id, token_hash, list_id, role, created_at, expires_at, is_reusable, is_guest)
       select ${concatSql('i')}, ${concatSql('h')}, ${owner}, 'writer', ${now}, ${now} + n, 0, 0 from ${allRows}`,
+    `insert into direct_invitations (list_id, account_id, id, role, status, created_at, expires_at)
+      select n, ${owner}, ${concatSql('d')}, 'writer', 'open', ${now}, ${now} + n from ${allRows}`,
+    `insert into last_lists (account_id, list_id) select n, n from ${series(ACCOUNT_COUNT)}`,
     `insert into changes (list_id, version, account_id, change_key, digest, kind, item_id, at)
       select ${owner}, ${position}, ${owner}, ${concatSql('k')}, '-', 'add', n, ${now} + n from ${allRows}`,
     `insert into history_usage (account_id, id, is_guest, bytes, at) select ${owner}, ${concatSql('u')}, 0, 0, ${now} + n from ${allRows}`,

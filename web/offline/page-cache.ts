@@ -5,7 +5,7 @@ import { bufferHttpResponse, isOwnAppHtmlResponse } from '../shared/request.ts'
 
 /** The name of a page cache is this prefix and the account's id. */
 const PAGE_CACHE_PREFIX = 'pages-'
-/** The home page, and the manifest's `start_url`, which the server redirects to the list that was open last. */
+/** The home page and the manifest's `start_url`, which the server redirects to the list that was open last. */
 const START_PATHS = ['/', '/listas/ultima']
 /** How often the later pages of a long list are fetched again. It must be less than the time that receipts are kept. */
 const NEXT_PAGE_MAX_AGE_MS = 24 * 60 * 60_000
@@ -82,5 +82,6 @@ export async function updateOfflinePageCache(url: string, response: Response, re
 
 async function fetchAndCache(url: string): Promise<void> {
   const requestedAt = Date.now()
-  await updateOfflinePageCache(url, await fetch(url), requestedAt)
+  // Without the header, the server would record the list as the one that the user opened last.
+  await updateOfflinePageCache(url, await fetch(url, { headers: { purpose: 'prefetch' } }), requestedAt)
 }

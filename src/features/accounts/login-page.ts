@@ -4,15 +4,16 @@ import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
 import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
-import { getPostLoginPath } from '../../http/auth/list-access.ts'
-import { toSafeRedirectPath } from '../../http/auth/require-login.ts'
+import { getPostLoginPath } from '../../http/auth/last-list.ts'
 import { startLoginSession } from '../../http/auth/session.ts'
 import { isSharedComputerBoxChecked, withSharedComputerField } from '../../http/auth/shared-computer.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
+import { toSafeLocalPath } from '../../http/request/local-path.ts'
 import { setFlashMessage } from '../../http/response/flash.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import type { LastListService } from '../../lists/last-used/service.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 type UnsavedChangesKey = 'login.kept' | 'login.notKept' | 'login.keptBoxes' | 'login.tooManyBoxes'
@@ -38,7 +39,11 @@ function getUnsavedChangesKey(keptParam: unknown): UnsavedChangesKey | undefined
 
 export function registerLoginRoutes(
   app: FastifyInstance,
-  { config, accountService }: { config: Config; accountService: AccountService }
+  {
+    config,
+    accountService,
+    lastListService
+  }: { config: Config; accountService: AccountService; lastListService: LastListService }
 ): void {
   const renderPage = (
     reply: FastifyReply,
@@ -51,7 +56,7 @@ export function registerLoginRoutes(
       fields: loginForm.fields,
       form: {
         email: rawValue(raw, 'email'),
-        next: toSafeRedirectPath(raw.next),
+        next: toSafeLocalPath(raw.next) ?? '',
         isShared: isSharedComputerBoxChecked(raw)
       },
       ...formErrors,
@@ -60,13 +65,13 @@ export function registerLoginRoutes(
     })
 
   app.get<{ Querystring: RawFormValues }>('/login', async (request, reply) => {
-    const next = toSafeRedirectPath(request.query.next)
+    const { next } = request.query
     const unsavedChangesKey = getUnsavedChangesKey(request.query.kept)
     if (request.account) {
       // The user has meanwhile signed in from another tab, to a different account than the one that the page belonged
       // to.
       if (unsavedChangesKey) setFlashMessage(reply, { kind: 'info', key: unsavedChangesKey })
-      return reply.redirect(next, 302)
+      return reply.redirect(await getPostLoginPath(request, lastListService, request.account.id, next), 302)
     }
     const shared = request.isSharedComputer ? '1' : request.query.shared
     return sendRouteOutcome(request, reply, {
@@ -94,11 +99,10 @@ export function registerLoginRoutes(
         message: getRequestTranslator(request)('login.failed')
       })
     }
+    const redirectTo = await getPostLoginPath(request, lastListService, result.account.id, fields.next)
     await startLoginSession(request, result.account, isSharedComputerBoxChecked(fields))
     addDeviceToken(request, reply, result)
     logSecurityEvent(request, 'login')
-    return sendRouteOutcome(request, reply, {
-      redirectTo: getPostLoginPath(request, result.account.id, toSafeRedirectPath(fields.next))
-    })
+    return sendRouteOutcome(request, reply, { redirectTo })
   })
 }

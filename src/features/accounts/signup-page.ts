@@ -12,6 +12,7 @@ import { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
+import { toSafeLocalPath } from '../../http/request/local-path.ts'
 import {
   applyEmailTypoChoice,
   findEmailTypoToConfirm,
@@ -41,7 +42,7 @@ export function registerSignupRoutes(
       fields: signupForm.fields,
       form: {
         ...signupForm.rawValues(raw),
-        next: toSafeRedirectPath(raw.next),
+        next: toSafeLocalPath(raw.next) ?? '',
         isShared: isSharedComputerBoxChecked(raw)
       },
       ...formErrors,
@@ -58,8 +59,8 @@ export function registerSignupRoutes(
     })
 
   app.get<{ Querystring: RawFormValues }>('/signup', async (request, reply) => {
-    const next = toSafeRedirectPath(request.query.next)
-    if (request.account) return reply.redirect(next, 302)
+    const next = toSafeLocalPath(request.query.next)
+    if (request.account) return reply.redirect(next ?? '/', 302)
     if (!(await canSignUp(request, next))) return rejectClosedSignup(request, reply, { next })
     return sendRouteOutcome(request, reply, { page: () => renderPage(reply, { next }, NO_ERRORS) })
   })

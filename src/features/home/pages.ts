@@ -1,7 +1,14 @@
 import type { FastifyInstance } from 'fastify'
+import { redirectToLastList } from '../../http/auth/last-list.ts'
+import type { LastListService } from '../../lists/last-used/service.ts'
 
-export function registerHomeRoutes(app: FastifyInstance): void {
-  app.get('/', (_request, reply) => reply.page('site/index'))
+export function registerHomeRoutes(
+  app: FastifyInstance,
+  { lastListService }: { lastListService: LastListService }
+): void {
+  app.get('/', async (request, reply) =>
+    request.account ? redirectToLastList(reply, lastListService, request.account.id) : reply.page('site/index')
+  )
   // The service worker caches this page, and shows it offline in place of pages that it has not cached.
   app.get('/sem-ligacao', (_request, reply) => reply.page('errors/offline'))
 }

@@ -1,5 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { checkListAccess, findLastViewedListId, listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
+import { redirectToLastList } from '../../http/auth/last-list.ts'
+import { checkListAccess, listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { searchForm } from '../../http/request/search-form.ts'
@@ -7,8 +8,10 @@ import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/respons
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
+import type { LastListService } from '../../lists/last-used/service.ts'
 import { listActionForm, listNameForm, parseListIdField } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
+import type { SharingService } from '../../lists/sharing/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -16,10 +19,17 @@ import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 const LISTS_PATH = '/listas/'
 const UNCOMPRESSED = { compress: false } as const
 
+interface ListOverviewDeps {
+  listService: ListService
+  itemService: ItemService
+  lastListService: LastListService
+  sharingService: SharingService
+}
+
 /** Registers the overview of an account's lists, and the routes that create a list and fill one from another. */
 export function registerListOverviewRoutes(
   app: FastifyInstance,
-  { listService, itemService }: { listService: ListService; itemService: ItemService }
+  { listService, itemService, lastListService, sharingService }: ListOverviewDeps
 ): void {
   const loadLists = async (request: FastifyRequest) => {
     const { id } = getSignedInAccount(request)
@@ -37,6 +47,7 @@ export function registerListOverviewRoutes(
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, raw: RawFormValues, formErrors: FormErrors) =>
     reply.page('lists/lists', {
       ...(await loadLists(request)),
+      invitations: await sharingService.findReceivedInvitations(request.db, getSignedInAccount(request).id),
       displayName: (list: ListInfo) => listDisplayName(request, list),
       search: searchForm.fields,
       fields: listNameForm.fields,
@@ -51,14 +62,10 @@ export function registerListOverviewRoutes(
     })
   )
 
-  /** Redirects to the list that was open last in this browser. A login leads here. */
-  app.get('/listas/ultima', async (request, reply) => {
-    const { id } = getSignedInAccount(request)
-    const lastListId = findLastViewedListId(request, id)
-    const all = lastListId === undefined ? [] : await listService.findAll(request.db, id)
-    const list = all.find(candidate => candidate.id === lastListId)
-    return reply.redirect(`${listBasePath(list ? toListIdOrFirst(list) : 'first')}/`, 302)
-  })
+  /** The manifest's `start_url`, and the target of links back to the list. */
+  app.get('/listas/ultima', async (request, reply) =>
+    redirectToLastList(reply, lastListService, getSignedInAccount(request).id)
+  )
 
   app.post(
     LISTS_PATH,

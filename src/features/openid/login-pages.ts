@@ -6,17 +6,18 @@ import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getClientInfo } from '../../http/auth/device-cookie.ts'
 import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
-import { getPostLoginPath } from '../../http/auth/list-access.ts'
+import { getPostLoginPath } from '../../http/auth/last-list.ts'
 import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
-import { toSafeRedirectPath } from '../../http/auth/require-login.ts'
 import { startLoginSession } from '../../http/auth/session.ts'
 import { isSharedComputerBoxChecked } from '../../http/auth/shared-computer.ts'
 import { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
+import { toSafeLocalPath } from '../../http/request/local-path.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { formatDuration } from '../../i18n/index.ts'
+import type { LastListService } from '../../lists/last-used/service.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
@@ -45,6 +46,7 @@ interface OpenIdLoginDeps {
   config: Config
   openId: OpenIdDeps | undefined
   accountService: AccountService
+  lastListService: LastListService
   sharingService: SharingService
 }
 
@@ -54,7 +56,7 @@ interface OpenIdLoginDeps {
  */
 export async function registerOpenIdLoginRoutes(
   scope: FastifyInstance,
-  { config, openId, accountService, sharingService }: OpenIdLoginDeps
+  { config, openId, accountService, lastListService, sharingService }: OpenIdLoginDeps
 ): Promise<void> {
   if (!openId) return
   const { provider, cookie, name } = openId
@@ -148,7 +150,7 @@ export async function registerOpenIdLoginRoutes(
     registerOpenIdEmailFormRoutes(loginScope, deps)
 
     loginScope.get<{ Querystring: RawFormValues }>('/login/openid', async (request, reply) => {
-      const next = toSafeRedirectPath(request.query.next)
+      const next = toSafeLocalPath(request.query.next) ?? '/'
       if (request.account) return reply.redirect(next, 302)
       const options = { next, isShared: isSharedComputerBoxChecked(request.query) }
       return redirectToOpenIdProvider(request, reply, deps, { ...options, errorUrl: buildLoginPageUrl(options) })
@@ -183,12 +185,13 @@ export async function registerOpenIdLoginRoutes(
         return returnToAccount(request, reply, providerUser, linkedAccount, { accountId, since: pending.since })
       }
       if (!linkedAccount) return handleFirstLogin(request, reply, providerUser, { next, isShared })
+      const redirectTo = await getPostLoginPath(request, lastListService, linkedAccount.id, next)
       // If another tab has signed in meanwhile, a new session would invalidate that tab's forms.
       if (request.account?.id !== linkedAccount.id || (isShared && !request.isSharedComputer)) {
         await startLoginSession(request, linkedAccount, isShared)
         logSecurityEvent(request, 'login', { by: 'openid' })
       }
-      return sendRouteOutcome(request, reply, { redirectTo: getPostLoginPath(request, linkedAccount.id, next) })
+      return sendRouteOutcome(request, reply, { redirectTo })
     })
 
     const renderLinkPage = (reply: FastifyReply, email: string, formErrors: FormErrors) =>
@@ -229,6 +232,7 @@ export async function registerOpenIdLoginRoutes(
         })
       }
       const { account } = result
+      const redirectTo = await getPostLoginPath(request, lastListService, account.id, next)
       cookie.clear(reply)
       if (!(await accountService.linkOpenId(request.db, account.id, login))) {
         return redirectWithLoginError(request, reply, buildLoginPageUrl(linking), 'openid.others', { name })
@@ -238,7 +242,7 @@ export async function registerOpenIdLoginRoutes(
       logSecurityEvent(request, 'login')
       logSecurityEvent(request, 'openid.joined')
       return sendRouteOutcome(request, reply, {
-        redirectTo: getPostLoginPath(request, account.id, next),
+        redirectTo,
         flash: { kind: 'success', key: 'flash.openidJoined', params: { name } }
       })
     })

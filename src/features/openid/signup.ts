@@ -46,7 +46,8 @@ export async function finishOpenIdSignup(
   await startLoginSession(request, account, isShared)
   logSecurityEvent(request, 'signup', { by: 'openid' })
   return sendRouteOutcome(request, reply, {
-    redirectTo: next,
+    // A new account has only its first list.
+    redirectTo: next === '/' ? '/carrinho/' : next,
     flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
   })
 }

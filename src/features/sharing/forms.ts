@@ -19,4 +19,10 @@ export const invitationOrGuestLinkForm = defineForm(Type.Object({}), {
 /** The form of the buttons that act on a member or a link. */
 export const sharingActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'id', 'role'] })
 
+/** The form of the button that withdraws a direct invitation. `id` is the invitee. */
+export const withdrawInvitationForm = defineForm(Type.Object({}), { hidden: ['id', 'invitation'] })
+
+/** The form of the buttons that accept or decline a direct invitation. `next` is the page that shows it. */
+export const invitationReplyForm = defineForm(Type.Object({}), { hidden: ['id', 'next'] })
+
 export const isWriterOrReaderRole = (raw: unknown): raw is MemberRole => raw === 'writer' || raw === 'reader'

@@ -5,6 +5,7 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
 import { getPublicBaseUrl } from '../../http/request/public-url.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
@@ -53,9 +54,16 @@ export function registerSharingRoutes(
     }
   }
 
+  const loadInvitees = async (request: FastifyRequest) => {
+    if (request.list.role !== 'owner') return []
+    const { compare } = new Intl.Collator(getRequestLanguage(request))
+    return (await sharingService.findInvitees(request.db, request.list)).sort((a, b) => compare(a.name, b.name))
+  }
+
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) =>
     reply.page('sharing/sharing', {
       ...(await loadSharing(request)),
+      invitees: await loadInvitees(request),
       me: getSignedInAccount(request).id,
       terms: INVITATION_EXPIRY_DAY_CHOICES,
       guestTerms: GUEST_LINK_EXPIRY_DAY_CHOICES,

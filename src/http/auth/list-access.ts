@@ -11,7 +11,6 @@ import {
   insufficientRoleError,
   notFoundError
 } from '../../shared/errors.ts'
-import { setCookie, trustedCookieValues } from '../request/cookies.ts'
 import { getRequestTranslator } from '../request/language.ts'
 
 /** The list that a request addresses: its owner, the caller's role on it, and the base path of its URLs. */
@@ -141,44 +140,3 @@ export function listDisplayName(
   const t = getRequestTranslator(request)
   return isFirst ? t('list.title') : t('list.ofOwner', { owner: owner ?? request.account?.name ?? '' })
 }
-
-const LAST_LIST_COOKIE = 'carrinho_list'
-const MAX_AGE_SECONDS = 400 * 86_400
-const LIST_PAGE_ROUTES = new Set(['/carrinho/', '/listas/:list/'])
-
-/**
- * Records in a cookie which list the account last viewed in this browser, so that it opens after the next login. The
- * cookie grants no access.
- */
-export function registerLastViewedListCookie(authenticatedScope: FastifyInstance): void {
-  authenticatedScope.addHook('onSend', (request, reply, _payload, done) => {
-    const { account, method, routeOptions, params } = request
-    const isListPage =
-      method === 'GET' &&
-      reply.statusCode === 200 &&
-      LIST_PAGE_ROUTES.has(routeOptions.url ?? '') &&
-      String(reply.getHeader('content-type')).startsWith('text/html')
-    if (account && isListPage) {
-      const { list = 'first' } = params as { list?: string }
-      const value = `${account.id}.${list}`
-      const stored = trustedCookieValues(request, LAST_LIST_COOKIE)[0]
-      // No cookie is needed for a user who has only ever viewed the first list, which is the default.
-      if (stored !== value && (stored !== undefined || list !== 'first'))
-        setCookie(reply, LAST_LIST_COOKIE, value, MAX_AGE_SECONDS)
-    }
-    done()
-  })
-}
-
-/** Returns the id of the list that the account last viewed in this browser, or undefined for its first list. */
-export function findLastViewedListId(request: FastifyRequest, accountId: number): number | undefined {
-  const [, owner, list] =
-    /^(\d{1,10})\.([1-9]\d{0,9})$/.exec(trustedCookieValues(request, LAST_LIST_COOKIE)[0] ?? '') ?? []
-  return Number(owner) === accountId ? Number(list) : undefined
-}
-
-/** Returns the path to redirect to after login: the last viewed list, unless another page was requested. */
-export const getPostLoginPath = (request: FastifyRequest, accountId: number, requestedPath: string): string =>
-  requestedPath === '/carrinho/' && findLastViewedListId(request, accountId) !== undefined
-    ? '/listas/ultima'
-    : requestedPath

@@ -94,6 +94,10 @@ export const ERROR_MAP = {
   used: { problem: 'invitation_closed', error: 'used', key: 'invited.used' },
   revoked: { problem: 'invitation_closed', error: 'revoked', key: 'invited.revoked' },
   expired: { problem: 'invitation_closed', error: 'expired', key: 'invited.expired' },
+  notContact: { error: 'not_contact', key: 'sharing.notContact' },
+  alreadyMember: { error: 'already_member', key: 'sharing.alreadyMember' },
+  declined: { error: 'declined', key: 'sharing.declined' },
+  invitationGone: { error: 'invitation_closed', key: 'received.gone' },
   tooManyMembers: {
     problem: 'members_full',
     error: 'too_many_members',

@@ -16,7 +16,6 @@ import {
 } from '../../i18n/index.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
-import { findLastViewedListId } from '../auth/list-access.ts'
 import { getRequestLanguage } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
@@ -131,7 +130,6 @@ export async function registerViews(
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
       isSharedComputer: request.isSharedComputer,
       server: serverState.serverName,
-      lastList: account && findLastViewedListId(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,
       clusterPage: config.clusterPage,
       signupOpen: config.signup === 'open',

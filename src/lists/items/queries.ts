@@ -17,6 +17,15 @@ import {
   placeholderFirstList,
   rowToItem
 } from '../changes/list-writer.ts'
+import { selectLastListId } from '../last-used/queries.ts'
+import { selectLatestInvitationExpiry } from '../sharing/direct-queries.ts'
+
+/** What the list page needs to know about the account that views it. */
+export interface ViewerState {
+  lastListId: number | null
+  /** False if no invitation is open. True also if its list was deleted. */
+  mayHaveInvitations: boolean
+}
 
 interface ListWithItems {
   list: ListRow
@@ -92,20 +101,22 @@ export function createItemQueries() {
     async findListWithOrders(
       db: Db,
       list: ListAccess
-    ): Promise<(ListWithItems & { isShared: boolean; orders: string[] }) | undefined> {
+    ): Promise<(ListWithItems & { isShared: boolean; orders: string[]; viewer: ViewerState }) | undefined> {
       const rows = await pageQueries[isFirstListId(list.id) ? 'first' : 'other'](db, { ...list })
       let listRow = findPlaceholderList(list)
       const found: Item[] = []
       const orders: string[] = []
       let isShared = false
+      let viewer: ViewerState = { lastListId: null, mayHaveInvitations: false }
       for (const row of rows) {
         if (row[0] !== null) {
           listRow = mapRow<ListRow>(listKeys, row, 0)
           isShared = Boolean(row.at(-1))
         } else if (row[listKeys.length] !== null) found.push(rowToItem(mapRow(itemKeys, row, listKeys.length)))
-        else orders.push(row.at(-2) as string)
+        else if (row.at(-2) !== null) orders.push(row.at(-2) as string)
+        else viewer = toViewerState(row)
       }
-      return listRow && { list: listRow, isShared, items: found.sort((a, b) => b.id - a.id), orders }
+      return listRow && { list: listRow, isShared, items: found.sort((a, b) => b.id - a.id), orders, viewer }
     },
 
     /**
@@ -178,6 +189,22 @@ const selectOnly = (wanted: object, isShared: SQL = sql`null`) => {
   return { ...Object.fromEntries(all), isShared }
 }
 
+/** The viewer's row borrows two integer columns of the list, because every row would pay for further columns. */
+const LAST_LIST_COLUMN = listKeys.indexOf('version')
+const INVITATION_EXPIRY_COLUMN = listKeys.indexOf('createdAt')
+
+function selectViewerState(db: Db, accountId: Placeholder): SQL {
+  const columns = Object.keys(selectOnly([])).map(() => sql`null`)
+  columns[LAST_LIST_COLUMN] = sql`${selectLastListId(db, accountId)}`
+  columns[INVITATION_EXPIRY_COLUMN] = sql`${selectLatestInvitationExpiry(db, accountId)}`
+  return sql`select ${sql.join(columns, sql`, `)}`
+}
+
+const toViewerState = (row: readonly unknown[]): ViewerState => ({
+  lastListId: row[LAST_LIST_COLUMN] as number | null,
+  mayHaveInvitations: Number(row[INVITATION_EXPIRY_COLUMN]) > Date.now()
+})
+
 /**
  * Builds the query for the list page: a union of the list, its items and the shop orders. A join would repeat the list
  * for each item, which took 50% longer on MariaDB.
@@ -196,8 +223,9 @@ const buildPageQuery = (id: 'first' | Placeholder) =>
       .select(selectOnly([shopOrders.ordered]))
       .from(shopOrders)
       .where(eq(shopOrders.accountId, sql.placeholder('actorId')))
+    const viewerQuery = selectViewerState(db, sql.placeholder('actorId'))
     // drizzle's own union would wrap the first two queries in a derived table.
-    return sql`${listQuery.getSQL()} union all ${itemsQuery.getSQL()} union all ${ordersQuery.getSQL()}`
+    return sql`${listQuery.getSQL()} union all ${itemsQuery.getSQL()} union all ${ordersQuery.getSQL()} union all ${viewerQuery}`
   })
 
 /** Builds an object from a row's values. drizzle's own mapping takes 100 µs for a page of 20 rows. */

@@ -4,7 +4,7 @@ import type { Item, ListRow } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
-import type { ItemWithSharedFlag } from './queries.ts'
+import type { ItemWithSharedFlag, ViewerState } from './queries.ts'
 
 /** How many items are read per query. A long list is streamed to API clients in batches. */
 const BATCH_SIZE = 500
@@ -101,7 +101,10 @@ export function createItemReadOperations({ items }: ListStore) {
     async findListView(
       db: DbSession,
       list: ListAccess
-    ): Promise<{ list: ListInfo; isShared: boolean; items: Item[]; ordering: ShopAndItemOrdering } | undefined> {
+    ): Promise<
+      | { list: ListInfo; isShared: boolean; items: Item[]; ordering: ShopAndItemOrdering; viewer: ViewerState }
+      | undefined
+    > {
       const found = await items.findListWithOrders(db, list)
       if (!found) return undefined
       const open = found.items.filter(({ doneAt }) => doneAt === null)
@@ -110,6 +113,7 @@ export function createItemReadOperations({ items }: ListStore) {
       return {
         list: toListInfo(found.list, list),
         isShared: found.isShared,
+        viewer: found.viewer,
         items: [...open, ...done],
         ordering: buildShopAndItemOrdering(found.orders)
       }

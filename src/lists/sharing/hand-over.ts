@@ -22,7 +22,7 @@ interface HandOverOptions {
   isLeaving?: boolean
 }
 
-export function createListHandOverOperations({ changes, members, history }: ListStore) {
+export function createListHandOverOperations({ changes, members, directInvitations, history }: ListStore) {
   /** Finds the hashes of the pictures on a list, and of those that an undo could restore. */
   const findPictures = async (tx: Db, list: LockedList, now: number): Promise<Set<string>> => {
     const hashes = collectPictureHashes(await listWriter.findAll(tx, list))
@@ -60,6 +60,8 @@ export function createListHandOverOperations({ changes, members, history }: List
       await copyPicturesToAccount(tx, await findPictures(tx, locked, at), locked.ownerId, addition)
       await listWriter.transferOwnership(tx, locked, newOwnerId, at)
       await members.remove(tx, locked.id, newOwnerId)
+      // They would appear to come from the new owner, who may not know the invitees.
+      await directInvitations.closeAll(tx, locked.id)
       return { kind: 'member', detail: buildMemberChangeDetail(newOwnerId, previousRole, 'owner'), isExempt: isLeaving }
     })
     return toChangeResult(outcome)

@@ -4,11 +4,10 @@ import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
 import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
-import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { MAX_MEMBERS_PER_LIST, MAX_VALID_LINKS_PER_LIST } from '../limits.ts'
-import { assertCanJoinList, type JoinedListLimitExceeded } from '../list-quota.ts'
 import type { ListStore } from '../store.ts'
+import { type JoinLimitExceeded, joinList } from './join.ts'
 import type { InvitationRow, InvitationWithListAndOwner } from './queries.ts'
 
 /** How many days an invitation stays valid by default. */
@@ -16,7 +15,7 @@ export const DEFAULT_INVITATION_DAYS = 7
 /** How many days a guest link stays valid. The period is long because such a link may be pinned up in a kitchen. */
 export const GUEST_LINK_VALID_DAYS = 365
 
-const DAY_MS = 86_400_000
+export const DAY_MS = 86_400_000
 const TOKEN_BYTES = 16
 
 export interface NewInvitationOptions {
@@ -37,9 +36,7 @@ export interface InvitationWithStatus extends InvitationWithListAndOwner {
 
 type JoinRejection =
   // `isRetry` means that an earlier request with the same idempotency key joined the list.
-  | { status: 'member'; listId: number; isRetry: boolean }
-  | { status: ClosedReason | 'tooManyMembers' }
-  | JoinedListLimitExceeded
+  { status: 'member'; listId: number; isRetry: boolean } | { status: ClosedReason } | JoinLimitExceeded
 
 const findClosedReason = (
   { revokedAt, usedAt, isReusable, expiresAt }: InvitationRow,
@@ -54,7 +51,9 @@ const findClosedReason = (
  * Creates the operations for a list's invitations and guest links.
  * @param secrets the site's secrets, from which the links' tokens are derived
  */
-export function createInvitationOperations({ changes, members }: ListStore, secrets: readonly string[]) {
+export function createInvitationOperations(store: ListStore, secrets: readonly string[]) {
+  const { changes, members } = store
+
   const findInvitation = async (db: DbSession, token: string): Promise<InvitationWithStatus | undefined> => {
     const found = await members.findInvitation(db, computeSha256Digest(token), 0)
     return found?.listExists ? { ...found, closed: findClosedReason(found, Date.now()) } : undefined
@@ -180,23 +179,14 @@ export function createInvitationOperations({ changes, members }: ListStore, secr
         const earlier = await changes.findEarlierOutcome(db, changeRequest, () => changeRequest.digest)
         return { status: 'member', listId, isRetry: earlier?.status === 'already' }
       }
-      const outcome = await changes.applyToList<JoinRejection>(
-        db,
-        changeRequest,
-        { ownerId, id: listId },
-        async (tx, locked) => {
-          // A concurrent request from the same user may have joined first.
-          if (await members.findMemberRole(tx, listId, accountId))
-            throw new Rollback({ status: 'member', listId, isRetry: false })
-          if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
-            throw new Rollback({ status: invitation.closed ?? 'used' })
-          if ((await members.count(tx, locked.id)) >= MAX_MEMBERS_PER_LIST)
-            throw new Rollback({ status: 'tooManyMembers' })
-          await assertCanJoinList(tx, accountId)
-          await members.add(tx, { listId, accountId, role, joinedAt: changeRequest.at })
-          return { kind: 'member', detail: buildMemberChangeDetail(accountId, null, role) }
-        }
-      )
+      const outcome = await changes.applyToList<JoinRejection>(db, changeRequest, { ownerId, id: listId }, async tx => {
+        // A concurrent request from the same user may have joined first.
+        if (await members.findMemberRole(tx, listId, accountId))
+          throw new Rollback({ status: 'member', listId, isRetry: false })
+        if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
+          throw new Rollback({ status: invitation.closed ?? 'used' })
+        return joinList(store, tx, { listId, accountId, role, joinedAt: changeRequest.at })
+      })
       return toChangeResult(outcome)
     }
   }

@@ -5,6 +5,7 @@ import { isFirstListId, type ListAccess } from '../access.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
+import { createDirectInvitationOperations } from './direct-invitations.ts'
 import { createListHandOverOperations } from './hand-over.ts'
 import { createInvitationOperations } from './invitations.ts'
 import type { ListMember } from './queries.ts'
@@ -22,6 +23,7 @@ export function createSharingService(store: ListStore, secrets: readonly string[
 
   return {
     ...createInvitationOperations(store, secrets),
+    ...createDirectInvitationOperations(store),
     ...createListHandOverOperations(store),
 
     resolveAccess: (db: DbSession, accountId: number, listId: number): Promise<ListAccess> =>

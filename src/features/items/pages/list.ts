@@ -5,18 +5,16 @@ import type { Language } from '../../../i18n/index.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { formatQuantity } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
-import type { ItemService } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
-import { createListPageRenderer, getAddItemFormState } from '../presenters/list-html.ts'
+import { createListPageRenderer, getAddItemFormState, type ListPageRendererDeps } from '../presenters/list-html.ts'
 import { registerAddItemRoute } from './add.ts'
 import { registerFollowUpButtonRoute } from './follow-up.ts'
 
-interface ListPageDeps {
-  itemService: ItemService
+interface ListPageDeps extends ListPageRendererDeps {
   shopService: Pick<ShopService, 'findKnownNames'>
   legacyListJson: LegacyListJsonPresenter
 }
@@ -39,11 +37,9 @@ function lineToFormFields(query: RawFormValues, language: Language): RawFormValu
 }
 
 /** Registers a list's page and the routes that add items to it. */
-export function registerListPageRoutes(
-  scope: FastifyInstance,
-  { itemService, shopService, legacyListJson }: ListPageDeps
-): void {
-  const renderList = createListPageRenderer({ itemService })
+export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDeps): void {
+  const { itemService, shopService, legacyListJson } = deps
+  const renderList = createListPageRenderer(deps)
 
   // With `slash`, the route appears in logs and metrics as `/carrinho/`, as it does in redirects.
   scope.get<{ Querystring: RawFormValues }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {

@@ -1,10 +1,13 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { isPageViewByUser } from '../../../http/auth/last-list.ts'
 import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
+import type { LastListService } from '../../../lists/last-used/service.ts'
+import type { SharingService } from '../../../lists/sharing/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -25,10 +28,16 @@ export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddIt
   return { entry: rawValue(raw, 'entry'), form: { ...itemFieldsForm.rawValues(raw), operation }, isQuick }
 }
 
+export interface ListPageRendererDeps {
+  itemService: ItemService
+  lastListService: LastListService
+  sharingService: SharingService
+}
+
 export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
 /** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
-export function createListPageRenderer({ itemService }: { itemService: ItemService }) {
+export function createListPageRenderer({ itemService, lastListService, sharingService }: ListPageRendererDeps) {
   return async (request: FastifyRequest, reply: FastifyReply, formState: AddItemFormState, formErrors: FormErrors) => {
     const { list } = request
     const { base } = list
@@ -38,6 +47,7 @@ export function createListPageRenderer({ itemService }: { itemService: ItemServi
     const { groups, done, ticked, page, pages: pageCount, shops } = buildListPageView(view.items, view.ordering, filter)
     if (!formState.isQuick)
       return reply.page('items/new-item', { base, shops, fields: itemFieldsForm.fields, ...formState, ...formErrors })
+    if (isPageViewByUser(request)) lastListService.recordView(list.actorId, view)
     const lang = getRequestLanguage(request)
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
@@ -45,6 +55,9 @@ export function createListPageRenderer({ itemService }: { itemService: ItemServi
       rows.map(row => formatItemForListPage(row, lang, tickedBy))
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),
+      invitations: view.viewer.mayHaveInvitations
+        ? await sharingService.findReceivedInvitations(request.db, list.actorId)
+        : null,
       isNamed: view.list.name !== '',
       number: view.list.id,
       version: view.list.version,

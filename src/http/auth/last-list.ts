@@ -1,0 +1,35 @@
+import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { LastListService } from '../../lists/last-used/service.ts'
+import { toSafeLocalPath } from '../request/local-path.ts'
+import { listBasePath } from './list-access.ts'
+
+const getLastListPath = async (
+  { db }: FastifyRequest,
+  lastListService: LastListService,
+  accountId: number
+): Promise<string> => `${listBasePath(await lastListService.getListToOpen(db, accountId))}/`
+
+/** Redirects to the list that an account used last. */
+export const redirectToLastList = async (
+  reply: FastifyReply,
+  lastListService: LastListService,
+  accountId: number
+): Promise<FastifyReply> =>
+  reply
+    .header('cache-control', 'no-store')
+    .redirect(await getLastListPath(reply.request, lastListService, accountId), 302)
+
+/** Returns the path to redirect to after login: `next` if it is a page other than the home page, or the last list. */
+export async function getPostLoginPath(
+  request: FastifyRequest,
+  lastListService: LastListService,
+  accountId: number,
+  next: unknown
+): Promise<string> {
+  const path = toSafeLocalPath(next) ?? '/'
+  return path === '/' ? getLastListPath(request, lastListService, accountId) : path
+}
+
+/** Returns false for a refresh by the page's script, and for a prefetch by the service worker or the browser. */
+export const isPageViewByUser = ({ method, headers }: FastifyRequest): boolean =>
+  method === 'GET' && (headers['x-seen-version'] ?? headers.purpose ?? headers['sec-purpose']) === undefined

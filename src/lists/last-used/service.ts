@@ -1,0 +1,48 @@
+import type { DbSession } from '../../store/db-session.ts'
+import type { ListId } from '../access.ts'
+import type { ViewerState } from '../items/queries.ts'
+import type { ListInfo } from '../items/service.ts'
+import type { ListStore } from '../store.ts'
+
+export type LastListService = ReturnType<typeof createLastListService>
+
+interface ViewedList {
+  list: ListInfo
+  isShared: boolean
+  viewer: ViewerState
+}
+
+/**
+ * Creates the service for the list that each account used last.
+ * @param onError receives the errors of background writes
+ */
+export function createLastListService(store: ListStore, onError: (error: unknown) => void) {
+  const { lastLists, lists } = store
+
+  const isFirstListUntouched = async (db: DbSession, accountId: number): Promise<boolean> =>
+    (await lists.find(db, { ownerId: accountId, id: 'first' }))?.version
+      ? false
+      : (await lists.countFirstListItems(db, accountId)) === 0
+
+  return {
+    /**
+     * Returns the list to open for an account: the one it used last, or else its first list. A shared list takes the
+     * place of a first list that was never written to.
+     */
+    async getListToOpen(db: DbSession, accountId: number): Promise<ListId> {
+      const last = await lastLists.find(db, accountId)
+      if (last !== undefined) return last
+      const joined = await lastLists.findFirstJoined(db, accountId)
+      return joined !== undefined && (await isFirstListUntouched(db, accountId)) ? joined : 'first'
+    },
+
+    /** Stores a viewed list as the last one, in the background. After a failure, the next view tries again. */
+    recordView(accountId: number, { list, isShared, viewer: { lastListId } }: ViewedList): void {
+      // The first list is the default. A shared one is stored nonetheless, because it may be handed over.
+      const isDefault = lastListId === null && list.isFirst && !isShared
+      if (list.id === lastListId || isDefault || list.putAwayAt !== null) return
+      // No retry: it could overwrite a later view, and would pile up while the database is read-only.
+      lastLists.set(store.createJobSession('last list'), accountId, list.id).catch(onError)
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { createSignedInBrowserWithName, shareFirstListViaForms } from '../helper/invitations.ts'
+import { createListViaForm } from '../helper/list-pages.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  findAxeViolations,
+  findOverflowingElements,
+  findSmallTapTargets,
+  openIsolatedPage,
+  setUpSuiteSiteWithChromium
+} from './browser.ts'
+
+async function assertAccessible(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 320, height: 568 })
+  for (const find of [findAxeViolations, findOverflowingElements, findSmallTapTargets])
+    assert.deepEqual(await find(page), [], find.name)
+}
+
+describe('an invitation without a link', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSiteWithChromium()
+
+  test('takes one tap to send and one to accept, on pages that fit a small phone', async t => {
+    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
+    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
+    const home = await shareFirstListViaForms(ana, rui)
+    const party = `/listas/${await createListViaForm(ana, 'Festa')}/`
+
+    const sharing = await openIsolatedPage(t, site, { as: ana })
+    await sharing.goto(`${party}partilhar`)
+    await assertAccessible(sharing)
+    await sharing.getByRole('button', { name: 'Convidar: Rui' }).click()
+    await sharing.getByRole('button', { name: 'Retirar convite: Rui' }).waitFor()
+
+    const page = await openIsolatedPage(t, site, { as: rui })
+    await page.goto('/')
+    assert.equal(new URL(page.url()).pathname, `${home}/`)
+    await assertAccessible(page)
+    await page.getByRole('button', { name: 'Aceitar' }).click()
+    await page.waitForURL(`**${party}`)
+  })
+})
