@@ -17,7 +17,6 @@ import {
 import { AISLES } from '../../lists/aisles/aisle.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
-import { findLastViewedListId } from '../auth/list-access.ts'
 import { getRequestLanguage } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
@@ -133,7 +132,6 @@ export async function registerViews(
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
       isSharedComputer: request.isSharedComputer,
       server: serverState.serverName,
-      lastList: account && findLastViewedListId(request, account.id) !== undefined ? '/listas/ultima' : '/carrinho/',
       serverLine: config.serverLine,
       clusterPage: config.clusterPage,
       signupOpen: config.signup === 'open',

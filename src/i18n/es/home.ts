@@ -4,8 +4,6 @@ import type { homeTexts as pt } from '../pt/home.ts'
 export const homeTexts: Translations<typeof pt> = {
   'index.text': 'Escribe en casa, tacha en la tienda. Nada se pierde ni se repite, aunque haya poca cobertura.',
   'index.login': 'Ya tengo cuenta',
-  'index.hello': 'Hola, {name}.',
-  'index.list': 'Abrir mi lista',
   'offline.title': 'Sin conexión',
   'offline.text':
     'Esta página necesita conexión. Las listas que ya has abierto en este dispositivo funcionan sin ella.',
