@@ -19,7 +19,9 @@ import { BenchHttpClient } from './visitor.ts'
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 20)
 const REQUESTS = Number(process.env.BENCH_REQUESTS ?? 1500)
 const CONNECTIONS = 16
-const ITEMS = 20
+/** Products from many aisles, so that the page has as many headings as a real one. */
+const ITEMS = `laranjas leite pão fiambre frango bacalhau gelado arroz bolachas cerveja
+  detergente champô fraldas ração bananas iogurtes azeite café ovos cebolas`.split(/\s+/)
 const SHOPS = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
 
 interface Deployment {
@@ -65,8 +67,9 @@ async function startDeployment(server: string, name: string, folder: string | un
   cleanups.unshift(() => app.stop())
   const visitor = new BenchHttpClient(app.url)
   await visitor.signUp('Ana Martins', 'bench@example.org', BENCH_PASSWORD)
-  for (let n = 0; n < ITEMS; n++) await visitor.add(`Produto número ${n}`, 1 + (n % 12), SHOPS[n % SHOPS.length] ?? '')
-  const resetList = () => db.run(`delete from compras where tipo not like 'Produto %'`)
+  for (const [n, name] of ITEMS.entries())
+    await visitor.add(`${name} extra`, 1 + (n % 12), SHOPS[n % SHOPS.length] ?? '')
+  const resetList = () => db.run(`delete from compras where tipo not like '% extra'`)
   return { app, visitor, resetList, databasePid: await db.findPid() }
 }
 

@@ -55,6 +55,12 @@ if (args[0] === 'inputs') {
   printBenchResults()
   process.exit(areAllBenchTargetsMet() ? 0 : 1)
 }
+if (args[0] === 'aisles') {
+  const { benchmarkAisles } = await import('./aisles.ts')
+  benchmarkAisles(args.slice(1))
+  printBenchResults()
+  process.exit(areAllBenchTargetsMet() ? 0 : 1)
+}
 if (args[0] === 'before') {
   const { benchmarkAgainstOlderBuild } = await import('./compare-builds.ts')
   await benchmarkAgainstOlderBuild(args.slice(1))
@@ -63,7 +69,9 @@ if (args[0] === 'before') {
 }
 for (const name of args) {
   if (!BENCHMARKS.some(benchmark => benchmark === name))
-    throw new Error(`unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, before, scale`)
+    throw new Error(
+      `unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, aisles, before, scale`
+    )
 }
 const isSelected = (benchmark: (typeof BENCHMARKS)[number]) => args.length === 0 || args.includes(benchmark)
 const SECRET = 'only for the bench and never elsewhere'

@@ -71,7 +71,7 @@ function chooseAisle(phrases: readonly Phrase[], language: Language): Aisle | un
   // `Tesco, bananas`: a part without any meaning is skipped.
   const name = parts.find(part => part.some(phrase => !phrase.isNeutral || phrase.product)) ?? []
   const head = findHead(name, language)
-  const brandPhrase = name.find(phrase => phrase.brand && !phrase.isNeutral && !phrase.product)
+  const brandPhrase = name.find(({ brand, isNeutral, product = brand }) => brand && !isNeutral && product === brand)
   const brand = brandPhrase?.brand
   if (!head) {
     const alone = name.every(({ isKnown }) => isKnown) ? orderHeadFirst(name, language) : []

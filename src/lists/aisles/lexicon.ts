@@ -5,7 +5,7 @@ import type { Language } from '../../i18n/index.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
 import { stemWord } from '../items/name-stems.ts'
 import { AISLES, type Aisle } from './aisle.ts'
-import { normalizeForLexicon, splitIntoTokens, toWords } from './words.ts'
+import { normalizeForLexicon, splitIntoTokens, toPhraseKey, toWords } from './words.ts'
 
 /** The sections of `modifiers.txt`: words that move a product to another aisle. */
 export type Modifier = 'frozen' | 'preserved' | 'dried' | 'pets' | 'baby'
@@ -21,7 +21,7 @@ export interface LexiconEntry {
 }
 
 export interface Lexicon {
-  /** Keyed by the stems of a phrase's words, joined by spaces. */
+  /** Keyed by `toPhraseKey`. */
   entries: ReadonlyMap<string, LexiconEntry>
   /** The stems of all words. */
   stems: ReadonlySet<string>
@@ -34,7 +34,7 @@ export interface Lexicon {
 const FILE_NAMES = [...AISLES, 'brands', 'neutral', 'modifiers'] as const
 type LexiconFiles = Record<(typeof FILE_NAMES)[number], string>
 
-const readFiles = (language: Language): LexiconFiles =>
+export const readLexiconFiles = (language: Language): LexiconFiles =>
   Object.fromEntries(
     FILE_NAMES.map(name => [
       name,
@@ -43,7 +43,11 @@ const readFiles = (language: Language): LexiconFiles =>
   ) as LexiconFiles
 
 /** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
-const FILES: Record<Language, LexiconFiles> = { pt: readFiles('pt'), en: readFiles('en'), es: readFiles('es') }
+const FILES: Record<Language, LexiconFiles> = {
+  pt: readLexiconFiles('pt'),
+  en: readLexiconFiles('en'),
+  es: readLexiconFiles('es')
+}
 
 const toLines = (text: string): string[] => text.split(/\r?\n/).filter(line => line !== '' && !line.startsWith('#'))
 
@@ -72,11 +76,14 @@ function buildLexicon(language: Language): Lexicon {
     return stem
   }
   const getEntry = (line: string) => {
-    const words = toWords(splitIntoTokens(normalizeForLexicon(line)), language).map(({ text }) => text)
-    const key = words.map(getStem).join(' ')
+    const words = toWords(splitIntoTokens(normalizeForLexicon(line)), language)
+    const key = toPhraseKey(
+      words.map(({ text, link, linkText }) => ({ text, link, linkText, stem: getStem(text) })),
+      language
+    )
     const entry = entries.get(key) ?? {}
     entries.set(key, entry)
-    return { entry, spelling: words.join(' ') }
+    return { entry, spelling: words.map(({ text }) => text).join(' ') }
   }
 
   for (const aisle of AISLES) {

@@ -3,8 +3,8 @@
 import type { Language } from '../../i18n/index.ts'
 import { stemWord } from '../items/name-stems.ts'
 import type { Aisle } from './aisle.ts'
-import { getLexicon, type Lexicon } from './lexicon.ts'
-import type { Word } from './words.ts'
+import { getLexicon } from './lexicon.ts'
+import { toPhraseKey, type Word } from './words.ts'
 
 export interface StemmedWord extends Word {
   stem: string
@@ -29,8 +29,8 @@ const SIZE_OR_INITIAL = /\d|^.$/
 export const stemWords = (words: readonly Word[]): StemmedWord[] =>
   words.map(({ text, link, linkText }) => ({ text, link, linkText, stem: stemWord(text) }))
 
-function findPhrase(words: readonly StemmedWord[], { entries }: Lexicon): Phrase | undefined {
-  const entry = entries.get(words.map(({ stem }) => stem).join(' '))
+function findPhrase(words: readonly StemmedWord[], language: Language): Phrase | undefined {
+  const entry = getLexicon(language).entries.get(toPhraseKey(words, language))
   if (!entry) return undefined
   const product = entry.spellings?.get(words.map(({ text }) => text).join(' ')) ?? entry.product
   return { words, product, brand: entry.brand, isNeutral: entry.isNeutral === true, isKnown: true }
@@ -38,11 +38,11 @@ function findPhrase(words: readonly StemmedWord[], { entries }: Lexicon): Phrase
 
 /** Divides words into the longest known phrases, beginning at the head noun's end of the name. */
 export function divideIntoPhrases(words: readonly StemmedWord[], language: Language): Phrase[] {
-  const lexicon = getLexicon(language)
+  const { stems } = getLexicon(language)
   const isHeadLast = language === 'en'
-  // `bananas for bread` is not banana bread, and no phrase continues after a comma.
-  const mayContinue = ({ stem, linkText, link }: StemmedWord, isFirst: boolean) =>
-    lexicon.stems.has(stem) && (isFirst || (isHeadLast ? link !== 'aside' || linkText === 'in' : linkText !== ','))
+  // No phrase continues after a comma.
+  const mayContinue = ({ stem, linkText }: StemmedWord, isFirst: boolean) =>
+    stems.has(stem) && (isFirst || linkText !== ',')
   const phrases: Phrase[] = []
   let rest = words
   while (rest.length > 0) {
@@ -51,7 +51,7 @@ export function divideIntoPhrases(words: readonly StemmedWord[], language: Langu
     for (let count = 1; count <= Math.min(rest.length, MAX_PHRASE_WORDS); count++) {
       const candidate = take(count)
       if (!candidate.every((word, index) => mayContinue(word, index === 0))) break
-      phrase = findPhrase(candidate, lexicon) ?? phrase
+      phrase = findPhrase(candidate, language) ?? phrase
     }
     if (!phrase) {
       const isSize = SIZE_OR_INITIAL.test(take(1)[0]?.text ?? '')
@@ -75,10 +75,12 @@ function isOneEditApart(a: string, b: string): boolean {
   return lengthA === 2 && lengthB === 2 && a[start] === b[start + 1] && a[start + 1] === b[start]
 }
 
-/** Returns the stems that a word may be a misspelling of. The first letter must be right. */
+/** Returns the stems that a word may be a misspelling of. The first letter must be right, or be a missing `h`. */
 export function findSimilarStems({ text }: Word, language: Language): string[] {
   if (text.length < MIN_TYPO_LENGTH || SIZE_OR_INITIAL.test(text)) return []
-  const candidates = getLexicon(language).wordsByInitial.get(text.charAt(0)) ?? []
+  const { stems, wordsByInitial } = getLexicon(language)
+  if (stems.has(stemWord(`h${text}`))) return [stemWord(`h${text}`)]
+  const candidates = wordsByInitial.get(text.charAt(0)) ?? []
   const otherNumber = text.endsWith('s') ? text.slice(0, -1) : `${text}s`
   // A wrongly doubled letter often comes with a missing one: `brocolli`.
   const spellings = [...new Set([text, otherNumber, text.replace(/(.)\1/g, '$1')])]

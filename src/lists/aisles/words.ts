@@ -58,3 +58,14 @@ export function toWords(tokens: readonly string[], language: Language): Word[] {
   }
   return words
 }
+
+/**
+ * Joins the stems of a phrase into its key in the lexicon. English keeps its prepositions, which reverse the meaning:
+ * `bananas for bread` are not banana bread.
+ */
+export const toPhraseKey = (words: readonly (Word & { stem: string })[], language: Language): string =>
+  words
+    .map(({ stem, link, linkText }, index) =>
+      index > 0 && link === 'aside' && language === 'en' ? `${linkText} ${stem}` : stem
+    )
+    .join(' ')

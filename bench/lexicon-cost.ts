@@ -1,0 +1,24 @@
+/** Prints what the lexicon costs a new process, as JSON. aisles.ts runs this with `--expose-gc`. */
+import { SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
+
+function readMemoryMb(): number {
+  globalThis.gc?.()
+  const { heapUsed, external } = process.memoryUsage()
+  return (heapUsed + external) / 1024 / 1024
+}
+
+function measureCpuMs(work: () => unknown): number {
+  const before = process.cpuUsage()
+  work()
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / 1000
+}
+
+const memoryBefore = readMemoryMb()
+const { getLexicon, readLexiconFiles } = await import('../src/lists/aisles/lexicon.ts')
+const { completeProductName } = await import('../src/lists/aisles/completions.ts')
+// The import has already read the files, but its time is mostly that of compiling TypeScript.
+const startMs = measureCpuMs(() => SUPPORTED_LANGUAGES.map(readLexiconFiles))
+const indexMs = measureCpuMs(() => SUPPORTED_LANGUAGES.map(getLexicon)) / SUPPORTED_LANGUAGES.length
+for (const language of SUPPORTED_LANGUAGES) completeProductName('ba', language, 1, [])
+console.log(JSON.stringify({ startMs, indexMs, megabytes: readMemoryMb() - memoryBefore }))

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { AISLES } from '../../../src/lists/aisles/aisle.ts'
+import { completeProductName } from '../../../src/lists/aisles/completions.ts'
+import { guessAisle } from '../../../src/lists/aisles/guess.ts'
+import { listProductNames, readLexiconFiles } from '../../../src/lists/aisles/lexicon.ts'
+import { stemItemName } from '../../../src/lists/items/name-stems.ts'
+
+for (const language of SUPPORTED_LANGUAGES) {
+  describe(`the lexicon (${language})`, () => {
+    test('gives each of its names the aisle whose file lists it', () => {
+      const misplaced = AISLES.flatMap(aisle =>
+        listProductNames(language, aisle)
+          .map(name => ({ name, guess: guessAisle(name, language) }))
+          .flatMap(({ name, guess }) => (guess === aisle ? [] : `${name}: ${guess}, not ${aisle}`))
+      )
+      assert.deepEqual(misplaced, [])
+    })
+
+    test('has only known sections', () => {
+      const { brands, modifiers } = readLexiconFiles(language)
+      const findUnknown = (text: string, known: readonly string[]) =>
+        text.split('\n').filter(line => line.startsWith('[') && !known.includes(line.slice(1, -1)))
+      assert.deepEqual(findUnknown(brands, AISLES), [])
+      assert.deepEqual(findUnknown(modifiers, ['frozen', 'preserved', 'dried', 'pets', 'baby']), [])
+    })
+  })
+}
+
+describe('completions from the lexicon', () => {
+  test('begin with the most common name, in the given language', () => {
+    assert.deepEqual(completeProductName('FARIN', 'pt', 1, []), ['farinha'])
+    assert.deepEqual(completeProductName('ban', 'en', 1, []), ['bananas'])
+  })
+
+  test('leave out what is suggested anyway, and need two letters', () => {
+    assert.ok(!completeProductName('ban', 'en', 8, [{ name: 'Banana' }]).includes('bananas'))
+    assert.deepEqual(completeProductName('b', 'en', 8, []), [])
+  })
+})
+
+describe('the stem of a name', () => {
+  test('is shared by its singular and plural', () => {
+    const pairs = `banana bananas|limão limões|pão pães|pastel pastéis|atum atuns|flor flores|tomato tomatoes|berry berries|\
+cookie cookies|peach peaches|loaf loaves|glass glasses|nuez nueces|limón limones|chile chiles|couve-flor couves-flores`
+    for (const pair of pairs.split('|')) {
+      const [singular = '', plural = ''] = pair.split(' ')
+      assert.equal(stemItemName(singular), stemItemName(plural), pair)
+    }
+  })
+
+  test('differs between other words', () => {
+    const names = ['pão', 'pó', 'pasta', 'paste', 'tap', 'tape', 'pimenta', 'pimento', 'pimentão']
+    assert.equal(new Set(names.map(stemItemName)).size, names.length)
+  })
+
+  test('keeps the values under which corrections are stored', () => {
+    assert.deepEqual(['Limões', 'Cookies', 'Nueces', 'Atum em lata', 'Couve-flor'].map(stemItemName), [
+      'limao',
+      'cooky',
+      'nuez',
+      'atun em lata',
+      'couve flor'
+    ])
+  })
+})
