@@ -34,6 +34,7 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   hiddenSuggestions: now - CHANGE_RETENTION_MS,
   lists: now - CHANGE_RETENTION_MS,
   invitations: now - CHANGE_RETENTION_MS,
+  directInvitations: now,
   loginFailures: now - LOGIN_FAILURE_WINDOW_MS,
   servers: now - SERVER_RETENTION_MS,
   fileFolders: now - SERVER_RETENTION_MS,

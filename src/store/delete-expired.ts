@@ -5,6 +5,7 @@ import { type Db, padSqlParamsToPowerOfTwo } from './db.ts'
 import {
   aisleCorrections,
   changes,
+  directInvitations,
   fileFolders,
   hiddenSuggestions,
   historyUsage,
@@ -27,6 +28,7 @@ const PRUNABLE_TABLES = {
   hiddenSuggestions: { table: hiddenSuggestions, column: hiddenSuggestions.boughtAt },
   lists: { table: lists, column: lists.removedAt },
   invitations: { table: invitations, column: invitations.expiresAt },
+  directInvitations: { table: directInvitations, column: directInvitations.expiresAt },
   loginFailures: { table: loginFailures, column: loginFailures.failedAt },
   servers: { table: servers, column: servers.seenAt },
   fileFolders: { table: fileFolders, column: fileFolders.seenAt },
@@ -80,7 +82,7 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0
   const ids = padSqlParamsToPowerOfTwo(found.map(({ id }) => id))
-  for (const table of [members, invitations, aisleCorrections, hiddenSuggestions])
+  for (const table of [members, invitations, directInvitations, aisleCorrections, hiddenSuggestions])
     await db.delete(table).where(inArray(table.listId, ids))
   return (await db.delete(lists).where(and(inArray(lists.id, ids), isExpired))).affectedRows
 }

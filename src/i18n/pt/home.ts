@@ -1,8 +1,6 @@
 export const homeTexts = {
   'index.text': 'Escreva em casa, risque na loja. Nada se perde nem se repete, mesmo com pouca rede.',
   'index.login': 'Já tenho conta',
-  'index.hello': 'Olá, {name}.',
-  'index.list': 'Abrir a minha lista',
   'offline.title': 'Sem ligação',
   'offline.text': 'Esta página precisa de ligação. As listas que já abriu neste aparelho funcionam sem ela.',
   'index.sample.1': 'Pão de Mafra',

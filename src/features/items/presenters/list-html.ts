@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { isPageViewByUser } from '../../../http/auth/last-list.ts'
 import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
@@ -6,6 +7,8 @@ import type { FormErrors } from '../../../http/response/respond.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
+import type { LastListService } from '../../../lists/last-used/service.ts'
+import type { SharingService } from '../../../lists/sharing/service.ts'
 import type { ListSuggestionService } from '../../../lists/suggestions/list-service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
@@ -33,12 +36,15 @@ export interface ListPageRendererDeps {
   itemService: ItemService
   historyService: HistoryService
   listSuggestionService: ListSuggestionService
+  lastListService: LastListService
+  sharingService: SharingService
 }
 
 export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
 /** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
-export function createListPageRenderer({ itemService, historyService, listSuggestionService }: ListPageRendererDeps) {
+export function createListPageRenderer(deps: ListPageRendererDeps) {
+  const { itemService, historyService, listSuggestionService, lastListService, sharingService } = deps
   return async (request: FastifyRequest, reply: FastifyReply, formState: AddItemFormState, formErrors: FormErrors) => {
     const { list } = request
     const { base } = list
@@ -49,6 +55,7 @@ export function createListPageRenderer({ itemService, historyService, listSugges
     const { groups, done, ticked, page, pages: pageCount, shops } = pageView
     if (!formState.isQuick)
       return reply.page('items/new-item', { base, shops, fields: itemFieldsForm.fields, ...formState, ...formErrors })
+    if (isPageViewByUser(request)) lastListService.recordView(list.actorId, view)
     const lang = getRequestLanguage(request)
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
@@ -63,6 +70,9 @@ export function createListPageRenderer({ itemService, historyService, listSugges
     }))
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),
+      invitations: view.viewer.mayHaveInvitations
+        ? await sharingService.findReceivedInvitations(request.db, list.actorId)
+        : null,
       isNamed: view.list.name !== '',
       number: view.list.id,
       version: view.list.version,
