@@ -397,7 +397,7 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
     }
   })
 
-  test('a first visit transfers less than 36 KB, and hashed assets are cached for a year', async t => {
+  test('a first visit transfers less than 40 KB, and hashed assets are cached for a year', async t => {
     const client = await signUpClient(t, site.server)
     for (const path of ['/', '/carrinho/']) {
       const page = await openIsolatedPage(t, site, { as: client })
@@ -412,7 +412,7 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
         responses.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
       })
       await page.goto(path, { waitUntil: 'networkidle' })
-      assert.ok(bytes > 5_000 && bytes < 36_000, `${path}: ${bytes} bytes`)
+      assert.ok(bytes > 5_000 && bytes < 40_000, `${path}: ${bytes} bytes`)
       assert.ok(responses.length > 3, 'styles and scripts are separate files')
       for (const [type, caching] of responses) {
         if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')

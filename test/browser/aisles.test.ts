@@ -95,6 +95,15 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
     await expectUnderHeading(page, 'pantry', 'arroz')
   })
 
+  test('the panel with the aisle button covers only one row on a phone', async t => {
+    const { page } = await openFamilyList(t, site, ['1,5 kg batatas'])
+    await locateQuantityButton(page, 'batatas').tap()
+    for (const width of [320, 360, 390, 412]) {
+      await page.setViewportSize({ width, height: 740 })
+      assert.ok(Number((await page.locator('.panel').boundingBox())?.height) < 60, `${width} pixels wide`)
+    }
+  })
+
   test('without JavaScript a correction also takes three taps, and can be undone', async t => {
     const { page } = await openFamilyList(t, site, SHORT_LIST, { javaScriptEnabled: false })
     await locateQuantityButton(page, 'arroz').tap()
