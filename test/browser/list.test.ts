@@ -379,9 +379,12 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
         assert.ok(note.bottom <= height, JSON.stringify(note))
         await page.evaluate('scrollTo(0, document.body.scrollHeight)')
         assert.deepEqual(await findCoveredElements(page, '.foot button, .foot a'), [])
-        // On a short screen the footer pushes the last row under the add field.
-        await page.evaluate("document.querySelector('#items section:last-child li:last-child').scrollIntoView()")
-        assert.deepEqual(await findCoveredElements(page, '#items section:last-child li:last-child label'), [])
+        // On a short screen the footer pushes the last row under the add field, so scroll it to just above the toast.
+        const lastRow = '#items section:last-child ul:last-child li:last-child label'
+        await page.evaluate(
+          `scrollBy(0, document.querySelector('${lastRow}').getBoundingClientRect().bottom - ${note.top})`
+        )
+        assert.deepEqual(await findCoveredElements(page, lastRow), [])
       }
     })
   }

@@ -163,6 +163,7 @@ describe('the built assets', () => {
     'overflow-anchor',
     'print-color-adjust', // supported there with a prefix
     'resize',
+    'scroll-margin-top', // Safari 14.0 lacks it, and may focus a row behind the add field
     'scrollbar-width', // without it the list's navigation links show a scroll bar
     'text-size-adjust',
     'text-wrap'
