@@ -315,7 +315,8 @@ const createSharedListStates = (rui: Awaited<ReturnType<typeof openFamilyList>>[
       for (const box of await page.locator('#list input[name="done"]:not(:checked)').all())
         await rui.post('marcar', { done: String(await box.getAttribute('value')) })
       await page.reload()
-      await page.locator('.clear').click()
+      // A click would be ignored if the notices had just moved the list.
+      await page.locator('.clear').press('Enter')
       await page.locator('.regulars').waitFor()
     }
   }
