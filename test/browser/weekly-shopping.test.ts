@@ -104,7 +104,7 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
     await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
 
     await locateQuickEntryField(page).pressSequentially('lar')
-    const suggestion = page.locator('.chips').getByRole('button', { name: 'laranjas' })
+    const suggestion = page.locator('quick-hints').getByRole('button', { name: 'laranjas 2 kg' })
     await suggestion.waitFor()
     await screenshot('next-week')
     await suggestion.tap()
