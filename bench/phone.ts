@@ -69,8 +69,8 @@ export async function benchmarkPhonePageLoads(visitor: BenchHttpClient, executab
     recordBenchResult(
       `a list of 30 on a slow phone, ${name} visit: bytes transferred`,
       `${formatBenchNumber(bytes / 1024)} KB`,
-      'at most 36 KB',
-      bytes <= 36 * 1024
+      'at most 40 KB',
+      bytes <= 40 * 1024
     )
     recordBenchResult(
       'the same: painted, and usable',

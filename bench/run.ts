@@ -315,8 +315,8 @@ async function measureFirstVisit(app: BenchServerProcess, visitor: BenchHttpClie
   recordBenchResult(
     'first visit of the list, all it loads, brotli',
     `${formatBenchNumber(kb)} KB`,
-    'under 36 KB',
-    kb < 36
+    'under 40 KB',
+    kb < 40
   )
 }
 

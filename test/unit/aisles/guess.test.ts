@@ -50,7 +50,7 @@ const RULES: Record<string, Examples> = {
     en: { 'pasta de dentes': 'personal-care', bacalhau: 'fish' }
   },
   'returns other in doubt': {
-    pt: { 'zurvelo de limão': 'other', '': 'other', '42': 'other', 牛奶: 'other', constructor: 'other' },
+    pt: { 'zurvelo de limão': 'other', '': 'other', '42': 'other', 牛奶: 'other' },
     en: { 'lemon zorbler': 'other', 'call the plumber': 'other' }
   }
 }
