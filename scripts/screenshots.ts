@@ -18,13 +18,16 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const docs = join(root, 'docs')
 
 const entries = `
-Leite meio-gordo @Pingo Doce
-3 Café moído @Pingo Doce
-2 kg Laranjas @Mercado
-12 Sardinhas @Mercado
-Couve portuguesa @Mercado
-6 Pastéis de nata @Padaria
-2 Pão de Mafra @Padaria`.trim()
+2 kg Laranjas
+Leite meio-gordo
+3 Café moído
+Couve portuguesa
+12 Ovos
+6 Pastéis de nata
+12 Sardinhas
+Azeite
+Pasta de dentes
+2 Pão de Mafra`.trim()
 
 const DEVICES: [string, BrowserContextOptions][] = [
   ['desktop', { viewport: { width: 1100, height: 880 } }],

@@ -1,10 +1,11 @@
-import { isSharedComputer } from '../shared/account.ts'
+import { isSessionEndingPath, isSharedComputer } from '../shared/account.ts'
 import { createNonSubmitButton, setElementTextIfChanged } from '../shared/dom.ts'
 import { type DisplayedItem, findItemRowCheckbox, findItemRowElements } from './item-rows.ts'
 import { describeRemoteChanges, type RemoteChange } from './remote-changes.ts'
 
 /** A row counts as seen after this long on the screen. */
 const SEEN_AFTER_MS = 4_000
+const STORAGE_PREFIX = 'carrinho-unseen-'
 
 /** Whether a change gives the shopper more to buy. */
 const needsAttention = ({ kind, item, earlier }: RemoteChange): boolean =>
@@ -74,7 +75,7 @@ class UnseenChanges extends HTMLElement {
   }
 
   private get storageKey(): string {
-    return `carrinho-unseen-${document.body.dataset.user}-${document.querySelector('item-list')?.getAttribute('list')}`
+    return `${STORAGE_PREFIX}${document.body.dataset.user}-${document.querySelector('item-list')?.getAttribute('list')}`
   }
 
   private save(): void {
@@ -126,6 +127,16 @@ class UnseenChanges extends HTMLElement {
     this.markSeen(row.getAttribute('data-item') ?? '')
   }
 }
+
+// The stored marks contain item names, and some browsers ignore `Clear-Site-Data`.
+addEventListener('submit', ({ target }) => {
+  if (!isSessionEndingPath((target as Element).getAttribute('action') ?? '')) return
+  try {
+    for (const key of Object.keys(sessionStorage)) if (key.startsWith(STORAGE_PREFIX)) sessionStorage.removeItem(key)
+  } catch {
+    // Storage is disabled.
+  }
+})
 
 declare global {
   interface HTMLElementTagNameMap {
