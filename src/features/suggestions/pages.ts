@@ -20,8 +20,8 @@ const SUGGESTIONS_PATH = '/sugestoes'
 const USUAL_ITEMS_PATH = '/carrinho/habituais'
 
 /**
- * Registers the JSON route that completes a name from the account's purchases, and the route by which a client removes one suggested
- * name.
+ * Registers the JSON route that completes a name from the account's purchases, and the route by which a client removes
+ * one suggested name.
  */
 export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionRemovalDeps): void {
   app.get<{ Querystring: RawFormValues }>(SUGGESTIONS_PATH, (request, reply) => {

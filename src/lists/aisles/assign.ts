@@ -1,6 +1,6 @@
 // Decides an item's aisle: the one that was sent with it, or else the list's correction for its name, or else a guess.
 
-import type { Language } from '../../i18n/index.ts'
+import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import type { Db } from '../../store/db.ts'
 import type { Aisle } from './aisle.ts'
 import { aisleCorrectionQueries } from './corrections.ts'
@@ -48,7 +48,9 @@ export async function findAisleAfterRename(
   name: string,
   language: Language = FALLBACK_LANGUAGE
 ): Promise<Aisle> {
-  const [correction] = await aisleCorrectionQueries.findForNames(db, listId, [name])
-  const wasGuessed = item.aisle === guessAisle(item.name, language)
+  const [correction, oldCorrection] = await aisleCorrectionQueries.findForNames(db, listId, [name, item.name])
+  // Whoever added the item may write in another language.
+  const wasGuessed =
+    item.aisle !== oldCorrection && SUPPORTED_LANGUAGES.some(other => item.aisle === guessAisle(item.name, other))
   return correction ?? (wasGuessed ? guessAisle(name, language) : (item.aisle as Aisle))
 }

@@ -102,6 +102,18 @@ async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): P
  * as by rows.
  */
 export const historyQueries = {
+  /** Returns the version that lies `count` changes before a version, or 0 if the history is shorter. */
+  async findEarlierVersion(db: Db, listId: number, version: number, count: number): Promise<number> {
+    const [found] = await db
+      .select({ version: changes.version })
+      .from(changes)
+      .where(isBetween(listId, { after: 0, before: version + 1 }))
+      .orderBy(desc(changes.version))
+      .limit(1)
+      .offset(count)
+    return found?.version ?? 0
+  },
+
   async find(db: Db, listId: number, version: number): Promise<HistoryChange | undefined> {
     const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
     const [row] = await db.select(CHANGE_COLUMNS).from(changes).where(matchesVersion)

@@ -237,6 +237,8 @@ export async function assertCapacity(tx: Db, list: LockedList, count: number, cu
 interface AddOrMergeOptions {
   /** The language for guessing the aisles of new items that have none. */
   language?: Language | undefined
+  /** Leaves existing items in their aisles. Set for copies, whose aisles may be mere guesses. */
+  keepsAisles?: boolean
   /** Called for each existing item that a merge changed. */
   onMerged?: (id: number, content: ItemContent) => void
   /**
@@ -261,7 +263,13 @@ export async function addOrMergeItems(
   list: LockedList,
   requested: readonly ItemContent[],
   shouldMerge: boolean,
-  { language, onMerged = () => {}, onDuplicate, resolveContents = async () => requested }: AddOrMergeOptions = {}
+  {
+    language,
+    keepsAisles,
+    onMerged = () => {},
+    onDuplicate,
+    resolveContents = async () => requested
+  }: AddOrMergeOptions = {}
 ): Promise<Pick<ChangeDetail, 'items' | 'each'>> {
   const existing = shouldMerge ? (await listWriter.findAll(tx, list)).toReversed() : []
   const contents = await resolveContents(existing)
@@ -279,7 +287,8 @@ export async function addOrMergeItems(
   const items: ItemChange[] = []
   /** Maps an index in the plan, which includes unchanged items, to the index in `items`. */
   const itemIndexes: number[] = []
-  for (const { item, content } of plan.changed) {
+  for (const { item, content: merged } of plan.changed) {
+    const content = keepsAisles ? { ...merged, aisle: item.aisle } : merged
     const change = diffItemContent(toItemContent(item), content)
     itemIndexes.push(change ? items.length : -1)
     if (!change) continue

@@ -40,7 +40,8 @@ export function createBulkItemOperations({ changes }: ListStore) {
   return {
     /**
      * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users
-     * may tick the same item. `ticked` has the items that this change ticked.
+     * may tick the same item. `ticked` has the items that this change ticked, as they were before; a retry leaves out
+     * those that have changed since.
      */
     async tick(
       db: DbSession,
@@ -58,11 +59,12 @@ export function createBulkItemOperations({ changes }: ListStore) {
           detail: { items: await listWriter.tickAll(tx, list, found, { done, at: changeRequest.at }) }
         }
       })
-      return toChangeResult(outcome, ({ detail }) => {
+      return toChangeResult(outcome, ({ detail, version }) => {
         const tickedIds = new Set(
           detail.items.flatMap(({ id, before, after }) => (after?.doneAt && !before?.doneAt ? id : []))
         )
-        return { missing: filterItemRefsNotInChange(ids, detail), ticked: found.filter(({ id }) => tickedIds.has(id)) }
+        const ticked = found.filter(item => tickedIds.has(item.id) && item.version <= version)
+        return { missing: filterItemRefsNotInChange(ids, detail), ticked }
       })
     },
 

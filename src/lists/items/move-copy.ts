@@ -147,7 +147,7 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
         const copies = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
         const contents = await applyAisleCorrections(tx, list.id, copies, true)
-        const result = await addOrMergeItems(tx, list, contents, merge)
+        const result = await addOrMergeItems(tx, list, contents, merge, { keepsAisles: true })
         const pictures = collectPictureHashes(result.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })
         const added = result.items.flatMap(({ before, after }) =>

@@ -6,8 +6,8 @@ import { toStoredNameStem } from '../items/name-stems.ts'
 import type { ListStore } from '../store.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 
-/** How far back purchases are read: about a year of a family's weekly trips. */
-const MAX_VERSIONS = 10_000
+/** How many changes are searched for purchases: about a year of a family's weekly trips. */
+const MAX_CHANGES = 10_000
 const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000, maxChangeSize: 400_000 }
 /** Items that were ticked within this time before the last one belong to the same trip. */
 const TRIP_MS = 12 * 60 * 60_000
@@ -24,7 +24,9 @@ export async function findPastPurchases(
   db: Db,
   { id, version }: { id: number; version: number }
 ): Promise<Purchase[]> {
-  const range = { after: Math.max(0, version - MAX_VERSIONS), before: version + 1 }
+  // Changes are counted, because versions have a large gap after a backup was restored.
+  const after = version > MAX_CHANGES ? await history.findEarlierVersion(db, id, version, MAX_CHANGES) : 0
+  const range = { after, before: version + 1 }
   const purchases: Purchase[] = []
   for await (const change of history.iterateBackwards(db, id, {
     ...range,

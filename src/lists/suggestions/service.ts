@@ -45,8 +45,7 @@ const REMOVING_KINDS: readonly ListChangeKind[] = ['add', 'remove', 'clear', 'un
 
 /**
  * An event that changes a name's score. A purchase counts as another addition. `deleted` means removed or renamed
- * without being bought, and subtracts its last addition
- * from the score.
+ * without being bought, and subtracts its last addition from the score.
  */
 type ItemEvent = 'added' | 'deleted'
 

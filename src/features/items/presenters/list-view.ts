@@ -93,8 +93,8 @@ export function presentListRows(
 }
 
 /**
- * Builds one page of a list: unticked items grouped by shop and aisle in the account's order, then ticked items. With a shop
- * filter, items without a shop follow that shop's items.
+ * Builds one page of a list: unticked items grouped by shop and aisle in the account's order, then ticked items.
+ * With a shop filter, items without a shop follow that shop's items.
  */
 export function buildListPageView(
   {
