@@ -20,6 +20,7 @@ export interface ItemResponseBody {
   unit: string
   shop: string
   note: string
+  aisle: string
   done: boolean
   doneAt: string | null
   pictures: PictureResponseBody[]
@@ -32,6 +33,7 @@ export interface ListResponseBody {
   version: number
   isFirst: boolean
   isTemplate: boolean
+  hasAisles: boolean
   putAwayAt: string | null
   open: number
   done: number

@@ -1,0 +1,288 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { describe, test } from 'node:test'
+import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
+import { setUpSuiteHousehold, type TestListClient } from '../helper/households.ts'
+import { buildTickedItemsFormFields, submitFollowUpButton, submitRowForm } from '../helper/row-forms.ts'
+import { createShareTokenViaApi } from '../helper/users.ts'
+import {
+  assertProblemResponse,
+  eventually,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  forEachEngine,
+  pluckNames,
+  TestBrowser
+} from '../helper.ts'
+
+interface Suggestions {
+  suggestions: { name: string }[]
+  completions: string[]
+}
+
+const complete = async ({ user, base }: TestListClient, text: string, language = 'pt') =>
+  (
+    await user.client.get(`${base}/sugestoes?q=${text}`, { accept: 'application/json', 'accept-language': language })
+  ).json() as Suggestions
+const getSuggestedNames = async (list: TestListClient, text = '') =>
+  pluckNames((await complete(list, text)).suggestions)
+
+const describeItems = async (list: TestListClient) =>
+  (await list.getItems())
+    .map(({ name, quantity, unit, done }) => `${quantity}${unit} ${name}${done ? ' ✓' : ''}`)
+    .sort()
+
+/** Returns the id by which pages refer to an item. */
+const getRowId = async ({ user, base }: TestListClient, name: string) => {
+  const { items } = (await user.client.getJson(`${base}/`)).json() as { items: { id: number; tipo: string }[] }
+  return String(items.find(({ tipo }) => tipo === name)?.id)
+}
+
+forEachEngine('a household', engine => {
+  const { site, users, createList, createSharedList } = setUpSuiteHousehold(engine)
+
+  describe('suggestions on a shared list', () => {
+    test('are what anybody bought on it, most bought first, and nothing from a private list', async () => {
+      for (const user of [users.ana, users.rui]) {
+        const privateList = await createList(user)
+        await privateList.add('anel de noivado')
+        await privateList.buy('anel de noivado')
+        await eventually(async () => assert.deepEqual(await getSuggestedNames(privateList, 'an'), ['anel de noivado']))
+      }
+      const { ana, rui } = await createSharedList()
+      await ana.add('ananás', 'arroz agulha', 'azeite')
+      await ana.buy('ananás', 'arroz agulha')
+      await rui.add('arroz agulha')
+      await rui.edit('arroz agulha', { done: true })
+      for (const list of [ana, rui]) {
+        assert.deepEqual(await getSuggestedNames(list), ['arroz agulha', 'ananás'])
+        assert.deepEqual(await getSuggestedNames(list, 'an'), ['ananás'])
+        assert.deepEqual(await getSuggestedNames(list, 'agu'), ['arroz agulha'])
+        const viaApi = (await list.user.apiClient.get(`/suggestions?q=an&list=${list.id}`)).json() as Suggestions
+        assert.deepEqual(pluckNames(viaApi.suggestions), ['ananás'])
+        const page = await list.getPage('/habituais')
+        assert.match(page, /ananás/)
+        assert.doesNotMatch(page + (await list.getPage('/?habituais=1')), /noivado/)
+      }
+    })
+
+    test('are not found by anybody else', async () => {
+      const list = await createList()
+      for (const id of [list.id, '999999', 'x'])
+        assertProblemResponse(await users.rui.apiClient.get(`/suggestions?list=${id}`), 404, 'not_found')
+    })
+
+    test('leave out a purchase that was undone', async () => {
+      const { ana } = await createSharedList()
+      const since = await ana.add('arroz')
+      await ana.buy('arroz')
+      await ana.post('/undo', { since })
+      assert.deepEqual(await getSuggestedNames(ana), [])
+    })
+
+    test('survive the gap in versions that follows the restore of a backup', async () => {
+      const { ana } = await createSharedList()
+      await ana.add('arroz')
+      await ana.buy('arroz')
+      await site.database.query(`update lists set version = version + 1000000 where id = ${ana.id}`)
+      assert.deepEqual(await getSuggestedNames(ana), ['arroz'])
+    })
+
+    test('can be hidden for everybody, until the name is bought again', async () => {
+      const { ana, rui } = await createSharedList()
+      await ana.add('arroz', 'limões')
+      await ana.buy('arroz', 'limões')
+      await rui.getPage('/habituais')
+      const { client } = rui.user
+      const form = { entry: 'limões', seen: client.hidden('seen') ?? '' }
+      const hide = async () => assert.equal((await client.post(`${rui.base}/habituais/esquecer`, form)).status, 303)
+      await hide()
+      await hide()
+      assert.deepEqual(await getSuggestedNames(ana), ['arroz'])
+      await ana.add('limão')
+      await ana.buy('limão')
+      // The page was loaded before this purchase.
+      await hide()
+      assert.deepEqual(await getSuggestedNames(ana), ['limão', 'arroz'])
+    })
+
+    test('are grouped by aisle on the page of regulars, with the list’s corrections', async () => {
+      const { ana, rui } = await createSharedList()
+      const names = ['detergente', 'leite', 'maçãs', 'pão', 'bananas']
+      await ana.add(...names)
+      await ana.edit('pão', { aisle: 'frozen' })
+      await ana.buy(...names)
+      await ana.add('maçã')
+      assert.match(
+        extractVisibleText(await rui.getPage('/habituais')),
+        /Fruta e legumes bananas .*Laticínios e ovos leite .*Congelados pão .*Casa e limpeza detergente .*Já na lista maçãs/
+      )
+    })
+  })
+
+  describe('an account’s own suggestions', () => {
+    const getOwnNames = async ({ user }: TestListClient, text: string) =>
+      pluckNames(((await user.apiClient.get(`/suggestions?q=${text}`)).json() as Suggestions).suggestions)
+
+    test('include what it bought, although somebody else had added it', async () => {
+      const { ana, rui } = await createSharedList()
+      await rui.add('tangerinas')
+      await ana.buy('tangerinas')
+      await eventually(async () => assert.deepEqual(await getOwnNames(ana, 'tang'), ['tangerinas']))
+    })
+
+    test('have a renamed item under its new name only, as the list’s do', async () => {
+      const { ana, rui } = await createSharedList()
+      await ana.add('café')
+      await ana.edit('café', { name: 'café descafeinado' })
+      await ana.buy('café descafeinado')
+      await eventually(async () => assert.deepEqual(await getOwnNames(ana, 'caf'), ['café descafeinado']))
+      assert.deepEqual(await getSuggestedNames(rui, 'caf'), ['café descafeinado'])
+    })
+  })
+
+  test('the lexicon completes names in the user’s language, except those that are suggested', async () => {
+    const { ana } = await createSharedList()
+    assert.ok((await complete(ana, 'farin')).completions.includes('farinha'))
+    assert.ok((await complete(ana, 'flo', 'en')).completions.includes('flour'))
+    assert.deepEqual((await complete(ana, 'f')).completions, [])
+    await ana.add('Farinhas')
+    await ana.buy('Farinhas')
+    const { suggestions, completions } = await complete(ana, 'farin')
+    assert.deepEqual([pluckNames(suggestions), completions.includes('farinha')], [['Farinhas'], false])
+  })
+
+  test('“same as last time” adds the latest trip, once', async () => {
+    const { ana, rui } = await createSharedList()
+    await ana.add('velas')
+    const lastWeek = await ana.buy('velas')
+    const isLastWeek = `list_id = ${ana.id} and version = ${lastWeek}`
+    const [change] = await site.database.query(`select detail from changes where ${isLastWeek}`)
+    const detail = String(change?.detail).replace(/(?<="doneAt":)\d+/, at => String(Number(at) - 7 * 86_400_000))
+    await site.database.query(`update changes set detail = '${detail}' where ${isLastWeek}`)
+    await ana.add({ name: 'arroz', quantity: 2, unit: 'kg' }, 'leite')
+    await ana.buy('arroz')
+    await rui.buy('leite')
+    const page = await rui.getPage('/habituais')
+    assert.match(page, /O mesmo da última vez \(2\)/)
+    const { path, form } = getHtmlFormByAction(page, `${rui.base}/habituais/repetir`).buildSubmission()
+    const repeat = (fields = {}) => rui.user.client.postRaw(path, { ...(form as Record<string, string>), ...fields })
+    assert.equal((await repeat()).status, 303)
+    assert.deepEqual(await describeItems(ana), ['1 leite', '2kg arroz'])
+    await ana.buy('leite')
+    assert.equal((await repeat()).status, 303)
+    assert.deepEqual(await describeItems(ana), ['2kg arroz'])
+    assert.equal((await repeat({ until: 'x' })).status, 400)
+  })
+
+  test('an empty list offers its regulars with one button each, which stay while the user picks', async () => {
+    const { ana, rui } = await createSharedList()
+    const getOffers = (page: string) =>
+      findHtmlTagAttributes(page, 'button')
+        .filter(({ name }) => name === 'entry')
+        .map(button => [button.value, 'aria-disabled' in button])
+    assert.deepEqual(getOffers(await rui.getPage()), [])
+    await ana.add('leite', { name: 'bananas', quantity: 6 })
+    await ana.buy('leite', 'bananas')
+    assert.deepEqual(getOffers(await rui.getPage()), [
+      ['6 bananas', false],
+      ['leite', false]
+    ])
+    const { headers } = await rui.submit('/', '/habituais', { entry: '6 bananas' })
+    assert.deepEqual(getOffers((await rui.user.client.get(headers.location ?? '')).text), [
+      ['6 bananas', true],
+      ['leite', false]
+    ])
+    assert.deepEqual(await describeItems(ana), ['6 bananas'])
+    assert.deepEqual(getOffers(await ana.getPage()), [])
+  })
+
+  test('a typed singular meets its plural on the list, while the API keeps names as they are sent', async () => {
+    const list = await createList()
+    await list.add('bananas', 'limão')
+    await list.type('banana')
+    assert.match(extractVisibleText(await list.getPage()), /bananas.{0,20} já est/)
+    await list.type('limões\ntomate\ntomates')
+    assert.deepEqual(await describeItems(list), ['1 bananas', '1 limão', '2 tomate'])
+    await list.post('/add', { items: [{ name: 'banana' }], merge: true })
+    assert.deepEqual(await describeItems(list), ['1 banana', '1 bananas', '1 limão', '2 tomate'])
+  })
+
+  describe('a tick of an item whose quantity went up', () => {
+    test('offers to keep the rest, without scripts', async () => {
+      const { ana, rui } = await createSharedList()
+      const { client } = rui.user
+      await ana.add('arroz', { name: 'leite', quantity: 3 })
+      const form = await buildTickedItemsFormFields(client, `${rui.base}/`, 'arroz', 'leite')
+      await ana.edit('arroz', { quantity: 3 })
+      await ana.edit('leite', { quantity: 2 })
+      await submitRowForm(client, `${rui.base}/marcar`, form)
+      assert.match(extractVisibleText(await rui.getPage()), /«arroz» passou de 1 para 3/)
+      await submitFollowUpButton(client, 'Deixar 2 na lista')
+      assert.deepEqual(await describeItems(ana), ['2 arroz', '2 leite ✓'])
+    })
+
+    test('offers the rest of several items with one button', async () => {
+      const { ana, rui } = await createSharedList()
+      const { client } = rui.user
+      await ana.add({ name: 'arroz', unit: 'kg' }, 'leite')
+      const form = await buildTickedItemsFormFields(client, `${rui.base}/`, 'arroz', 'leite')
+      await ana.edit('arroz', { quantity: 1.5 })
+      await ana.edit('leite', { quantity: 6 })
+      await submitRowForm(client, `${rui.base}/marcar`, form)
+      await rui.getPage()
+      await submitFollowUpButton(client, 'Deixar o resto na lista')
+      assert.deepEqual(await describeItems(ana), ['0.5kg arroz', '5 leite'])
+    })
+
+    test('tells the script, also on a retry, unless the item has changed since the tick', async () => {
+      const { ana, rui } = await createSharedList()
+      await ana.add({ name: 'arroz', quantity: 3, unit: 'kg' })
+      await rui.getPage()
+      const done = [await getRowId(rui, 'arroz')]
+      const tick = async (saw: string, operation: string = randomUUID()) => {
+        const response = await rui.user.client.postJson(`${rui.base}/marcar`, { done, saw, operation })
+        assert.equal(response.status, 200, response.text)
+        return response.json() as { quantityRaised?: true; message: string }
+      }
+      for (const saw of ['3000 kg', '4000 kg', '1000 g', 'nonsense']) {
+        assert.equal((await tick(saw)).quantityRaised, undefined, saw)
+        await ana.edit('arroz', { done: false })
+      }
+      for (const attempt of ['first', 'retry']) {
+        const { quantityRaised, message } = await tick('1000 kg', 'raised')
+        assert.equal(quantityRaised, true, attempt)
+        assert.match(message, /de 1\skg para 3\skg/)
+      }
+      await ana.edit('arroz', { done: false, quantity: 2 })
+      assert.equal((await tick('1000 kg', 'raised')).quantityRaised, undefined)
+    })
+  })
+
+  test('a page that names the version it has seen learns who changed which item since', async t => {
+    const { ana, rui } = await createSharedList()
+    const getAuthors = async (seen?: number | string) => {
+      const page = await ana.getPage('/', seen === undefined ? {} : { 'x-seen-version': String(seen) })
+      const json = findHtmlTagAttributes(page, 'div').find(({ id }) => id === 'authors')?.['data-json']
+      return json && (JSON.parse(json) as unknown)
+    }
+    const seen = await ana.add('arroz', 'leite', 'pão')
+    const [rice, milk, bread] = [await getRowId(ana, 'arroz'), await getRowId(ana, 'leite'), await getRowId(ana, 'pão')]
+    await rui.edit('arroz', { note: 'agulha' })
+    await ana.edit('arroz', { quantity: 2 })
+    await rui.edit('leite', { done: true })
+    await rui.user.apiClient.delete(`${rui.api}/items/${(await rui.getItem('pão')).id}`)
+    const guest = new TestBrowser(t, site.server)
+    const path = `/p/${await createShareTokenViaApi(ana.user, ana.id, { may: 'write' }, 'guest-links')}`
+    await guest.get(path)
+    await guest.post(path, { entry: 'natas' })
+    assert.deepEqual(await getAuthors(seen), [
+      { id: await getRowId(ana, 'natas'), kind: 'added', version: seen + 5, who: 'Um convidado' },
+      { id: bread, kind: 'removed', version: seen + 4, who: 'Rui' },
+      { id: milk, kind: 'ticked', version: seen + 3, who: 'Rui' },
+      { id: rice, kind: 'edited', version: seen + 2, who: '' }
+    ])
+    for (const version of [undefined, seen + 5, 'x']) assert.equal(await getAuthors(version), undefined)
+    assert.doesNotMatch((await guest.get(path, { 'x-seen-version': String(seen) })).text, /Rui/)
+  })
+})
