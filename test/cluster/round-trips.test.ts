@@ -21,6 +21,8 @@ const tables = [
   'lists',
   'changes',
   'remembered',
+  'aisle_corrections',
+  'hidden_suggestions',
   'shop_orders',
   'sessions',
   'login_failures',
@@ -41,7 +43,7 @@ async function readAllRows(database: TestDatabase): Promise<string[]> {
 forEachEngine(
   'round trips to the database',
   engine => {
-    test('the list page makes at most 2, and adding or deleting an item at most 9', async t => {
+    test('the list page makes at most 2, adding an item at most 10, and deleting one at most 9', async t => {
       const database = await createTestDatabase(t, engine)
       const counter = await startDbRoundTripCounter(t, database)
       // Use a single connection, so that the warm-up prepares every statement on it.
@@ -53,12 +55,13 @@ forEachEngine(
       }
       let shopCount = 0
       // A known name in a new shop creates a new item. The last round trip updates the suggestions, after the response.
+      // An addition makes one more than a deletion, to read the list's aisle corrections.
       const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
       const addForms = {
-        'the full form': [() => buildAddItemFormFields(client, itemInNewShop()), 9],
-        'merging into an existing item': [() => buildAddItemFormFields(client, { tipo: 'Leite', local: 'Loja 0' }), 9],
-        'quick entry': [() => buildQuickEntryFormFields(client, `2 Leite @Loja ${shopCount++}`), 9],
-        'the legacy form': [() => legacyAddForm(client, itemInNewShop()), 9]
+        'the full form': [() => buildAddItemFormFields(client, itemInNewShop()), 10],
+        'merging into an existing item': [() => buildAddItemFormFields(client, { tipo: 'Leite', local: 'Loja 0' }), 10],
+        'quick entry': [() => buildQuickEntryFormFields(client, `2 Leite @Loja ${shopCount++}`), 10],
+        'the legacy form': [() => legacyAddForm(client, itemInNewShop()), 10]
       } as const
       const remove = async (id: unknown) => {
         await client.get('/carrinho/')

@@ -37,6 +37,7 @@ forEachEngine('API: items', engine => {
       unit: 'kg',
       shop: 'Praça',
       note: 'doces',
+      aisle: 'produce',
       done: false,
       doneAt: null,
       pictures: [],

@@ -172,8 +172,10 @@ describe('API: authentication and general behaviour', () => {
         .suggestions
       assert.deepEqual([first?.name, first?.shop, first?.quantity], ['Laranjas do Algarve', 'Praça', 3])
     })
-    assert.deepEqual((await other.apiClient.get('/suggestions?q=lar')).json(), { suggestions: [] })
-    assert.deepEqual((await other.apiClient.get('/suggestions')).json(), { suggestions: [] })
+    const completed = await other.apiClient.get('/suggestions?q=lar')
+    assert.deepEqual((completed.json() as { suggestions: unknown[] }).suggestions, [])
+    assert.doesNotMatch(completed.text, /Algarve/)
+    assert.deepEqual((await other.apiClient.get('/suggestions')).json(), { suggestions: [], completions: [] })
   })
 })
 

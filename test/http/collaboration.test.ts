@@ -53,14 +53,14 @@ forEachEngine('two users on one list', engine => {
     assert.match(await getHeading(ines, '/carrinho/'), /^A minha lista/)
     assert.match(await getHeading(rui, '/carrinho/'), /^A minha lista/)
     for (const page of ['/', '/historico', '/partilhar', '/imprimir', '/texto']) {
-      assert.match(await getHeading(rui, base + page), /Lista de Inês/, page)
+      assert.match(await getHeading(rui, base + page), /Compras · Inês/, page)
     }
-    assert.match(await getPageText(rui, '/procurar?q=leite'), /Lista de Inês/)
-    assert.match(await getHeading(rui, await createInvitationLinkViaForm(ines)), /Lista de Inês/)
+    assert.match(await getPageText(rui, '/procurar?q=leite'), /Compras · Inês/)
+    assert.match(await getHeading(rui, await createInvitationLinkViaForm(ines)), /Compras · Inês/)
     await rui.get(`${base}/mover`)
     await submit(rui, `${base}/mover`, { id, to: 'first', do: 'copiar' })
-    assert.match(await getPageText(rui, '/carrinho/historico'), /de «Lista de Inês»/)
-    assert.match(await getPageText(rui, '/carrinho/mover'), /Lista de Inês/)
+    assert.match(await getPageText(rui, '/carrinho/historico'), /de «Compras · Inês»/)
+    assert.match(await getPageText(rui, '/carrinho/mover'), /Compras · Inês/)
     rui.cookies.set('carrinho_lang', 'en')
     assert.match(await getHeading(rui, `${base}/`), /^Inês’s list/)
   })
@@ -72,13 +72,13 @@ forEachEngine('two users on one list', engine => {
     assert.match(await getPageText(ines, '/listas/'), /A minha lista 1 por comprar · com Rui Melo, Bea/)
     const ruiOverview = await getPageText(rui, '/listas/')
     assert.match(ruiOverview, /A minha lista 0 por comprar Opções/)
-    assert.match(ruiOverview, /Lista de Inês 1 por comprar · com Inês, Bea/)
+    assert.match(ruiOverview, /Compras · Inês 1 por comprar · com Inês, Bea/)
 
     await ines.get('/carrinho/partilhar')
     const [, ruiId = ''] = /name="id" value="(\d+)"/.exec(ines.page) ?? []
     await submit(ines, '/carrinho/partilhar/papel', { id: ruiId, role: 'owner' })
-    assert.match(await getHeading(rui, `${base}/`), /^Lista de Rui Melo/, 'the list does not become his first list')
-    assert.match(await getPageText(ines, '/listas/'), /Lista de Rui Melo 1 por comprar · com Rui Melo, Bea/)
+    assert.match(await getHeading(rui, `${base}/`), /^Compras · Rui Melo/, 'the list does not become his first list')
+    assert.match(await getPageText(ines, '/listas/'), /Compras · Rui Melo 1 por comprar · com Rui Melo, Bea/)
   })
 
   test('an item ticked by another member shows that member’s name', async t => {
@@ -118,7 +118,7 @@ forEachEngine('two users on one list', engine => {
     await submit(rui, `${base}/apagar`, { id })
     await tick(ines, '/carrinho', id)
     const pageText = await getPageText(ines, '/carrinho/')
-    assert.match(pageText, /«Leite» já não está na lista: foi apagado entretanto por Rui Melo/)
+    assert.match(pageText, /Rui Melo apagou «Leite»/)
     await submit(ines, '/carrinho/anular', { version: getUndoVersion(ines.page) })
     assert.match(await getPageText(ines, '/carrinho/'), /Anulado o que Rui Melo fez\. «Leite» voltou à lista/)
 
@@ -149,7 +149,7 @@ forEachEngine('two users on one list', engine => {
     await submit(ines, '/carrinho/apagar', { id })
     for (const client of [rui, bea]) {
       await client.get(`${base}/artigo/${id}`)
-      assert.match(await getPageText(client, `${base}/`), /foi apagado entretanto por Inês/)
+      assert.match(await getPageText(client, `${base}/`), /Inês apagou «Leite»/)
       assert.equal(client.page.includes(`action="${base}/anular"`), client === rui)
     }
   })

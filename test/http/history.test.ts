@@ -139,7 +139,7 @@ describe('the history page', () => {
     const rows = (await client.items()) as unknown as { done: boolean }[]
     assert.ok(rows.every(({ done }) => !done))
     const [undo = '', undone = ''] = splitEntries((await client.get('/carrinho/historico')).text)
-    assert.match(extractVisibleText(undo), /Anulou: .*4 artigos/)
+    assert.match(extractVisibleText(undo), /Anulou a marcação de «/)
     assert.match(undone, /class="undone"/)
   })
 
@@ -173,7 +173,7 @@ describe('the history page', () => {
     assert.equal((await submitAction(client, '2/anular')).status, 303)
     assert.deepEqual(await getItemNames(client), ['fica'])
     let { changes } = await getHistory(client)
-    assert.match(changes[0]?.text ?? '', /^Anulou: .*«sai/)
+    assert.match(changes[0]?.text ?? '', /^Anulou a adição de «sai/)
     assert.deepEqual([changes[1]?.undoneBy, changes[1]?.canUndo], [3, false])
     const secondUndo = await submitAction(client, '2/anular')
     assert.equal(secondUndo.headers.location, '/carrinho/historico')
@@ -184,7 +184,7 @@ describe('the history page', () => {
     assert.equal(changes.find(({ version }) => version === 2)?.canUndo, true)
     assert.equal(changes[0]?.text, 'Outra vez: Adicionou «sai (5)».')
     assert.equal((await submitAction(client, '4/anular')).status, 303)
-    assert.equal((await getHistory(client)).changes[0]?.text, 'Anulou: Adicionou «sai (5)».')
+    assert.equal((await getHistory(client)).changes[0]?.text, 'Anulou a adição de «sai (5)».')
   })
 
   test('undo is rejected with a reason if the item has changed since, or the change is too old', async t => {

@@ -22,6 +22,8 @@ import { assertProblemResponse, extractVisibleText, forEachEngine } from '../hel
 interface Value {
   text: string
   json: unknown
+  /** What the history shows, if not `text`. */
+  label?: string
 }
 
 interface Sample {
@@ -64,6 +66,15 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     invalid: text('a\u0007b'),
     merged: ['bem maduras\nsem saco'],
     isInMarkdown: true
+  },
+  aisle: {
+    values: [
+      { ...text('frozen'), label: 'Congelados' },
+      { ...text('personal-care'), label: 'Higiene e saúde' }
+    ],
+    invalid: text('garden'),
+    merged: ['personal-care'],
+    isInMarkdown: false
   }
 }
 
@@ -144,7 +155,7 @@ forEachEngine('the fields of an item', engine => {
           /[\u2068\u2069]/g,
           ''
         )
-        assert.match(history, new RegExp(`${first.text} → (1 )?${second.text}`))
+        assert.match(history, new RegExp(`${first.label ?? first.text} → (1 )?${second.label ?? second.text}`))
       })
 
       test('saving another field from a stale page keeps its newer value', async () => {

@@ -145,6 +145,7 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/artigo/:item/fotografias/apagar
     GET POST /listas/:list/habituais
     POST /listas/:list/habituais/esquecer
+    POST /listas/:list/habituais/repetir
     POST /listas/:list/historico/:version/anular
     POST /listas/:list/historico/:version/repor
     POST /listas/:list/idioma
@@ -154,13 +155,15 @@ const ROUTES_BY_ACCESS = {
     GET POST /listas/:list/mover
     GET /listas/:list/novo
     POST /listas/:list/quantidade
-    POST /listas/:list/sair`,
+    POST /listas/:list/sair
+    GET /listas/:list/sugestoes`,
   owner: `
     DELETE PATCH /api/v1/lists/:list
     POST /api/v1/lists/:list/guest-links
     POST /api/v1/lists/:list/invitations
     POST /api/v1/lists/:list/restore
     POST /listas/:list/apagar-lista
+    POST /listas/:list/corredores
     POST /listas/:list/guardar
     POST /listas/:list/modelo
     POST /listas/:list/nome
@@ -293,6 +296,8 @@ forEachEngine('authorisation of every route', engine => {
     hash: picture,
     version: '2',
     template: '1',
+    aisles: '0',
+    until: '2',
     role: 'reader',
     do: 'mover',
     from: other ?? list,
@@ -547,6 +552,8 @@ forEachEngine('authorisation of every route', engine => {
         // A forbidden page is HTML, without an error code.
         const forbidden = isRead(route) && !isApiRoute(route) ? /^403 / : /^403 .*"not_allowed"/
         if (!isAllowed) assert.match(`${status} ${text}`, forbidden, formatRoute(route))
+        // As a page, /sugestoes redirects to the regulars.
+        else if (route.url.endsWith('/sugestoes')) assert.equal(status, 302, formatRoute(route))
         else if (isRead(route))
           assert.ok(status === 200 || route.url.endsWith('/marcados'), `${formatRoute(route)} returned ${status}`)
         else assert.ok(![401, 403].includes(status) && status < 500, `${formatRoute(route)} returned ${status}`)

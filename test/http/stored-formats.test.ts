@@ -24,6 +24,15 @@ const maskDetail = (detail: unknown) =>
     .replace(/\b\d{13}\b/g, 'TIME')
     .replace(/("pictures":")[^"]+/g, '$1HASH')
 
+/** Removes what was added after release 1.0, which older releases ignore. */
+const withoutLaterFields = (stored: StoredRows): StoredRows =>
+  Object.fromEntries(
+    Object.entries(stored).map(([name, rows]) => [
+      name,
+      rows.map(row => row.replace(/,"later":\{(?:,?"(?:before|after)":\{[^{}]*\})+\}/g, ''))
+    ])
+  )
+
 const toSeenFields = (fields: Record<string, string>) =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [`seen_${name}`, value]))
 
@@ -115,7 +124,7 @@ describe('the changes that the API stores', () => {
     const file = { raw, headers: { ...headers('import'), 'content-type': 'text/csv' } }
     await record('import', owner.apiClient.post('/import?name=Despensa', undefined, file))
 
-    assert.deepEqual(stored, readExpected('api'))
+    assert.deepEqual(withoutLaterFields(stored), readExpected('api'))
   })
 })
 
@@ -173,6 +182,43 @@ describe('the changes that forms store', () => {
     await submit('hand over', `${list}/partilhar/papel`, { id: String(member.id), role: 'owner' })
     await submit('leave', `${list}/partilhar/sair`)
 
-    assert.deepEqual(stored, readExpected('forms'))
+    assert.deepEqual(withoutLaterFields(stored), readExpected('forms'))
+  })
+})
+
+describe('the changes that store aisles', () => {
+  const { createTestUser, stored, record } = createRecorder()
+
+  test('have an item’s aisle under `later`, and the list’s corrections under `aisles`', async t => {
+    const { apiClient, client } = await createTestUser(t)
+    const send = (name: string, route: string, body?: object, ifMatch?: string) => {
+      const [method = '', path = ''] = route.split(' ')
+      const headers = { 'idempotency-key': name.replaceAll(' ', '-'), 'if-match': ifMatch }
+      return record(name, apiClient.call(method, path, { body, headers }))
+    }
+    const submit = async (name: string, path: string, form: Record<string, string>) => {
+      await client.get('/listas/')
+      return record(name, client.post(path, { operation: name.replaceAll(' ', '-'), ...form }))
+    }
+
+    await send('add with a guess', 'POST /lists/first/items', { id: 'milk', name: 'Leite' })
+    await send('add with an aisle', 'POST /lists/first/items', { id: 'peas', name: 'Ervilhas', aisle: 'frozen' })
+    await send('correct', 'PATCH /lists/first/items/peas', { aisle: 'pantry' }, '*')
+    await send('undo', 'POST /lists/first/changes/3/undo')
+    await send('redo', 'POST /lists/first/changes/4/undo')
+    await send('undo since', 'POST /lists/first/undo', { since: 2 })
+    await send('rename', 'PATCH /lists/first/items/milk', { name: 'Pão' }, '*')
+    await send('remove', 'DELETE /lists/first/items/milk')
+    await send('turn aisles off', 'PATCH /lists/first', { hasAisles: false }, '*')
+    await submit('turn aisles on with the form', '/carrinho/corredores', { aisles: '1' })
+    const fields = { product_type: 'Ervilhas', quantity: '1', aisle: 'frozen' }
+    await submit('correct with the form', '/carrinho/artigo/2', {
+      ...fields,
+      ...toSeenFields(fields),
+      aisle: 'produce'
+    })
+    await submit('add with the form', '/carrinho/', { ...fields, product_type: 'Favas', merge: '1' })
+
+    assert.deepEqual(stored, readExpected('aisles'))
   })
 })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { readConfig } from '../../src/config/config.ts'
 import { GUEST_ACTOR_ID } from '../../src/lists/access.ts'
+import { aisleCorrectionQueries } from '../../src/lists/aisles/corrections.ts'
 import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
 import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
@@ -13,6 +14,7 @@ import type { SqlRunnerFn } from '../../src/store/db.ts'
 import { DbSession } from '../../src/store/db-session.ts'
 import { deleteExpiredRows, type PrunableTableName } from '../../src/store/delete-expired.ts'
 import type { DatabaseDialect } from '../../src/store/dialect.ts'
+import { Rollback } from '../../src/store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import { ACCOUNT_TABLES, LIST_TABLES, TABLES_WITH_ROWS_ON_OTHERS_LISTS } from '../../src/store/tables.ts'
@@ -41,6 +43,8 @@ const GROWING_TABLES = [
   'changes',
   'history_usage',
   'remembered',
+  'aisle_corrections',
+  'hidden_suggestions',
   'shop_orders',
   'pictures',
   'sessions',
@@ -149,6 +153,8 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   const pictures = trackCalls('pictures', store.pictures)
   const sessions = trackCalls('sessions', store.sessions)
   const remembered = trackCalls('remembered', store.suggestions)
+  const hiddenSuggestions = trackCalls('hiddenSuggestions', store.hiddenSuggestions)
+  const aisleCorrections = trackCalls('aisleCorrections', aisleCorrectionQueries)
   const shopOrders = trackCalls('shopOrders', store.shopOrders)
   const loginFailures = trackCalls('loginFailures', store.loginFailures)
   const servers = trackCalls('servers', store.servers)
@@ -210,6 +216,9 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await lists.findRemovedSince(db, id, now, 10)
   for await (const _ of history.iterateBackwards(db, id, { after: 0, before: 10 })) break
   for await (const _ of history.iterateBackwards(db, id, { after: 0, before: 10, itemId: item.id })) break
+  const filters = { kinds: ['add' as const, 'clear' as const], maxChangeSize: 1000 }
+  for await (const _ of history.iterateBackwards(db, id, { after: 0, before: 10, ...filters })) break
+  await history.findEarlierVersion(db, id, 20_000, 10_000)
   await history.find(db, id, 1)
   await history.fillMemberNames(db, [buildMemberChangeDetail(id, null, 'writer')])
   await history.exists(db, id, 1)
@@ -272,11 +281,12 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await remembered.findByNames(db, id, ['leite', '19 crimes'])
   await remembered.findByWordPrefix(db, id, 'l', 10)
   await remembered.add(db, { accountId: id, folded: 'pao', ...suggestion })
-  await remembered.addIfExists(db, { accountId: id, folded: 'pao', ...suggestion })
   await remembered.subtractLatest(db, id, 'pao')
   await remembered.has(db, id, 'pao')
   await remembered.remove(db, id, 'pao', now)
   await remembered.trim(db, id, 1)
+  await hiddenSuggestions.findAll(db, id)
+  await aisleCorrections.findForNames(db, id, ['Leite', 'Pão'])
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }
   await shopOrders.findAll(db, id)
@@ -347,6 +357,9 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await members.markInvitationUsed(tx, 'a', now)
     await members.revokeAll(tx, id, now)
     await rows.lockWithoutChange(tx, first, now)
+    await rows.lockForWriter(tx, { ...other, actorId: id + 1 }).catch(error => assert.ok(error instanceof Rollback))
+    await hiddenSuggestions.set(tx, { listId: id, stem: 'pao', boughtAt: now })
+    await aisleCorrections.revert(tx, list, [await aisleCorrections.set(tx, list, 'Pão', 'frozen')])
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)
@@ -357,7 +370,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await rows.restore(tx, list, [{ id: item.id, after: buildTestItemContent() }])
     await rows.update(tx, list, item.id, buildTestItemContent())
     await rows.tick(tx, list, [item.id], now)
-    await rows.tickAll(tx, list, { done: [], open: [item.id], at: now })
+    await rows.tickAll(tx, list, [item], { done: [item.id], at: now })
     await rows.move(tx, list, otherList, [item])
     await rows.remove(tx, list, [item.id])
     await rows.removeAll(tx, list, [item])
@@ -414,6 +427,10 @@ async function seedDatabase(database: TestDatabase): Promise<void> {
     `insert into history_usage (account_id, id, is_guest, bytes, at) select ${owner}, ${concatSql('u')}, 0, 0, ${now} + n from ${allRows}`,
     `insert into remembered (account_id, folded, name, shop, unit, thousandths, score, bought_at)
       select ${owner}, ${concatSql('leite ')}, ${concatSql('Leite ')}, '', '', 1000, n, ${now} from ${allRows}`,
+    `insert into aisle_corrections (list_id, stem, aisle, version)
+      select ${owner}, ${concatSql('leite ')}, 'drinks', ${position} from ${allRows}`,
+    `insert into hidden_suggestions (list_id, stem, bought_at)
+      select ${owner}, ${concatSql('leite ')}, ${now} + n from ${allRows}`,
     `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)
       select ${owner}, ${concatSql('lidl ')}, ${concatSql('Lidl ')}, '[]', 0, '[]', 1, 1 from ${allRows}`,
     `insert into pictures (account_id, hash, small_hash, bytes, width, height, added_at, unnamed_since)

@@ -169,6 +169,8 @@ const isIsomorphic = (path: string) =>
     'src/i18n/times.ts',
     'src/accounts/email-typos.ts',
     'src/lists/limits.ts',
+    'src/lists/aisles/aisle.ts',
+    'src/lists/items/name-stems.ts',
     'src/lists/items/quantity.ts',
     'src/lists/shops/shop-names.ts'
   ].includes(path)

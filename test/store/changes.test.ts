@@ -87,6 +87,7 @@ forEachEngine('the change log', engine => {
     const account = await site.addAccount()
     const trickyItem = buildTestItemContent({
       name: '🥑 "aspas"',
+      aisle: 'personal-care',
       thousandths: 9_999_000,
       unit: 'çã',
       shop: '\\',

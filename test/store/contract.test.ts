@@ -140,6 +140,7 @@ forEachEngine(
             thousandths: 9_999_000,
             shop: name,
             note: name,
+            aisle: 'personal-care',
             unit: [...name].slice(0, 12).join('')
           })
           await add({ accountId, ...trickyItem })

@@ -10,8 +10,9 @@ forEachEngine('item operations', engine => {
   test('ticking and unticking set a state instead of toggling it', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
+    const open = await getItem(access, id)
     const done = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
-    assert.deepEqual({ ...done, listId: 0 }, { status: 'done', listId: 0, version: 2, missing: [] })
+    assert.deepEqual({ ...done, listId: 0 }, { status: 'done', listId: 0, version: 2, missing: [], ticked: [open] })
     const ticked = await getItem(access, id)
     assert.ok(ticked.doneAt)
     assert.equal(ticked.version, 2)
@@ -78,7 +79,7 @@ forEachEngine('item operations', engine => {
     const first = await deviceA.itemService.tick(deviceA.db, access, { done: [id] }, 'key')
     await deviceA.itemService.tick(deviceA.db, access, { open: [id] })
     const replay = await deviceB.itemService.tick(deviceB.db, access, { done: [id] }, 'key')
-    assert.deepEqual(replay, { ...first, status: 'already' })
+    assert.deepEqual(replay, { ...first, status: 'already', ticked: [] })
     assert.equal((await getItem(access, id)).doneAt, null)
     assert.deepEqual(await deviceB.itemService.tick(deviceB.db, access, { open: [id] }, 'key'), { status: 'reused' })
   })
@@ -116,7 +117,14 @@ forEachEngine('item operations', engine => {
     assert.equal((await deviceA.itemService.adjust(deviceA.db, access, id, 9_998_999)).status, 'done')
     assert.deepEqual(
       { ...(await getItem(access, id)), version: 0 },
-      { ...buildTestItemContent(), id, version: 0, quantity: 9999, shop: 'Praça', thousandths: 9_999_000 }
+      {
+        ...buildTestItemContent({ aisle: 'dairy' }),
+        id,
+        version: 0,
+        quantity: 9999,
+        shop: 'Praça',
+        thousandths: 9_999_000
+      }
     )
   })
 

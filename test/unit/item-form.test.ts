@@ -10,7 +10,9 @@ import { defineForm, integerField, multilineField } from '../../src/shared/form-
 import { REPO_ROOT } from '../helper.ts'
 
 test('an item field\'s label ends with "(opcional)" exactly when the field is optional', () => {
-  for (const { label, limits } of Object.values(itemFieldsForm.fields))
+  // The aisle need not be chosen, but every item has one.
+  const { aisle: _, ...fields } = itemFieldsForm.fields
+  for (const { label, limits } of Object.values(fields))
     assert.equal(getTranslatorForLanguage('pt')(label).endsWith('(opcional)'), !limits.includes('required'), label)
 })
 
