@@ -93,13 +93,17 @@ export const suggestionQueries = {
    * Adds to a name's score and replaces its other fields, or inserts it.
    * @throws an error of class `duplicate` if another server has just inserted it
    */
-  async add(db: Db, row: SuggestionRecord): Promise<void> {
-    const { accountId, folded, ...purchase } = row
+  async add(db: Db, purchase: SuggestionRecord): Promise<void> {
+    if (!(await suggestionQueries.addIfExists(db, purchase))) await db.insert(rememberedItems).values(purchase)
+  },
+
+  /** Updates a name like `add`, but never inserts. Returns whether the name existed. */
+  async addIfExists(db: Db, { accountId, folded, ...purchase }: SuggestionRecord): Promise<boolean> {
     const { affectedRows } = await db
       .update(rememberedItems)
       .set({ ...purchase, score: sql`${score} + ${purchase.score}` })
       .where(matchesName(accountId, folded))
-    if (affectedRows === 0) await db.insert(rememberedItems).values(row)
+    return affectedRows > 0
   },
 
   /** Subtracts the latest purchase from a name's score, and deletes the name if that was the only one. */

@@ -44,10 +44,10 @@ export interface ItemSuggestion extends PurchasedItem {
 const REMOVING_KINDS: readonly ListChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
 /**
- * An event that changes a name's score. A purchase counts as another addition. `deleted` means removed or renamed
- * without being bought, and subtracts its last addition from the score.
+ * An event that changes a name's score. `deleted` means removed or renamed without being bought, and subtracts its last
+ * addition from the score.
  */
-type ItemEvent = 'added' | 'deleted'
+type ItemEvent = 'added' | 'deleted' | { boughtOnListId: number }
 
 export type SuggestionService = ReturnType<typeof createSuggestionService>
 
@@ -74,7 +74,7 @@ const toPurchasedItem = ({ name, shop, unit, thousandths }: ItemContent): Purcha
  * @param onError receives the error of a failed background write
  */
 export function createSuggestionService(
-  { suggestions, createJobSession }: ListStore,
+  { suggestions, members, createJobSession }: ListStore,
   onError: (error: unknown) => void
 ) {
   const queue: [accountId: number, item: PurchasedItem, at: number, event: ItemEvent][] = []
@@ -94,6 +94,11 @@ export function createSuggestionService(
       return
     }
     const row = { accountId, folded, name, shop, unit, thousandths, score: getPurchaseRecencyScore(at), boughtAt: at }
+    if (event !== 'added') {
+      if (await db.withRetry(() => suggestions.addIfExists(db, row))) return
+      // On a list without members the account added the item itself, so it has dismissed the name since.
+      if ((await db.withRetry(() => members.findNames(db, [event.boughtOnListId]))).length === 0) return
+    }
     await db.withRetry(async () => {
       try {
         await suggestions.add(db, row)
@@ -151,7 +156,7 @@ export function createSuggestionService(
       enqueue(accountId, added, at, 'added'),
 
     /** Queues score updates for the items that a list change added or removed. Returns at once. */
-    listen({ actorId, kind, detail, added }: ListChangeEvent): void {
+    listen({ actorId, listId, kind, detail, added }: ListChangeEvent): void {
       const record = (items: readonly (Partial<ItemContent> | null)[], event: ItemEvent) =>
         enqueue(actorId, (items as ItemContent[]).map(toPurchasedItem), Date.now(), event)
       if (kind === 'edit') {
@@ -164,7 +169,7 @@ export function createSuggestionService(
       const removed = detail.items.flatMap(({ before, after }) => (after === null ? [before] : []))
       const [ticked, open] = [removed.filter(item => item?.doneAt), removed.filter(item => !item?.doneAt)]
       // A ticked item that leaves a list was bought. Counting it at the tick would cost each tick another write.
-      if (kind !== 'undo') record(ticked, 'added')
+      if (kind !== 'undo') record(ticked, { boughtOnListId: listId })
       record(open, 'deleted')
       if (kind !== 'undo') return
       const restored = detail.items.flatMap(({ before, after }) => (before === null ? [after] : []))
