@@ -108,7 +108,7 @@ export function scrapeHtmlForms(html: string, hasScripts = false): ScrapedHtmlFo
   return forms
 }
 
-const ADD_FORM_DEFAULTS = { merge: '1', product_type: '', quantity: '1', unit: '', local: '', note: '' }
+const ADD_FORM_DEFAULTS = { merge: '1', product_type: '', quantity: '1', unit: '', local: '', note: '', aisle: '' }
 
 /**
  * Parses the forms of a list page, and adds the detailed add form (id `add`) if the page lacks it. That form is on

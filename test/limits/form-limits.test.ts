@@ -184,8 +184,9 @@ forEachEngine('form field limits', engine => {
           .flat()
           .find(({ name }) => name === field.name)
         if (!input) {
+          const radios = findHtmlTagAttributes(text, 'input').filter(({ type }) => type === 'radio')
           assert.ok(
-            findHtmlTagAttributes(text, 'select').some(({ name }) => name === field.name),
+            [...findHtmlTagAttributes(text, 'select'), ...radios].some(({ name }) => name === field.name),
             `${page}: ${field.name}`
           )
           continue
