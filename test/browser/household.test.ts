@@ -56,6 +56,17 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     await locateNewsButton(page).waitFor({ state: 'detached' })
   })
 
+  test('signing out deletes the stored marks, also where the browser’s storage is kept', async t => {
+    const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
+    await rui.add('sabonete')
+    await locateNewsButton(page).waitFor()
+    await page.goto(new URL('/logout', page.url()).href)
+    assert.equal(await page.evaluate('sessionStorage.length'), 1)
+    await page.route('**/logout', route => route.fulfill({ status: 204 }))
+    await page.locator('form[action="/logout"] button').first().tap()
+    assert.equal(await page.evaluate('sessionStorage.length'), 0)
+  })
+
   test('a row keeps its mark until it has been on the screen for a while', async t => {
     const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
     await page.clock.install()
