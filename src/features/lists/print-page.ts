@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
-import { showsAisles } from '../../lists/aisles/groups.ts'
+import { showsAisles, splitByAisle } from '../../lists/aisles/groups.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { formatListAsText } from '../../lists/quick-entry/format.ts'
@@ -15,20 +15,21 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const { db, list } = request
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
-    const groups = arrangeOpenItems(view.items, view.ordering, showsAisles(view.list, view.items))
-    return { base: list.base, name: listDisplayName(request, view.list), groups }
+    const byAisle = showsAisles(view.list, view.items)
+    const groups = arrangeOpenItems(view.items, view.ordering, byAisle)
+    return { base: list.base, name: listDisplayName(request, view.list), groups, byAisle }
   }
 
   scope.get('/imprimir', async (request, reply) => {
-    const { base, name, groups } = await loadOpenItems(request)
+    const { base, name, groups, byAisle } = await loadOpenItems(request)
     const lang = getRequestLanguage(request)
     return reply.page('lists/print', {
       base,
       name,
       madeAt: Date.now(),
-      groups: groups.map(({ shop, aisles }) => ({
+      groups: groups.map(({ shop, items: shopItems }) => ({
         shop,
-        aisles: aisles.map(({ aisle, items }) => ({
+        aisles: (byAisle ? splitByAisle(shopItems) : [{ aisle: '', items: shopItems }]).map(({ aisle, items }) => ({
           aisle,
           items: items.map(({ name, thousandths, unit, note }) => ({
             name,
@@ -43,7 +44,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   scope.get('/texto', async (request, reply) => {
     const { base, name, groups } = await loadOpenItems(request)
     // An item that may be bought in several shops is in each of their groups, but appears once in the text.
-    const items = [...new Set(groups.flatMap(({ aisles }) => aisles.flatMap(aisle => aisle.items)))]
+    const items = [...new Set(groups.flatMap(group => group.items))]
     const text = formatListAsText(
       items.map(({ name, thousandths, unit, shop, note }) => ({
         name,

@@ -5,7 +5,7 @@ import { getRequestLanguage, getRequestTranslator } from '../../http/request/lan
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import { groupItemsByAisle, showsAisles } from '../../lists/aisles/groups.ts'
+import { showsAisles, sortItemsByAisle, splitByAisle } from '../../lists/aisles/groups.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { stemItemName } from '../../lists/items/name-stems.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
@@ -70,7 +70,9 @@ export function registerUsualItemsRoutes(
       query,
       isShared,
       hasOffers: offered.length > 0,
-      groups: showsAisles(view.list, rows) ? groupItemsByAisle(byName) : [{ aisle: undefined, items: offered }],
+      groups: showsAisles(view.list, rows)
+        ? splitByAisle(sortItemsByAisle(byName))
+        : [{ aisle: undefined, items: offered }],
       version: view.list.version,
       lastTripCount: (await listSuggestionService.findLastTrip(db, list, view.list.version)).length,
       onList: rows.filter(({ isOnList }) => isOnList),

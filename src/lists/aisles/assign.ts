@@ -2,6 +2,7 @@
 
 import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import type { Db } from '../../store/db.ts'
+import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import type { Aisle } from './aisle.ts'
 import { aisleCorrectionQueries } from './corrections.ts'
 import { guessAisle } from './guess.ts'
@@ -15,9 +16,23 @@ interface NamedItem {
 /** The language assumed when the writer's is unknown. It is that of the Flask application. */
 const FALLBACK_LANGUAGE: Language = 'pt'
 
+/** Rows without an aisle are guessed on every read, so their guesses are cached by name. */
+const fallbackGuesses = new Map<string, Aisle>()
+
+function getFallbackGuess(name: string): Aisle {
+  const cached = fallbackGuesses.get(name)
+  if (cached) return cached
+  if (fallbackGuesses.size >= MAX_ITEMS_PER_LIST) fallbackGuesses.clear()
+  const aisle = guessAisle(name, FALLBACK_LANGUAGE)
+  fallbackGuesses.set(name, aisle)
+  return aisle
+}
+
 /** Returns the item with an aisle. Without a language, the guess is the same for every reader. */
-export const withGuessedAisle = <I extends NamedItem>(item: I, language: Language = FALLBACK_LANGUAGE): I =>
-  item.aisle === '' ? { ...item, aisle: guessAisle(item.name, language) } : item
+export const withGuessedAisle = <I extends NamedItem>(item: I, language?: Language): I =>
+  item.aisle === ''
+    ? { ...item, aisle: language ? guessAisle(item.name, language) : getFallbackGuess(item.name) }
+    : item
 
 /**
  * Gives items the aisle that the list remembers for their names.

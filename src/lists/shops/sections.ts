@@ -1,4 +1,4 @@
-import { type AisleItemGroup, groupItemsByAisle } from '../aisles/groups.ts'
+import { sortItemsByAisle } from '../aisles/groups.ts'
 import type { Item } from '../changes/list-writer.ts'
 import { groupItemsByShop } from './groups.ts'
 import type { ShopAndItemOrdering } from './sort-order-format.ts'
@@ -6,7 +6,7 @@ import type { ShopAndItemOrdering } from './sort-order-format.ts'
 /** The items to buy in one shop, in the order of the walk through it. */
 export interface ShopSection {
   shop: string
-  aisles: AisleItemGroup<Item>[]
+  items: Item[]
 }
 
 /**
@@ -18,10 +18,10 @@ export function arrangeOpenItems(
   ordering: ShopAndItemOrdering,
   byAisle: boolean
 ): ShopSection[] {
-  return groupItemsByShop(items, ordering).flatMap(({ shop, items: shopItems, placedCount }) => {
-    const aisles = (byAisle ? groupItemsByAisle(shopItems, placedCount) : [{ aisle: undefined, items: shopItems }])
-      .map(({ aisle, items: aisleItems }) => ({ aisle, items: aisleItems.filter(({ doneAt }) => doneAt === null) }))
-      .filter(group => group.items.length > 0)
-    return aisles.length > 0 ? { shop, aisles } : []
-  })
+  return groupItemsByShop(items, ordering)
+    .map(({ shop, items: shopItems, placedCount }) => ({
+      shop,
+      items: (byAisle ? sortItemsByAisle(shopItems, placedCount) : shopItems).filter(({ doneAt }) => doneAt === null)
+    }))
+    .filter(section => section.items.length > 0)
 }

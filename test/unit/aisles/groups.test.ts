@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { groupItemsByAisle, showsAisles } from '../../../src/lists/aisles/groups.ts'
+import { showsAisles, sortItemsByAisle, splitByAisle } from '../../../src/lists/aisles/groups.ts'
 
 const toItems = (aisles: string) => aisles.split(' ').map((aisle, index) => ({ aisle, index }))
 const arrange = (aisles: string, placedCount: number) =>
-  groupItemsByAisle(toItems(aisles), placedCount).map(
+  splitByAisle(sortItemsByAisle(toItems(aisles), placedCount)).map(
     ({ aisle, items }) => `${aisle} ${items.map(({ index }) => index)}`
   )
 

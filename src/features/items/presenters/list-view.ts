@@ -1,6 +1,6 @@
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
-import type { Aisle } from '../../../lists/aisles/aisle.ts'
 import { showsAisles } from '../../../lists/aisles/groups.ts'
+import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
@@ -23,6 +23,8 @@ interface ItemView {
   note: string
   shop: string
   aisle: string
+  /** The aisle's name if the row is the first of its aisle, otherwise empty. */
+  heading: string
   amount: string
   /** The item's name followed by its amount. */
   label: string
@@ -35,12 +37,13 @@ interface ListPageItemRow {
   /** The HTML id of the row, as in `ItemView`. */
   row: string
   item: Item
+  startsAisle: boolean
 }
 
 interface ListPageView {
   /** The shops that have unticked items, on any page of the list. */
   shops: string[]
-  groups: { shop: string; aisles: { aisle: Aisle | undefined; rows: ListPageItemRow[] }[] }[]
+  groups: { shop: string; rows: ListPageItemRow[] }[]
   /** The number of unticked items on all pages, and on the other pages alone. */
   left: number
   leftElsewhere: number
@@ -52,7 +55,7 @@ interface ListPageView {
 }
 
 function formatItemForListPage(
-  { item, row }: ListPageItemRow,
+  { item, row, startsAisle }: ListPageItemRow,
   lang: Language,
   tickedBy?: ReadonlyMap<number, string | null>
 ): ItemView {
@@ -68,6 +71,7 @@ function formatItemForListPage(
     note,
     shop,
     aisle,
+    heading: startsAisle ? formatAisle(aisle, lang) : '',
     amount,
     label: amount ? `${name}, ${amount}` : name,
     hasPictures: pictures !== null,
@@ -83,10 +87,7 @@ export function presentListRows(
 ) {
   const present = (rows: readonly ListPageItemRow[]) => rows.map(row => formatItemForListPage(row, lang, tickedBy))
   return {
-    groups: groups.map(({ shop, aisles }) => ({
-      shop,
-      aisles: aisles.map(({ aisle, rows }) => ({ aisle, rows: present(rows) }))
-    })),
+    groups: groups.map(({ shop, rows }) => ({ shop, rows: present(rows) })),
     basket: present(done),
     was: done.map(({ item }) => `${item.id}:${item.version}`).join()
   }
@@ -104,7 +105,8 @@ export function buildListPageView(
   }: { list: Pick<ListInfo, 'hasAisles'>; items: readonly Item[]; ordering: ShopAndItemOrdering },
   filter: PageAndShopFilter
 ): ListPageView {
-  const open = arrangeOpenItems(items, ordering, showsAisles(list, items))
+  const byAisle = showsAisles(list, items)
+  const open = arrangeOpenItems(items, ordering, byAisle)
   const ticked = items.filter(item => item.doneAt !== null)
   const { shop } = filter
   const applyShopFilter = <G extends { shop: string }>(groups: G[]): G[] =>
@@ -114,9 +116,9 @@ export function buildListPageView(
     shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupItemsByShop([item], ordering)).length > 0)
 
   // Every page shows some ticked items; otherwise they could be cleared from the last page only.
-  const allRows = groups.flatMap(({ aisles }) => aisles.flatMap(aisle => aisle.items))
+  const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
   const basketPages = Math.max(1, Math.ceil(done.length / TICKED_ROWS_PER_PAGE))
-  const pages = Math.max(1, Math.ceil(allRows.length / UNTICKED_ROWS_PER_PAGE), basketPages)
+  const pages = Math.max(1, Math.ceil(rowCount / UNTICKED_ROWS_PER_PAGE), basketPages)
   const page = Math.min(Math.max(filter.page, 1), pages)
   const basketStart = (Math.min(page, basketPages) - 1) * TICKED_ROWS_PER_PAGE
   let skip = (page - 1) * UNTICKED_ROWS_PER_PAGE
@@ -126,26 +128,21 @@ export function buildListPageView(
     const part = groupItems.slice(skip, skip + remaining)
     skip = Math.max(0, skip - groupItems.length)
     remaining -= part.length
-    return part.map(item => {
+    return part.map((item, index) => {
       const row = renderedIds.has(item.id) ? `item-${item.id}-${groupIndex}` : `item-${item.id}`
       renderedIds.add(item.id)
-      return { row, item }
+      return { row, item, startsAisle: byAisle && item.aisle !== part[index - 1]?.aisle }
     })
   }
   const inBasket = done.slice(basketStart, basketStart + TICKED_ROWS_PER_PAGE)
-  const pageGroups = groups.map((group, index) => ({
-    shop: group.shop,
-    aisles: group.aisles
-      .map(({ aisle, items: aisleItems }) => ({ aisle, rows: take(aisleItems, index) }))
-      .filter(({ rows }) => rows.length > 0)
-  }))
-  const left = new Set(allRows).size
+  const pageGroups = groups.map((group, index) => ({ shop: group.shop, rows: take(group.items, index) }))
+  const left = shop === undefined ? items.length - ticked.length : rowCount
   return {
     shops: open.flatMap(({ shop }) => shop || []),
-    groups: pageGroups.filter(({ aisles }) => aisles.length > 0),
+    groups: pageGroups.filter(({ rows }) => rows.length > 0),
     left,
     leftElsewhere: left - renderedIds.size,
-    done: inBasket.map(item => ({ row: `item-${item.id}`, item })),
+    done: inBasket.map(item => ({ row: `item-${item.id}`, item, startsAisle: false })),
     ticked: done.length,
     page,
     pages

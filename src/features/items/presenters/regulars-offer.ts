@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import { groupItemsByAisle } from '../../../lists/aisles/groups.ts'
+import { sortItemsByAisle } from '../../../lists/aisles/groups.ts'
 import { stemItemName } from '../../../lists/items/name-stems.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { formatItemAsQuickEntry } from '../../../lists/quick-entry/format.ts'
@@ -23,12 +23,10 @@ export async function buildRegularsOffer(
   const byName = suggestions.toSorted((a, b) => a.name.localeCompare(b.name, language))
   return {
     lastTripCount: (await listSuggestionService.findLastTrip(db, request.list, list.version)).length,
-    items: groupItemsByAisle(byName)
-      .flatMap(group => group.items)
-      .map(suggestion => ({
-        name: suggestion.name,
-        entry: formatItemAsQuickEntry({ ...suggestion, note: '', done: false }, language),
-        isOnList: toBuy.has(stemItemName(suggestion.name))
-      }))
+    items: sortItemsByAisle(byName).map(suggestion => ({
+      name: suggestion.name,
+      entry: formatItemAsQuickEntry({ ...suggestion, note: '', done: false }, language),
+      isOnList: toBuy.has(stemItemName(suggestion.name))
+    }))
   }
 }
