@@ -80,7 +80,7 @@ export function registerEditItemRoutes(
     const [authors, savedValues] = [await findAuthors(request, item), toFormValues(request, item)]
     return choices.map(({ field, theirs, yours }) => {
       const { name } = itemFieldsForm.fields[field]
-      const label = getRequestTranslator(request)(getItemFieldSpec(field).columnTitle)
+      const label = getRequestTranslator(request)(field === 'name' ? 'label.name' : getItemFieldSpec(field).columnTitle)
       return { name, label, theirs, yours, seen: savedValues[name], who: authors?.others[field]?.split(' ', 1)[0] }
     })
   }
