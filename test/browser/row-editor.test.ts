@@ -125,6 +125,16 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.getByLabel(translateToPortuguese('label.note')).inputValue(), 'do bom')
   })
 
+  test('stops holding back a partner’s changes when it is left open without input', async t => {
+    const { page, rui } = await openFamilyList(t, site, SHORT_LIST)
+    await page.clock.install()
+    const editor = await openRowEditor(page, 'arroz')
+    await rui.add('natas')
+    await page.clock.fastForward(31_000)
+    await locateRow(page, 'natas').waitFor()
+    assert.ok(await editor.isVisible())
+  })
+
   test('does not open in a panel that was closed while the editor was loading', async t => {
     const { page } = await openFamilyList(t, site, ['pão', 'sal'])
     const loading = new Promise<Route>(resolve => void page.route('**/hints.*.js', resolve))

@@ -175,6 +175,20 @@ forEachEngine('a household', engine => {
     assert.equal((await repeat({ until: 'x' })).status, 400)
   })
 
+  test('“same as last time” keeps each shop’s row, and takes no shop from a private list', async () => {
+    const privateList = await createList(users.rui)
+    await privateList.add({ name: 'gaze', shop: 'Farmácia' })
+    await eventually(async () => assert.deepEqual(await getSuggestedNames(privateList, 'gaze'), ['gaze']))
+    const { ana, rui } = await createSharedList()
+    await ana.add('gaze', { name: 'leite', shop: 'Lidl' })
+    await ana.buy('gaze', 'leite')
+    await ana.add({ name: 'leite', shop: 'Aldi' })
+    await ana.buy('leite')
+    await rui.submit('/habituais', '/habituais/repetir', {})
+    const rows = (await ana.getItems()).map(({ name, shop }) => `${name} @${shop}`)
+    assert.deepEqual(rows.sort(), ['gaze @', 'leite @Aldi', 'leite @Lidl'])
+  })
+
   test('an empty list offers its regulars with one button each, which stay while the user picks', async () => {
     const { ana, rui } = await createSharedList()
     const getOffers = (page: string) =>
@@ -217,7 +231,7 @@ forEachEngine('a household', engine => {
       await ana.edit('arroz', { quantity: 3 })
       await ana.edit('leite', { quantity: 2 })
       await submitRowForm(client, `${rui.base}/marcar`, form)
-      assert.match(extractVisibleText(await rui.getPage()), /«arroz» passou de 1 para 3/)
+      assert.match(extractVisibleText(await rui.getPage()), /«arroz» passou entretanto de 1 para 3/)
       await submitFollowUpButton(client, 'Deixar 2 na lista')
       assert.deepEqual(await describeItems(ana), ['2 arroz', '2 leite ✓'])
     })

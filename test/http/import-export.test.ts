@@ -7,6 +7,7 @@ import {
   buildMultipartForm,
   createSignedInBrowser,
   extractVisibleText,
+  findHtmlTagAttributes,
   REPO_ROOT,
   SESSION_COOKIE_NAME,
   setUpSuiteSite,
@@ -101,6 +102,22 @@ describe('import and export pages', () => {
       /action="(\/carrinho\/anular)".*?name="version" value="(\d+)"/s.exec(list.text) ?? []
     assert.equal((await client.post(undo, { version, operation: 'undo-the-import' })).status, 303)
     assert.deepEqual(await getQuantities(client), ['6 Ovos'])
+  })
+
+  test('a file’s aisles yield to the corrections and items of an existing list', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    for (const tipo of ['ervilhas', 'pão']) await client.addItem({ tipo })
+    const getRows = async () =>
+      findHtmlTagAttributes((await client.get('/carrinho/')).text, 'li').filter(row => row['data-item'])
+    const [, peas] = await getRows()
+    await client.post(`/carrinho/artigo/${peas?.['data-item']}`, {
+      product_type: 'ervilhas',
+      quantity: '1',
+      aisle: 'produce'
+    })
+    await client.post('/carrinho/apagar', { id: String(peas?.['data-item']) })
+    await submitImport(client, { text: 'name,aisle\nervilhas,pantry\npão,snacks\nsal,baby', to: 'first', do: 'import' })
+    assert.deepEqual((await getRows()).map(row => row['data-aisle']).sort(), ['baby', 'bakery', 'produce'])
   })
 
   test('only a list that the user may write to is offered and accepted, and a rejection keeps the text', async t => {

@@ -136,7 +136,10 @@ class GuestList extends HTMLElement {
     if (focused) findItemRowCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
     restoreScroll()
     // A guest does not get the members' names. The guest's own ticks were already in the first snapshot.
-    announceRemoteChanges(findRemoteChanges(before, snapshotDisplayedItems(this), () => ''))
+    const changes = findRemoteChanges(before, snapshotDisplayedItems(this), () => '')
+    announceRemoteChanges(changes)
+    document.querySelector('unseen-changes')?.add(changes)
+    this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
   }
 
   private get basePath(): string {

@@ -114,7 +114,7 @@ export class ItemListElement extends HTMLElement {
 
   /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
   async refresh(highlightNew = false): Promise<void> {
-    if (this.isOffline && this.needsRedraw && !this.panel.isEditing) await this.redraw()
+    if (this.isOffline && this.needsRedraw && !this.panel.holdsRows) await this.redraw()
     const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
     this.refreshing = this.fetchPage()
     await this.refreshing
@@ -236,9 +236,9 @@ export class ItemListElement extends HTMLElement {
     setElementTextIfChanged(document.getElementById('left'), rows.length > 0 ? t('list.left', { count }) : '')
   }
 
-  /** The time until the rows may change. They never do while the editor or the aisle picker is open. */
+  /** The time until the rows may change. */
   private get holdMs(): number {
-    return this.panel.isEditing ? TAP_PAUSE_MS : this.taps.remainingMs
+    return this.panel.holdsRows ? TAP_PAUSE_MS : this.taps.remainingMs
   }
 
   /** This device's outbox entries for the list. */

@@ -9,6 +9,8 @@ import {
   readItemNameFromRow
 } from './item-rows.ts'
 
+const IDLE_EDITOR_MS = 30_000
+
 interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
@@ -25,6 +27,7 @@ export class ItemActionsPanel {
   private readonly list: Element
   private readonly actions: ItemActions
   private panel?: HTMLElement
+  private openedAt = 0
 
   constructor(list: Element, actions: ItemActions) {
     this.list = list
@@ -62,6 +65,7 @@ export class ItemActionsPanel {
     })
     row.append(panel)
     this.panel = panel
+    this.openedAt = Date.now()
     this.update()
     panel.scrollIntoView({ block: 'nearest' })
   }
@@ -102,8 +106,13 @@ export class ItemActionsPanel {
     return Boolean(this.panel?.querySelector('.dirty'))
   }
 
+  /** Whether the rows must stay as they are. An editor without input holds them only for a while, as it may be forgotten. */
+  get holdsRows(): boolean {
+    return this.hasUnsavedText || (this.isEditing && Date.now() - this.openedAt < IDLE_EDITOR_MS)
+  }
+
   /** Whether the editor or the aisle picker is open. */
-  get isEditing(): boolean {
+  private get isEditing(): boolean {
     return Boolean(this.panel?.querySelector('.editor'))
   }
 

@@ -127,9 +127,9 @@ export class ListUserActionHandler {
       await this.list.refreshNow()
   }
 
-  /** Adds one line of quick-entry text. Returns true if it succeeded. */
+  /** Adds one line of quick-entry text, with no shop but its own. Returns true if it succeeded. */
   async addLine(entry: string, name: string): Promise<boolean> {
-    const change = { action: '', fields: { entry }, name, rows: [{ type: name, amount: '' }] }
+    const change = { action: '', fields: { entry, loja: '' }, name, rows: [{ type: name, amount: '' }] }
     const isAdded = await this.sendAndReport(change, () => name)
     await this.list.refreshNow()
     return isAdded

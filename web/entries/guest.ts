@@ -3,6 +3,7 @@
 import '../elements/guest-list.ts'
 import '../elements/notices.ts'
 import '../elements/outbox-state.ts'
+import '../elements/unseen-changes.ts'
 import { startSendingOutbox } from '../outbox/page-outbox.ts'
 
 startSendingOutbox()

@@ -214,7 +214,8 @@ export async function registerImportRoutes(
     const items = lists.flatMap(list => list.items).toReversed()
     const result = await itemService.addItems(request.db, await checkListAccess(request, id), items, {
       key: formIdempotencyKey(getFormBody(request), 'import into', id),
-      merge: true
+      merge: true,
+      isCopy: true
     })
     if (!('items' in result)) return rejectForm(request, reply, result.status, { page })
     const { status, listId, version } = result

@@ -81,7 +81,7 @@ export const historyTexts: Translations<typeof pt> = {
   'flash.tookBack': 'Cambio deshecho.',
   'flash.wentBack': 'Lista restaurada como estaba.',
   'history.undidAdding': 'Deshizo la adición de «{names}».',
-  'history.undidTicking': 'Deshizo la marca de «{names}».',
+  'history.undidTicking': 'Desmarcó «{names}».',
   'history.undidRemoving': 'Deshizo el borrado de «{names}».',
   'history.field.firstShop': 'pasó a {after}'
 }

@@ -170,8 +170,8 @@ export const itemTexts: Translations<typeof pt> = {
   'list.js.conflict': '«{type}», {label}: en otro dispositivo se cambió a «{theirs}»; tú escribiste «{yours}».',
   'list.js.keepTheirs': 'Dejar la versión de {who}',
   'list.js.keepYours': 'Usar la mía',
-  'flash.raised': '«{type}» ha subido de {seen} a {amount} desde que lo viste.',
-  'flash.raisedMany': 'La cantidad de {count} de ellos ha subido desde que los viste.',
+  'flash.raised': 'La cantidad de «{type}» ha subido entretanto de {seen} a {amount}.',
+  'flash.raisedMany': 'Entretanto ha subido la cantidad de {count} artículos.',
   'offer.keepRest': 'Dejar {amount} en la lista',
   'offer.keepRests': 'Dejar el resto en la lista'
 }

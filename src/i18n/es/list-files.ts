@@ -8,15 +8,15 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.number': 'N.º de la lista',
   'file.empty': 'Está vacío. Elige otro archivo, o pega aquí la lista.',
   'file.tooLarge': 'Es demasiado grande: caben archivos de hasta {max} MB. Divídelo en dos.',
-  'file.tooMany': 'Tiene más de {max} artículos. Divídelo en dos y importa uno cada vez.',
-  'file.tooManyLines': 'Tiene más de {max} líneas. Divídelo en dos y importa uno cada vez.',
+  'file.tooMany': 'Tiene más de {max} artículos. Divídelo en dos e importa uno cada vez.',
+  'file.tooManyLines': 'Tiene más de {max} líneas. Divídelo en dos e importa uno cada vez.',
   'file.picture':
     'Es una imagen, y aquí no se puede leer lo que hay en ella. Importa la lista como texto o como hoja de cálculo.',
   'file.pdf': 'Es un PDF, y aquí no se puede leer lo que hay en él. Ábrelo, copia el texto y pégalo aquí.',
   'file.sheet':
-    'Es una hoja de cálculo en un formato que aquí no se lee. Ábrela, elige «Guardar como», después «CSV», y importa ese archivo.',
+    'Es una hoja de cálculo en un formato que aquí no se lee. Ábrela, elige «Guardar como», después «CSV», e importa ese archivo.',
   'file.document': 'Es un documento de texto con formato. Ábrelo, copia el texto y pégalo aquí.',
-  'file.zip': 'Es una carpeta comprimida (ZIP). Ábrela y importa el archivo de la lista que está dentro.',
+  'file.zip': 'Es una carpeta comprimida (ZIP). Ábrela e importa el archivo de la lista que está dentro.',
   'file.unknown': 'No es texto ni una hoja de cálculo. Importa la lista como texto, CSV o JSON.',
   'file.page': 'Es una página de Internet. Ábrela, copia el texto de la lista y pégalo aquí.',
   'file.cutOff':

@@ -68,9 +68,9 @@ export const commonTexts = {
   'notFound.text': 'O endereço pode estar errado, ou a página mudou de sítio.',
   'notAllowed.title': 'Só quem tem esta lista a pode alterar',
   'notAllowed.text': '{owner} partilha esta lista consigo. Peça-lhe que o deixe fazer isto.',
-  'linkReads.title': 'Com esta ligação só se pode ver a lista',
+  'linkReads.title': 'Com este link só se pode ver a lista',
   'linkReads.text': 'Peça outra, que deixe marcar e adicionar, a quem lha deu. Nada foi guardado.',
-  'linkClosed.title': 'Esta ligação já não serve',
+  'linkClosed.title': 'Este link já não serve',
   'linkClosed.text': 'Passou do prazo ou foi cancelada. Peça outra a quem lha deu.',
   'listGone.title': 'Esta lista já não está aqui',
   'listGone.text':

@@ -48,7 +48,7 @@ export const itemTexts = {
   'list.js.unsentCount': { one: '{count} alteração à espera', other: '{count} alterações à espera' },
   'list.js.old': 'Por enviar há muito tempo: {count}. Ainda quer que sejam feitas?',
   'list.js.send': 'Enviar',
-  'list.js.forget': 'Dispensar',
+  'list.js.forget': 'Ignorar',
   'list.js.rewrite': 'Escrever outra vez',
   'list.js.refused': 'Não foi feito – «{type}»: {reason}',
   'list.js.waitingHere': '«{type}» espera por ligação. Não feche esta página.',
@@ -62,7 +62,7 @@ export const itemTexts = {
   'list.js.blocked': 'Algo entre este aparelho e o site está a recusá-lo.',
   'list.js.retry': 'Tentar outra vez',
   'list.js.discard': 'Descartar',
-  'list.js.forgetAll': 'Dispensar tudo',
+  'list.js.forgetAll': 'Ignorar tudo',
   'list.js.noItem': 'O artigo não foi adicionado como aparecia aqui.',
   'list.js.partlyCleared': 'Alguns artigos ficaram, porque foram alterados entretanto.',
   'list.js.seeNotice': '«{type}» precisa da sua atenção, por cima da lista.',
@@ -161,8 +161,8 @@ export const itemTexts = {
   'list.js.conflict': '«{type}», {label}: noutro aparelho ficou «{theirs}»; a sua versão é «{yours}».',
   'list.js.keepTheirs': 'Manter a versão de {who}',
   'list.js.keepYours': 'Usar a minha',
-  'flash.raised': '«{type}» passou de {seen} para {amount} desde que o viu.',
-  'flash.raisedMany': 'A quantidade de {count} deles aumentou desde que os viu.',
+  'flash.raised': 'A quantidade de «{type}» passou entretanto de {seen} para {amount}.',
+  'flash.raisedMany': 'Entretanto aumentou a quantidade de {count} artigos.',
   'offer.keepRest': 'Deixar {amount} na lista',
   'offer.keepRests': 'Deixar o resto na lista'
 } as const

@@ -11,7 +11,7 @@ export const sharingTexts = {
   'sharing.many.label': 'Várias pessoas com o mesmo convite',
   'sharing.create.invite': 'Criar convite',
   'sharing.create.guest': 'Criar link sem conta',
-  'sharing.contacts': 'Pessoas com quem já partilha',
+  'sharing.contacts': 'Pessoas com quem já partilha listas',
   'sharing.contacts.hint': 'Não precisam de link: o convite aparece-lhes na lista.',
   'sharing.direct.writer': 'Convidar',
   'sharing.direct.reader': 'Convidar só para ver',

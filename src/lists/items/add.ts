@@ -77,6 +77,8 @@ interface AddOptions {
    * addition unticks the item, it replaces the quantity instead.
    */
   merge?: boolean
+  /** Set if the items come from another list, so their aisles yield to this list's corrections and items. */
+  isCopy?: boolean
 }
 
 interface AddEnteredOptions extends AddOptions {
@@ -110,6 +112,7 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
     {
       key,
       merge = false,
+      isCopy = false,
       isWritten = false,
       shop: defaultShop,
       insteadOf = [],
@@ -158,6 +161,7 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
         const present: AlreadyListedItem[] = []
         const { items, each } = await addOrMergeItems(tx, list, contents, merge, {
           language,
+          keepsAisles: isCopy,
           onMerged: (id, { shop }) => shops.set(id, shop),
           ...(isWritten && {
             onDuplicate: (index: number, { id, name, thousandths, unit, shop }: Item) =>
@@ -172,7 +176,7 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
               { contents, texts, fillsShops, matchesPlurals: isWritten, language },
               names
             )
-            return applyAisleCorrections(tx, list.id, resolved)
+            return applyAisleCorrections(tx, list.id, resolved, isCopy)
           }
         })
         if (items.length + removed.length === 0 && !alwaysUsesKey)

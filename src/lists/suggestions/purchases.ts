@@ -2,7 +2,9 @@
 
 import type { Db } from '../../store/db-session.ts'
 import type { ItemContent } from '../changes/diff.ts'
+import { mergeKey } from '../items/merge.ts'
 import { toStoredNameStem } from '../items/name-stems.ts'
+import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import type { ListStore } from '../store.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 
@@ -58,9 +60,9 @@ export function rankPurchases(purchases: readonly Purchase[]): Map<string, Purch
   return new Map(ranked.map(([stem, { latest }]) => [stem, latest]))
 }
 
-/** Returns the purchases of the latest shopping trip, each name once, in the order of their ticks. */
+/** Returns the purchases of the latest trip in the order of their ticks, each name once for each unit and shop. */
 export function selectLastTrip(purchases: readonly Purchase[]): Purchase[] {
   const end = purchases.reduce((latest, { doneAt }) => Math.max(latest, doneAt), 0)
-  const trip = rankPurchases(purchases.filter(({ doneAt }) => doneAt > end - TRIP_MS))
-  return [...trip.values()].sort((a, b) => a.doneAt - b.doneAt)
+  const trip = purchases.filter(({ doneAt }) => doneAt > end - TRIP_MS).sort((a, b) => a.doneAt - b.doneAt)
+  return [...new Map(trip.map(item => [`${mergeKey(item)}\n${toShopsComparisonKey(item.shop)}`, item])).values()]
 }
