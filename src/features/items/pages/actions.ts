@@ -94,7 +94,7 @@ export function registerItemButtonRoutes(
     return sendRouteOutcome(request, reply, {
       redirectTo: getReturnUrl(request),
       flash: {
-        kind: 'info',
+        kind: 'success',
         ...message,
         also: [...(message.also ?? []), offer.message],
         undo: { path: `${request.list.base}/anular`, version },
