@@ -32,6 +32,8 @@ export interface ListAccess extends ListRef {
   owner?: string
   /** The language that the actor writes in, if known. It decides the aisle of words that differ between languages. */
   language?: Language
+  /** The currency of the actor's locale, if known. A list takes it with a first price that names no currency. */
+  localeCurrency?: string
   /** Set if the account has no access to a list with this id, so no query will find it. */
   isForeign?: true
 }

@@ -25,6 +25,11 @@ export interface ListRowWithItemCounts extends ListRow {
   done: number
 }
 
+interface NewList extends Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> {
+  isTemplate: boolean
+  currency?: string | undefined
+}
+
 const isRemoved = (accountId: number, id: number) =>
   and(eq(lists.id, id), eq(lists.ownerId, accountId), isNotNull(lists.removedAt))
 
@@ -127,14 +132,12 @@ export const listQueries = {
   },
 
   /** Inserts a list, and returns it ready for its first change. */
-  async add(
-    tx: Db,
-    { isTemplate, ...list }: Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> & { isTemplate: boolean }
-  ): Promise<LockedList> {
+  async add(tx: Db, { isTemplate, currency = '', ...list }: NewList): Promise<LockedList> {
     const row = {
       ...list,
       isTemplate: Number(isTemplate),
       hasAisles: 1,
+      currency,
       firstOf: null,
       putAwayAt: null,
       removedAt: null

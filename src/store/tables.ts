@@ -47,6 +47,10 @@ export const items = table('compras', {
   note: text('note').notNull(),
   /** One of `AISLES`. Empty in rows that an older release wrote, which get a guess when they are read. */
   aisle: text('aisle').notNull(),
+  /** The price in cents; null if the item has none. */
+  price: number('price'),
+  /** The quantity that the price buys, in thousandths; null for the unit's default. See `getPricePer`. */
+  pricePer: number('price_per'),
   /** When the item was ticked; null if it is still to buy. */
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
@@ -73,7 +77,9 @@ export const lists = table('lists', {
   /** 1 if the list is a template, used to fill other lists. */
   isTemplate: number('is_template').notNull(),
   /** 1 if the list is shown by aisle. */
-  hasAisles: number('has_aisles').notNull()
+  hasAisles: number('has_aisles').notNull(),
+  /** The ISO 4217 code of the list's prices; empty until the list gets a price, or a user chooses one. */
+  currency: text('currency').notNull()
 })
 
 /** The aisles that a list's users chose for item names. */
@@ -83,6 +89,20 @@ export const aisleCorrections = table('aisle_corrections', {
   stem: text('stem').notNull(),
   aisle: text('aisle').notNull(),
   /** The list version that stored the correction. */
+  version: number('version').notNull()
+})
+
+/** The prices that items had when they left a list, to offer when they are added again. */
+export const lastPrices = table('last_prices', {
+  listId: number('list_id').notNull(),
+  /** A digest of the name, unit and shop in their comparable forms. */
+  itemKey: text('item_key').notNull(),
+  name: text('name').notNull(),
+  unit: text('unit').notNull(),
+  shop: text('shop').notNull(),
+  price: number('price').notNull(),
+  pricePer: number('price_per'),
+  /** The list version that stored the price. */
   version: number('version').notNull()
 })
 
@@ -379,6 +399,7 @@ export const migrations = table('schema_migrations', {
 export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
   aisleCorrections,
+  lastPrices,
   hiddenSuggestions,
   members,
   invitations,
@@ -524,6 +545,13 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     ownerColumn: aisleCorrections.listId,
     keyColumn: aisleCorrections.stem,
     excludedFromExport: []
+  },
+  {
+    name: 'lastPrices',
+    table: lastPrices,
+    ownerColumn: lastPrices.listId,
+    keyColumn: lastPrices.itemKey,
+    excludedFromExport: ['itemKey']
   },
   {
     name: 'hiddenSuggestions',

@@ -75,6 +75,25 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     invalid: text('garden'),
     merged: ['personal-care'],
     isInMarkdown: false
+  },
+  price: {
+    values: [
+      { text: '1,29', json: 1.29 },
+      { text: '1250,50', json: 1250.5 }
+    ],
+    invalid: { text: '1,299', json: 1.299 },
+    merged: [1250.5],
+    isInMarkdown: false
+  },
+  pricePer: {
+    values: [
+      { text: '0,5', json: 0.5 },
+      { text: '6', json: 6 }
+    ],
+    invalid: { text: '0,0001', json: 0.0001 },
+    // It changes only together with a price.
+    merged: [0.5],
+    isInMarkdown: false
   }
 }
 

@@ -11,7 +11,7 @@ import {
   insufficientRoleError,
   notFoundError
 } from '../../shared/errors.ts'
-import { getRequestLanguage, getRequestTranslator } from '../request/language.ts'
+import { getActorLocale, getRequestTranslator } from '../request/language.ts'
 
 /** The list that a request addresses: its owner, the caller's role on it, and the base path of its URLs. */
 interface RequestList extends ListAccess {
@@ -75,7 +75,7 @@ export async function loadAuthorizedList(
 export async function checkListAccess(request: FastifyRequest, id: ListId): Promise<ListAccess> {
   const { account, db, method, routeOptions } = request
   if (!account) throw notFoundError()
-  const access = { ...(await memberQueries.resolveAccess(db, account.id, id)), language: getRequestLanguage(request) }
+  const access = { ...(await memberQueries.resolveAccess(db, account.id, id)), ...getActorLocale(request) }
   const isRead = method === 'GET' || method === 'HEAD'
   const requiredRole = routeOptions.config.requiredRole ?? (isRead ? 'reader' : 'writer')
   if (hasRole(access.role, requiredRole)) return access
@@ -108,7 +108,7 @@ export function requireGuestAccess(
     if (!access) throw notFoundError()
     if ('closed' in access) throw guestLinkExpiredOrRevokedError()
     if (request.method === 'POST' && access.role === 'reader') throw guestLinkReadOnlyError()
-    request.list = { ...access, base: `/p/${token}`, language: getRequestLanguage(request) }
+    request.list = { ...access, base: `/p/${token}`, ...getActorLocale(request) }
   })
 }
 

@@ -6,6 +6,7 @@ import {
   negotiateLanguage,
   type TranslateFunction
 } from '../../i18n/index.ts'
+import { getLocaleCurrency } from '../../lists/prices/locale-currency.ts'
 import { cookieValues, trustedCookieValues } from './cookies.ts'
 
 export const LANGUAGE_COOKIE_NAME = 'carrinho_lang'
@@ -28,6 +29,16 @@ function detectLanguage(request: FastifyRequest): Language {
   ].find(isSupportedLanguage)
   return chosen ?? negotiateLanguage(request.headers['accept-language'])
 }
+
+/** Returns the currency of the browser's locale. The language cookie has no region, so it plays no part. */
+export const getRequestCurrency = (request: FastifyRequest): string =>
+  getLocaleCurrency(request.headers['accept-language'])
+
+/** Returns what a list's services need to know about the user's locale. */
+export const getActorLocale = (request: FastifyRequest): { language: Language; localeCurrency: string } => ({
+  language: getRequestLanguage(request),
+  localeCurrency: getRequestCurrency(request)
+})
 
 export const getRequestTranslator = (request: FastifyRequest): TranslateFunction =>
   getTranslatorForLanguage(getRequestLanguage(request))

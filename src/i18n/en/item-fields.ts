@@ -23,5 +23,14 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
 
   'label.aisle': 'Aisle',
   'history.field.aisle': 'aisle: {before} → {after}',
-  'file.column.aisle': 'Aisle'
+  'file.column.aisle': 'Aisle',
+
+  'label.price': 'Price (optional)',
+  'history.field.price': 'price: {before} → {after}',
+  'file.column.price': 'Price',
+  'field.price': 'Type a price from 0 to {max}, with two decimals at most: 2 or 1.29.',
+
+  'label.pricePer': 'Quantity that the price is for (optional)',
+  'history.field.pricePer': 'price per: {before} → {after}',
+  'file.column.pricePer': 'Price per'
 }

@@ -23,5 +23,14 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
 
   'label.aisle': 'Pasillo',
   'history.field.aisle': 'pasillo: {before} → {after}',
-  'file.column.aisle': 'Pasillo'
+  'file.column.aisle': 'Pasillo',
+
+  'label.price': 'Precio (opcional)',
+  'history.field.price': 'precio: {before} → {after}',
+  'file.column.price': 'Precio',
+  'field.price': 'Escribe un precio de 0 a {max}, con dos decimales como máximo: 2 o 1,29.',
+
+  'label.pricePer': 'Cantidad a la que corresponde el precio (opcional)',
+  'history.field.pricePer': 'precio por: {before} → {after}',
+  'file.column.pricePer': 'Precio por'
 }

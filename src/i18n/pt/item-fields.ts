@@ -21,5 +21,14 @@ export const itemFieldTexts = {
 
   'label.aisle': 'Corredor',
   'history.field.aisle': 'corredor: {before} → {after}',
-  'file.column.aisle': 'Corredor'
+  'file.column.aisle': 'Corredor',
+
+  'label.price': 'Preço (opcional)',
+  'history.field.price': 'preço: {before} → {after}',
+  'file.column.price': 'Preço',
+  'field.price': 'Escreva um preço de 0 a {max}, com duas casas decimais no máximo: 2 ou 1,29.',
+
+  'label.pricePer': 'Quantidade a que o preço se refere (opcional)',
+  'history.field.pricePer': 'preço por: {before} → {after}',
+  'file.column.pricePer': 'Preço por'
 } as const

@@ -66,9 +66,9 @@ export interface AlreadyListedItem {
 
 export interface FieldEditConflict {
   field: string
-  seen: string | number | boolean
-  theirs: string | number | boolean
-  yours: string | number | boolean
+  seen: string | number | boolean | null
+  theirs: string | number | boolean | null
+  yours: string | number | boolean | null
 }
 
 /**

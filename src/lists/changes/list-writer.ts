@@ -48,7 +48,8 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
   putAwayAt: null,
   removedAt: null,
   isTemplate: 0,
-  hasAisles: 1
+  hasAisles: 1,
+  currency: ''
 })
 
 /** Picks the fields of a list that a change records. */
@@ -342,6 +343,7 @@ const insertFirstList = (tx: Db, accountId: number, at: number) => {
     version: sql`${tx.select({ n: count() }).from(items).where(isOnFirst)}`,
     createdAt: at,
     isTemplate: 0,
-    hasAisles: 1
+    hasAisles: 1,
+    currency: ''
   })
 }

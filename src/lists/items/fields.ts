@@ -16,11 +16,14 @@ import { AISLES, isAisle } from '../aisles/aisle.ts'
 import { formatAisle } from '../aisles/labels.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { centsToJson, formatPriceNumber, getPricePer, MAX_PRICE, parsePriceField } from '../prices/price.ts'
 import {
   type ItemFieldMergeRule,
   keepExistingOnMerge,
   mergeAisles,
   mergeNotes,
+  mergePricePer,
+  mergePrices,
   mergeQuantities,
   mergeShops,
   mergeUnits
@@ -58,7 +61,7 @@ export interface FieldSpec<V> {
   apiSchema: TSchema
   apiExample: unknown
   /** Convert between the stored value and the API's, if the two differ. */
-  toJson?(value: V): unknown
+  toJson?(value: V, item: Partial<EditableItem>): unknown
   fromJson?(json: unknown): FieldValidationResult<V>
   /** Combines the values of two items when an addition is merged into an existing item. */
   merge: ItemFieldMergeRule<V>
@@ -66,6 +69,11 @@ export interface FieldSpec<V> {
   historyText: MessageKey | null
   /** The heading of the field's column in CSV files. */
   columnTitle: MessageKey
+}
+
+function parseJsonQuantity(quantity: unknown): FieldValidationResult<number> {
+  const value = toThousandths(Number(quantity))
+  return value ? { value } : createFieldErrorResult('field.amount', { max: MAX_QUANTITY })
 }
 
 /** Every editable field of an item, in the order of forms and API responses. */
@@ -100,10 +108,7 @@ export const ITEM_FIELDS = {
     }),
     apiExample: 1.5,
     toJson: (thousandths: number) => thousandths / QUANTITY_SCALE,
-    fromJson(quantity: unknown): FieldValidationResult<number> {
-      const value = toThousandths(Number(quantity))
-      return value ? { value } : createFieldErrorResult('field.amount', { max: MAX_QUANTITY })
-    },
+    fromJson: parseJsonQuantity,
     merge: mergeQuantities,
     historyText: null,
     columnTitle: 'file.column.quantity'
@@ -164,6 +169,45 @@ export const ITEM_FIELDS = {
     merge: mergeAisles,
     historyText: 'history.field.aisle',
     columnTitle: 'file.column.aisle'
+  },
+  price: {
+    default: null,
+    form: optionalTextField({ field: 'price', label: 'label.price' }),
+    parse: parsePriceField,
+    format: (cents: number | null, language: Language) => (cents === null ? '' : formatPriceNumber(cents, language)),
+    apiName: 'price',
+    apiSchema: Type.Unsafe<number | null>({
+      type: ['number', 'null'],
+      description:
+        `The price of \`pricePer\` in the list's currency, from 0 to ${MAX_PRICE} with up to two decimals; null for ` +
+        'none. An item added without this member gets its last price on the list.'
+    }),
+    apiExample: 1.99,
+    toJson: centsToJson,
+    merge: mergePrices,
+    historyText: 'history.field.price',
+    columnTitle: 'file.column.price'
+  },
+  pricePer: {
+    default: null,
+    form: optionalTextField({ field: 'price_per', label: 'label.pricePer' }),
+    parse: (raw: unknown = ''): FieldValidationResult<number | null> =>
+      typeof raw === 'string' && raw.trim() === '' ? { value: null } : parseQuantityField(raw),
+    format: (thousandths: number | null, language: Language) =>
+      thousandths === null ? '' : formatQuantity(thousandths, language),
+    apiName: 'pricePer',
+    apiSchema: Type.Number({
+      exclusiveMinimum: 0,
+      maximum: MAX_QUANTITY,
+      description: "The quantity, in the item's unit, that `price` buys. By default 1, or 1000 for `g` and `ml`."
+    }),
+    apiExample: 1,
+    toJson: (pricePer: number | null, { unit = '' }: Partial<EditableItem>) =>
+      getPricePer({ pricePer, unit }) / QUANTITY_SCALE,
+    fromJson: parseJsonQuantity,
+    merge: mergePricePer,
+    historyText: 'history.field.pricePer',
+    columnTitle: 'file.column.pricePer'
   }
 } as const satisfies { [K in ItemFieldKey]: FieldSpec<EditableItem[K]> }
 
@@ -216,6 +260,6 @@ export function itemFieldsToApiJson(item: Partial<EditableItem>): Partial<ItemFi
 export function itemFieldsToApiJson(item: Partial<EditableItem>): Partial<ItemFieldsJson> {
   return buildRecordFromItemFields((key, { apiName, toJson }) => {
     const value = item[key]
-    return value === undefined ? undefined : [apiName, toJson ? toJson(value) : value]
+    return value === undefined ? undefined : [apiName, toJson ? toJson(value, item) : value]
   })
 }

@@ -38,6 +38,13 @@ export const mergeShops: ItemFieldMergeRule<string> = (existing, added) => {
 /** An addition has an aisle only if somebody chose it, so that one wins over a guess. */
 export const mergeAisles: ItemFieldMergeRule<string> = (existing, added) => added || existing
 
+/** The newer price wins. */
+export const mergePrices: ItemFieldMergeRule<number | null> = (existing, added) => added ?? existing
+
+/** The quantity that a price buys goes with the price that wins. */
+export const mergePricePer: ItemFieldMergeRule<number | null> = (existing, added, items) =>
+  items.added.price === null ? existing : added
+
 /** Appends the added note, unless the existing one contains it as whole lines. Notes that do not fit together conflict. */
 export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
   if (added === '' || `\n${existing}\n`.includes(`\n${added}\n`)) return existing

@@ -28,6 +28,8 @@ export interface ListInfo {
   isFirst: boolean
   isTemplate: boolean
   hasAisles: boolean
+  /** An ISO 4217 code; empty until the list gets a price, or a user chooses one. */
+  currency: string
   putAwayAt: number | null
   removedAt: number | null
   createdAt: number
@@ -37,7 +39,7 @@ export interface ListInfo {
 
 /** Converts a list row into the metadata that the actor sees. Another user's first list appears as an ordinary list. */
 export const toListInfo = (
-  { id, name, version, firstOf, isTemplate, hasAisles, putAwayAt, removedAt, createdAt }: ListRow,
+  { id, name, version, firstOf, isTemplate, hasAisles, currency, putAwayAt, removedAt, createdAt }: ListRow,
   { actorId, owner }: Pick<ListAccess, 'actorId' | 'owner'>
 ): ListInfo => ({
   id,
@@ -47,6 +49,7 @@ export const toListInfo = (
   removedAt,
   createdAt,
   owner,
+  currency,
   isFirst: firstOf === actorId,
   isTemplate: isTemplate === 1,
   hasAisles: hasAisles === 1

@@ -18,7 +18,7 @@ import {
 /** The form for adding or editing one item, with an input for each field. `operation` is its idempotency key. */
 export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((key, { form }) => [key, form])), {
   hidden: ['operation'],
-  validators: buildRecordFromItemFields((key, { parse }) => parse && [key, parse])
+  validators: buildRecordFromItemFields((key, { parse }) => parse && [key, parse as () => never])
 }) as unknown as FormDefinition<{ [K in ItemFieldKey]: (typeof ITEM_FIELDS)[K]['form'] }>
 
 /**
@@ -28,7 +28,8 @@ export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((
 export function parseItemForm(raw: RawFormValues): FormValidationResult<SubmittedItemFields> {
   const checked = itemFieldsForm.check(raw)
   if (!checked.ok) return checked
-  const value: SubmittedItemFields = checked.value
+  // A field's `parse` gives its stored value, whose type need not be that of its input.
+  const value = checked.value as unknown as SubmittedItemFields
   for (const key of POST_V1_ITEM_FIELD_KEYS) if (raw[getItemFieldSpec(key).form.field] === undefined) delete value[key]
   if (value.aisle === '') delete value.aisle
   return { ok: true, value }

@@ -34,6 +34,14 @@ export interface ParsedLine {
   shop: string
   note: string
   done: boolean
+  /** The price in cents, if the line has one. */
+  price?: number
+  /** The quantity that the price buys, in thousandths of `unit`, if that is not the unit's default. */
+  pricePer?: number
+  /** The price's sign or upper-case ISO 4217 code, for `resolveCurrency`. */
+  currency?: string
+  /** The aisle that a heading above the line names. */
+  aisle?: string
   /** Which fields the user wrote. The others are defaults, and may be filled in from earlier purchases of the item. */
   explicit: { quantity: boolean; unit: boolean; shop: boolean }
   /** The line number, starting at 1. */
