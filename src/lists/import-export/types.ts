@@ -14,6 +14,8 @@ export interface ListData {
   name: string
   isTemplate: boolean
   items: ImportExportItem[]
+  /** The ISO 4217 code of the items' prices. Absent if the file names none, so that such a file's digest has none. */
+  currency?: string
 }
 
 /** A line of an imported file that the user should review, because it was skipped or is ambiguous. */
@@ -36,6 +38,8 @@ export interface ImportParseOptions {
   decimal?: DecimalSeparator
   /** The account's known shops. A heading that matches none of them is treated as a section within a shop. */
   shops?: readonly string[]
+  /** The currency of the target list, or else of the user's locale. It decides between the meanings of `$`. */
+  expectedCurrency?: string
 }
 
 export interface ParsedFile {
