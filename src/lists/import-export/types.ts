@@ -33,7 +33,39 @@ export interface ImportLineWarning {
 /** The decimal separator to assume for an ambiguous number, if the file's other rows do not show it. */
 export type DecimalSeparator = 'point' | 'comma'
 
+/** The meanings that a user can give a column. */
+export const COLUMN_ROLES = [
+  'name',
+  'quantity',
+  'unit',
+  'shop',
+  'aisle',
+  'price',
+  'unitPrice',
+  'total',
+  'done',
+  'note',
+  'list',
+  'nothing'
+] as const
+export type ColumnRole = (typeof COLUMN_ROLES)[number]
+
+/** How a column of a table was read, for the preview. */
+export interface ColumnSummary {
+  /** Identifies the column in `ImportParseOptions.columns`. Tables with the same header share their ids. */
+  id: string
+  /** The position in its table, from 1. */
+  number: number
+  /** Empty if the table has no header. */
+  title: string
+  /** The first few cells, truncated. */
+  examples: string[]
+  role: ColumnRole
+}
+
 export interface ImportParseOptions {
+  /** The roles that the user chose, by `ColumnSummary.id`. */
+  columns?: Readonly<Record<string, ColumnRole>>
   /** The separator that the user chose after being prompted because of `ParsedFile.decimal`. */
   decimal?: DecimalSeparator
   /** The account's known shops. A heading that matches none of them is treated as a section within a shop. */
@@ -50,6 +82,8 @@ export interface ParsedFile {
   doubts: ImportLineWarning[]
   /** The decimal separator that was assumed. Set only if the other one would give different quantities. */
   decimal?: DecimalSeparator
+  /** The columns of each table, in all sheets. Absent for other formats, and for our own exports. */
+  tables?: ColumnSummary[][]
 }
 
 /**
