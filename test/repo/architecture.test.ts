@@ -170,6 +170,7 @@ const isIsomorphic = (path: string) =>
     'src/accounts/email-typos.ts',
     'src/lists/limits.ts',
     'src/lists/aisles/aisle.ts',
+    'src/lists/aisles/headings.ts',
     'src/lists/items/name-stems.ts',
     'src/lists/items/quantity.ts',
     'src/lists/shops/shop-names.ts'
