@@ -19,6 +19,8 @@ export const MAX_NOTE_LENGTH = 500
 
 /** The maximum number of aisle corrections that a list remembers. Beyond it, the oldest is deleted. */
 export const MAX_AISLE_CORRECTIONS_PER_LIST = 2000
+/** The maximum number of removed items whose price a list remembers. Beyond it, the oldest are deleted. */
+export const MAX_LAST_PRICES_PER_LIST = 2000
 
 /** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS_PER_LIST = 50

@@ -13,7 +13,7 @@ export const listNameForm = defineForm(
 
 /** The form behind a list's action buttons, which has only hidden fields. */
 export const listActionForm = defineForm(Type.Object({}), {
-  hidden: ['operation', 'template', 'aisles', 'from', 'to', 'do']
+  hidden: ['operation', 'template', 'aisles', 'currency', 'from', 'to', 'do']
 })
 
 /** Parses a list id from a form: `first` or a number. Returns undefined for anything else. */

@@ -199,6 +199,10 @@ export function createListService({ lists, changes, history, members }: ListStor
     setAisles: (db: DbSession, list: ListAccess, hasAisles: boolean, key?: string, precondition?: Precondition) =>
       updateSettings(db, list, 'aisles', () => ({ hasAisles }), key, precondition),
 
+    /** Sets the currency in which the list's prices are shown. No price is converted. */
+    setCurrency: (db: DbSession, list: ListAccess, currency: string, key?: string, precondition?: Precondition) =>
+      updateSettings(db, list, 'currency', () => ({ currency }), key, precondition),
+
     /** Archives a list with its items. */
     archive: (db: DbSession, list: ListAccess, key?: string, precondition?: Precondition) =>
       updateSettings(db, list, 'away', at => ({ putAwayAt: at }), key, precondition),

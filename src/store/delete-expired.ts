@@ -10,6 +10,7 @@ import {
   hiddenSuggestions,
   historyUsage,
   invitations,
+  lastPrices,
   lists,
   loginFailures,
   mails,
@@ -82,7 +83,7 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0
   const ids = padSqlParamsToPowerOfTwo(found.map(({ id }) => id))
-  for (const table of [members, invitations, directInvitations, aisleCorrections, hiddenSuggestions])
+  for (const table of [members, invitations, directInvitations, aisleCorrections, lastPrices, hiddenSuggestions])
     await db.delete(table).where(inArray(table.listId, ids))
   return (await db.delete(lists).where(and(inArray(lists.id, ids), isExpired))).affectedRows
 }

@@ -184,6 +184,7 @@ export type ListChangeKind =
   | 'rename'
   | 'template'
   | 'aisles'
+  | 'currency'
   | 'away'
   | 'back'
   | 'drop'
@@ -200,6 +201,8 @@ export const changes = table('changes', {
   key: text('change_key').notNull(),
   /** A hash of the request, to distinguish a retry from a different request with the same idempotency key. */
   digest: text('digest').notNull(),
+  /** For a typed addition, a hash of its text. Null in other changes, and in those of release 1.0. */
+  textDigest: text('text_digest'),
   kind: text('kind').$type<ListChangeKind>().notNull(),
   /** The affected item, if the change concerns a single one. */
   itemId: number('item_id'),
@@ -586,7 +589,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: changes,
     ownerColumn: changes.listId,
     keyColumn: changes.version,
-    excludedFromExport: ['accountId', 'key', 'digest'],
+    excludedFromExport: ['accountId', 'key', 'digest', 'textDigest'],
     largeColumn: changes.detail
   }
 ]

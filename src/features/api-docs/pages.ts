@@ -3,6 +3,7 @@ import type { Config } from '../../config/config.ts'
 import { API_PREFIX } from '../../http/api/plugin.ts'
 import { type ApiProblemCode, HTTP_STATUS_BY_PROBLEM_CODE } from '../../http/api/problem.ts'
 import { getProblemMessageParams } from '../../http/response/error-map.ts'
+import { buildVoiceExamples } from './voice-examples.ts'
 
 interface MediaType {
   schema?: Schema
@@ -53,6 +54,7 @@ export function registerApiDocsRoute(
         status,
         params: getMessageParams(code)
       })),
+      voice: buildVoiceExamples(config.publicUrl ?? 'https://carrinho.example'),
       ...cachedView
     })
   })

@@ -44,6 +44,9 @@ const unconstrainedFieldSchemas = buildRecordFromItemFields((_key, { apiName, ap
 const itemFieldsSchema = Type.Object(
   {
     ...unconstrainedFieldSchemas,
+    pricePer: Type.Optional(
+      Type.Unsafe({ type: ['number', 'null'], description: 'Null for the default of the unit.' })
+    ),
     done: Type.Optional(Type.Boolean()),
     pictures: Type.Optional(Type.Array(Type.String(), { description: 'The ids of its pictures.' }))
   },

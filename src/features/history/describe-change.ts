@@ -60,6 +60,8 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
       return t(list?.after.isTemplate ? 'history.isTemplate' : 'history.isNoTemplate')
     case 'aisles':
       return t(list?.after.hasAisles ? 'history.aislesOn' : 'history.aislesOff')
+    case 'currency':
+      return t('history.currency', { currency: list?.after.currency ?? '' })
     case 'away':
       return t('history.away')
     case 'back':
@@ -142,6 +144,7 @@ function inferChangeKind({ items, list, pair }: ChangeDetail): ListChangeKind {
     if ('name' in list.after) return 'rename'
     if ('isTemplate' in list.after) return 'template'
     if ('hasAisles' in list.after) return 'aisles'
+    if ('currency' in list.after) return 'currency'
     return list.after.putAwayAt === null ? 'back' : 'away'
   }
   if (pair) return 'move'

@@ -166,7 +166,7 @@ export function registerImportExportApiRoutes(
             listId,
             version
           })
-          if (created) createdLists.push(toListJson(created))
+          if (created) createdLists.push(toListJson(request, created))
         }
         return setHeaderIfReplayed(reply, outcome.status)
           .status(201)

@@ -10,6 +10,7 @@ import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.t
 import {
   createItemNotFoundProblem,
   listPathParamsSchema,
+  type NewItemBody,
   parseItemRef,
   parseNewItemBody,
   toItemJson,
@@ -22,7 +23,7 @@ import type { ListId } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { ItemRef } from '../../lists/ids.ts'
-import type { AddedItem, ChangeApplied, ItemService } from '../../lists/items/service.ts'
+import type { AddItemsResult, ChangeApplied } from '../../lists/items/service.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type {
   AddedItemJson,
@@ -32,6 +33,7 @@ import type {
   MoveItemsBody,
   RemoveTickedItemsBody
 } from './api-schema.ts'
+import { addItemsFromText, type TextAdditionDeps } from './api-text.ts'
 
 /** Keeps a malformed id as it is, so that the response reports it as missing. */
 const toItemRef = (text: string): ItemRef => parseItemRef(text) ?? text
@@ -43,7 +45,7 @@ function parseListIdOrThrow(text: string): ListId {
 }
 
 /** Builds the problem for a request that gives the same id to several items. It points at each repetition. */
-function duplicateIdProblem(items: AddItemsBody['items']): ApiProblem {
+function duplicateIdProblem(items: readonly NewItemBody[]): ApiProblem {
   const fields = items.flatMap(({ id }, index) =>
     id !== undefined && items.findIndex(other => other.id === id) < index
       ? [{ field: 'id', in: 'body', pointer: `/items/${index}/id`, error: { key: 'problem.field.repeated' } } as const]
@@ -55,7 +57,7 @@ function duplicateIdProblem(items: AddItemsBody['items']): ApiProblem {
 /** Registers the API routes that change several items in a single change, which one undo reverts. */
 export function registerBulkItemApiRoutes(
   api: FastifyInstance,
-  { itemService, historyService }: { itemService: ItemService; historyService: HistoryService }
+  { itemService, shopService, historyService }: TextAdditionDeps & { historyService: HistoryService }
 ): void {
   interface BulkOperation {
     operationId: string
@@ -107,23 +109,33 @@ export function registerBulkItemApiRoutes(
   const sendAdditions = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    outcome: ChangeApplied<{ items: AddedItem[]; each: number[] }>,
-    merge: boolean
+    outcome: ChangeApplied<AddItemsResult>,
+    merge: boolean,
+    ignored?: string[]
   ): Promise<FastifyReply> => {
     const items = await toAddedItemsJson(request, historyService, outcome, merge)
-    return setHeaderIfReplayed(reply, outcome.status).send({ ...toListIdAndVersionJson(outcome), items })
+    return setHeaderIfReplayed(reply, outcome.status).send({ ...toListIdAndVersionJson(outcome), items, ignored })
   }
 
   registerOperation<AddItemsBody>(
     'add',
     {
       operationId: 'addItems',
-      summary: 'Add up to 200 items, all or none',
+      summary: 'Add up to 200 items, as objects or as typed text, all or none',
       body: 'ItemsToAdd',
       success: { description: 'What they became.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {
-      const { items, merge = false } = request.body
+      const { items, text, merge: requestedMerge } = request.body
+      if (text !== undefined && !items) {
+        const { change, ignored } = await addItemsFromText(request, { itemService, shopService }, text, requestedMerge)
+        return sendAdditions(request, reply, change, requestedMerge ?? true, ignored)
+      }
+      if (!items || text !== undefined) {
+        const error = { key: items ? 'problem.field.itemsOrText' : 'field.required' } as const
+        throw createInvalidFieldsProblem({ field: 'items', in: 'body', pointer: '/items', error })
+      }
+      const merge = requestedMerge ?? false
       const key = getIdempotencyKey(request)
       const newItems = items.map((item, index) => {
         const id = item.id ?? computeSha256Digest('item of', request.list.actorId, key, index)
@@ -249,16 +261,22 @@ export function registerBulkItemApiRoutes(
 export async function toAddedItemsJson(
   request: FastifyRequest,
   history: HistoryService,
-  { items, each, listId, version }: ChangeApplied<{ items: AddedItem[]; each: number[] }>,
+  { items, each, again = [], listId, version }: ChangeApplied<AddItemsResult>,
   merge: boolean
 ): Promise<AddedItemJson[]> {
-  const mergedIds = items.filter(({ merged }) => merged).map(({ id }) => id)
+  const duplicateIds = new Map(again.map(({ index, item }) => [index, item.id]))
+  const existingIds = [...items.filter(({ merged }) => merged).map(({ id }) => id), ...duplicateIds.values()]
   const change = { accountId: request.list.ownerId, listId, version }
-  const mergedItems = await history.getItemsAtVersion(request.db, change, mergedIds)
-  const itemsJson = items.map(({ id, after, merged }) => {
-    const item = merged ? mergedItems.get(id) : { ...(after as ItemContent), id, version }
+  const existing = await history.getItemsAtVersion(request.db, change, [...new Set(existingIds)])
+  return each.map((itemIndex, index) => {
+    // An item that was already on the list has no entry in the change, unless it gained a shop, a note or a price.
+    const { id, after, merged } = items[itemIndex] ?? { id: duplicateIds.get(index) as number, merged: true }
+    const item = merged ? existing.get(id) : { ...(after as ItemContent), id, version }
     if (!item) throw new ApiProblem('not_found')
-    return { ...toItemJson(item, listId), ...(merge && { merged }) }
+    return {
+      ...toItemJson(item, listId),
+      ...(merge && { merged }),
+      ...(duplicateIds.has(index) && { wasListed: true })
+    }
   })
-  return each.map(index => itemsJson[index] as AddedItemJson)
 }

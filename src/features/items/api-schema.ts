@@ -35,18 +35,31 @@ const itemToAddSchema = Type.Object(
 
 const itemsToAddSchema = Type.Object(
   {
-    items: Type.Array(Type.Unsafe<NewItemBody>(createSchemaRef('NewItem')), {
-      minItems: 1,
-      maxItems: MAX_NEW_ITEMS_PER_REQUEST,
-      description:
-        'All of them are added, or none. Each that names no id gets one that is derived from the key of the request.'
-    }),
-    merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION }))
+    items: Type.Optional(
+      Type.Array(Type.Unsafe<NewItemBody>(createSchemaRef('NewItem')), {
+        minItems: 1,
+        maxItems: MAX_NEW_ITEMS_PER_REQUEST,
+        description:
+          'All of them are added, or none. Each that names no id gets one that is derived from the key of the request.'
+      })
+    ),
+    text: Type.Optional(
+      Type.String({
+        minLength: 1,
+        description:
+          'In place of `items`: lines such as `2 kg laranjas 1,99 €/kg @Lidl`, read as the list page reads its add field.'
+      })
+    ),
+    merge: Type.Optional(
+      Type.Boolean({
+        description: `${MERGE_DESCRIPTION} With \`text\` and without this member, an item that is still to buy is not added again, as on the page.`
+      })
+    )
   },
   {
     $id: 'ItemsToAdd',
     ...strict,
-    description: 'Items to add.',
+    description: 'Items to add: either `items` or `text`.',
     examples: [{ items: [{ name: 'Leite', quantity: 2 }, { name: 'Pão' }], merge: true }]
   }
 )
@@ -56,14 +69,19 @@ const addedItemSchema = Type.Object(
     ...itemJsonSchema.properties,
     merged: Type.Optional(
       Type.Boolean({
-        description: 'Only with `merge`: whether the item already existed and its quantity was increased.'
+        description: 'Only with `merge` or `text`: whether the addition went into an existing item.'
       })
+    ),
+    wasListed: Type.Optional(
+      Type.Boolean({ description: 'Only with `text`: set if the item was still to buy, and so kept its quantity.' })
     )
   },
   {
     $id: 'AddedItem',
     description: 'What an addition became.',
-    examples: [{ ...OPENAPI_EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
+    examples: [
+      { ...OPENAPI_EXAMPLE_ITEM, total: 2.99, done: false, doneAt: null, pictures: [], version: 12, merged: false }
+    ]
   }
 )
 
@@ -73,7 +91,10 @@ const additionsSchema = Type.Object(
     version: Type.Integer({ description: 'The number of the change on that list, by which it can be undone.' }),
     items: Type.Array(Type.Unsafe<AddedItemJson>(createSchemaRef('AddedItem')), {
       description: 'The resulting items, in the order of the request. Two that were merged into one appear twice.'
-    })
+    }),
+    ignored: Type.Optional(
+      Type.Array(Type.String(), { description: 'Only with `text`: what belongs to no item, such as a title.' })
+    )
   },
   {
     $id: 'Additions',
@@ -82,7 +103,9 @@ const additionsSchema = Type.Object(
       {
         list: '7',
         version: 12,
-        items: [{ ...OPENAPI_EXAMPLE_ITEM, done: false, doneAt: null, pictures: [], version: 12, merged: false }]
+        items: [
+          { ...OPENAPI_EXAMPLE_ITEM, total: 2.99, done: false, doneAt: null, pictures: [], version: 12, merged: false }
+        ]
       }
     ]
   }

@@ -15,6 +15,10 @@ const listProperties = {
   isFirst: Type.Boolean({ description: 'Whether it is the account’s first list, which is always there.' }),
   isTemplate: Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION }),
   hasAisles: Type.Boolean({ description: HAS_AISLES_DESCRIPTION }),
+  currency: Type.String({
+    description:
+      'The ISO 4217 code of its prices. Until it has a price or a currency is set, that of the locale in `Accept-Language`.'
+  }),
   putAwayAt: nullableDateTime('When it was archived; null while it is in use.')
 }
 const EXAMPLE = {
@@ -24,6 +28,7 @@ const EXAMPLE = {
   isFirst: false,
   isTemplate: false,
   hasAisles: true,
+  currency: 'EUR',
   putAwayAt: null
 }
 
@@ -69,6 +74,9 @@ export const listUpdateSchema = Type.Object(
     name: Type.Optional(name),
     isTemplate: Type.Optional(Type.Boolean({ description: IS_TEMPLATE_DESCRIPTION })),
     hasAisles: Type.Optional(Type.Boolean({ description: HAS_AISLES_DESCRIPTION })),
+    currency: Type.Optional(
+      Type.String({ description: 'An ISO 4217 code, such as `EUR`. Changing it converts no price.' })
+    ),
     isPutAway: Type.Optional(Type.Boolean({ description: 'Whether it is archived.' }))
   },
   {

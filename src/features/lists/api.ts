@@ -24,6 +24,7 @@ import {
 } from '../../http/api/response-schemas.ts'
 import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ChangeApplied } from '../../lists/items/service.ts'
+import { isCurrencyCode } from '../../lists/prices/locale-currency.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
 import type { FieldError } from '../../shared/field-error.ts'
@@ -34,6 +35,11 @@ function validateName(name: string): string {
   if (!checked.ok)
     throw createInvalidFieldsProblem({ field: 'name', in: 'body', error: checked.errors.name as FieldError })
   return checked.value.name
+}
+
+function validateCurrency(currency: string): string {
+  if (isCurrencyCode(currency)) return currency
+  throw createInvalidFieldsProblem({ field: 'currency', in: 'body', error: { key: 'field.currency' } })
 }
 
 export function registerListApiRoutes(api: FastifyInstance, { listService }: { listService: ListService }): void {
@@ -59,13 +65,13 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     if (outcome.status === 'stale') {
       const current = await getList(request)
       reply.header('etag', formatVersionEtag(current.version))
-      throw problemForReason(outcome.status, toListJson(current))
+      throw problemForReason(outcome.status, toListJson(request, current))
     }
     if (!('listId' in outcome)) throw problemForReason(outcome.status)
     const { version, status } = outcome
     const list = await listService.findAtVersion(request.db, request.list, outcome)
     if (!list) throw new ApiProblem('not_found')
-    return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send(toListJson(list))
+    return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send(toListJson(request, list))
   }
 
   api.get(
@@ -79,7 +85,9 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       }
     },
     async request => ({
-      lists: (await listService.findAll(request.db, getApiCaller(request).account.id)).map(toListJson)
+      lists: (await listService.findAll(request.db, getApiCaller(request).account.id)).map(list =>
+        toListJson(request, list)
+      )
     })
   )
 
@@ -96,7 +104,10 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     async request => {
       const removed = await listService.findRecentlyRemoved(request.db, getApiCaller(request).account.id)
       return {
-        lists: removed.map(list => ({ ...toBaseListJson(list), removedAt: toIsoTimestampOrNull(list.removedAt) }))
+        lists: removed.map(list => ({
+          ...toBaseListJson(request, list),
+          removedAt: toIsoTimestampOrNull(list.removedAt)
+        }))
       }
     }
   )
@@ -147,7 +158,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     },
     async (request, reply) => {
       const list = await getList(request)
-      return sendWithEtag(request, reply, list.version, toListJson(list))
+      return sendWithEtag(request, reply, list.version, toListJson(request, list))
     }
   )
 
@@ -172,13 +183,14 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       }
     },
     async (request, reply) => {
-      const { name, isTemplate, hasAisles, isPutAway } = request.body
+      const { name, isTemplate, hasAisles, currency, isPutAway } = request.body
       const writeArgs = [getIdempotencyKey(request), parseIfMatch(request)] as const
       const { db, list } = request
       const applyEdit = () => {
         if (name !== undefined) return listService.rename(db, list, validateName(name), ...writeArgs)
         if (isTemplate !== undefined) return listService.setTemplate(db, list, isTemplate, ...writeArgs)
         if (hasAisles !== undefined) return listService.setAisles(db, list, hasAisles, ...writeArgs)
+        if (currency !== undefined) return listService.setCurrency(db, list, validateCurrency(currency), ...writeArgs)
         return listService[isPutAway ? 'archive' : 'unarchive'](db, list, ...writeArgs)
       }
       const outcome = await applyEdit()

@@ -6,7 +6,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { searchForm } from '../../http/request/search-form.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import { toListIdOrFirst } from '../../lists/ids.ts'
+import { findListById, toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
 import type { LastListService } from '../../lists/last-used/service.ts'
 import { listActionForm, listNameForm, parseListIdField } from '../../lists/schema.ts'
@@ -15,6 +15,7 @@ import type { SharingService } from '../../lists/sharing/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { buildCurrencyNotice } from './currency-notice.ts'
 
 const LISTS_PATH = '/listas/'
 const UNCOMPRESSED = { compress: false } as const
@@ -123,12 +124,14 @@ export function registerListOverviewRoutes(
       }
       if (!('items' in result)) return rejectAction(request, reply, result.status, { redirectTo })
       const { status, version, items } = result
+      const all = await listService.findAll(request.db, list.actorId)
       return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: {
           kind: 'success',
           key: 'flash.filled',
           params: { count: items.length },
+          ...buildCurrencyNotice(findListById(all, from), findListById(all, to)),
           undo: { path: `${redirectTo}anular`, version }
         },
         json: { status, version, count: items.length }

@@ -13,6 +13,7 @@ import type { ListService } from '../../lists/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { buildCurrencyNotice } from './currency-notice.ts'
 
 const moveForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'to', 'do', 'pagina'], repeated: ['id'] }
 
@@ -118,6 +119,7 @@ export function registerMoveItemsRoutes(
         kind: 'success',
         key: action === 'mover' ? 'flash.moved' : 'flash.copied',
         params: { count, name },
+        ...buildCurrencyNotice(findListById(all, list.id), target),
         // A move is undone on the source list, a copy on the target list.
         undo: { path: `${action === 'mover' ? list.base : listBasePath(to)}/anular`, version: result.version }
       },

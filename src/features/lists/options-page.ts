@@ -1,11 +1,14 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import type { MessageKey } from '../../i18n/index.ts'
+import type { Language, MessageKey } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { findListById, toListIdOrFirst } from '../../lists/ids.ts'
+import { LOCALES } from '../../lists/prices/currency.ts'
+import { COMMON_CURRENCIES, isCurrencyCode } from '../../lists/prices/locale-currency.ts'
 import { listActionForm, listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
@@ -39,12 +42,21 @@ async function respondChanged(
   if (!list) throw notFoundError()
   return sendRouteOutcome(request, reply, {
     redirectTo: page === undefined ? LISTS_PATH : listBasePath(toListIdOrFirst(list)) + page,
-    flash: { kind: 'success', key, params: { name: listDisplayName(request, list) } },
+    flash: { kind: 'success', key, params: { name: listDisplayName(request, list), currency: list.currency } },
     json: { status: result.status, id: result.listId, version: result.version }
   })
 }
 
-/** Registers a list's options page and its actions: rename, use as a template, show aisles, archive and delete. */
+/** Returns the currencies to choose from, sorted by their names in a language. */
+function listCurrencyOptions(current: string, language: Language): { code: string; name: string }[] {
+  const names = new Intl.DisplayNames(LOCALES[language], { type: 'currency' })
+  const { compare } = new Intl.Collator(language)
+  return [...new Set([current, ...COMMON_CURRENCIES])]
+    .map(code => ({ code, name: names.of(code) ?? code }))
+    .sort((a, b) => compare(a.name, b.name))
+}
+
+/** Registers a list's options page and its actions: rename, template, aisles, currency, archive and delete. */
 export function registerListOptionsRoutes(scope: FastifyInstance, { listService }: { listService: ListService }): void {
   const config = { form: listActionForm, page: `${scope.prefix}/`, requiredRole: 'owner' } as const
 
@@ -67,6 +79,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
         .filter(list => !list.isTemplate && list.putAwayAt === null && hasRole(list.role, 'writer'))
         .map(toOption),
       templates: hasRole(info.role, 'writer') ? others.filter(({ isTemplate }) => isTemplate).map(toOption) : [],
+      currencies: info.currency === '' ? [] : listCurrencyOptions(info.currency, getRequestLanguage(request)),
       fields: listNameForm.fields,
       form: raw ? listNameForm.rawValues(raw) : { name: info.name },
       operation: generateRandomId(),
@@ -116,6 +129,15 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
       key: hasAisles ? 'aisles.turnedOn' : 'aisles.turnedOff',
       page: '/'
     })
+  })
+
+  scope.post('/moeda', { compress: false, config }, async (request, reply) => {
+    const fields = getFormBody(request)
+    const { currency } = fields
+    if (!isCurrencyCode(currency)) throw badRequestError('bad_field')
+    const key = formIdempotencyKey(fields, 'currency', currency)
+    const result = await listService.setCurrency(request.db, request.list, currency, key)
+    return respondChanged(listService, reply, result, { key: 'currency.changed', page: '/' })
   })
 
   for (const [path, method, kind, response] of [

@@ -265,7 +265,7 @@ export function registerSharingApiRoutes(
       )
       if (!joined) throw new ApiProblem('not_found')
       const isRetry = outcome.status === 'member' ? outcome.isRetry : outcome.status === 'already'
-      return setHeaderIfReplayed(reply, isRetry ? 'already' : 'done').send(toListJson(joined))
+      return setHeaderIfReplayed(reply, isRetry ? 'already' : 'done').send(toListJson(request, joined))
     }
   )
 }

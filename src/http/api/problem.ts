@@ -44,6 +44,7 @@ export const HTTP_STATUS_BY_PROBLEM_CODE = {
   members_full: 409,
   last_owner: 409,
   out_of_bounds: 409,
+  other_currency: 409,
   nothing_to_undo: 409,
   undone: 409,
   too_old: 409,

@@ -78,5 +78,18 @@ export const listTexts: Translations<typeof pt> = {
   'flash.listRestored': '“{name}” is back, with all that was on it.',
   'flash.filled': { one: '{count} item added to the list.', other: '{count} items added to the list.' },
   'flash.moved': { one: '{count} item moved to “{name}”.', other: '{count} items moved to “{name}”.' },
-  'flash.copied': { one: '{count} item copied to “{name}”.', other: '{count} items copied to “{name}”.' }
+  'flash.copied': { one: '{count} item copied to “{name}”.', other: '{count} items copied to “{name}”.' },
+
+  'currency.title': 'Currency',
+  'currency.label': 'Currency of the prices',
+  'currency.hint': 'Changing the currency converts nothing: the amounts stay the same.',
+  'currency.change': 'Change the currency',
+  'currency.changed': 'Prices are now in {currency}. The amounts were not converted.',
+  'currency.other':
+    'This list’s prices are in another currency. Use the list’s currency, or change it in the list’s options.',
+  'currency.otherThan':
+    'This list’s prices are in {currency}. Type the price in that currency, or change it in the list’s options.',
+  'currency.notConverted': 'Prices were not converted from {from} to {to}.',
+  'field.currency': 'Give an ISO 4217 currency code, such as EUR.',
+  'history.currency': 'Changed the currency to {currency}.'
 }

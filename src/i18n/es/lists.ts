@@ -78,5 +78,18 @@ export const listTexts: Translations<typeof pt> = {
   'flash.listRestored': '«{name}» está de vuelta, con todo lo que tenía.',
   'flash.filled': { one: '{count} artículo añadido a la lista.', other: '{count} artículos añadidos a la lista.' },
   'flash.moved': { one: '{count} artículo movido a «{name}».', other: '{count} artículos movidos a «{name}».' },
-  'flash.copied': { one: '{count} artículo copiado a «{name}».', other: '{count} artículos copiados a «{name}».' }
+  'flash.copied': { one: '{count} artículo copiado a «{name}».', other: '{count} artículos copiados a «{name}».' },
+
+  'currency.title': 'Moneda',
+  'currency.label': 'Moneda de los precios',
+  'currency.hint': 'Cambiar la moneda no convierte los precios: los importes se quedan igual.',
+  'currency.change': 'Cambiar la moneda',
+  'currency.changed': 'Los precios están ahora en {currency}. Los importes no se han convertido.',
+  'currency.other':
+    'Los precios de esta lista están en otra moneda. Usa la moneda de la lista o cámbiala en las opciones de la lista.',
+  'currency.otherThan':
+    'Los precios de esta lista están en {currency}. Escribe el precio en esa moneda o cámbiala en las opciones de la lista.',
+  'currency.notConverted': 'Los precios no se han convertido de {from} a {to}.',
+  'field.currency': 'Indica un código de moneda ISO 4217, como EUR.',
+  'history.currency': 'Cambió la moneda a {currency}.'
 }

@@ -75,5 +75,17 @@ export const listTexts = {
   'flash.listRestored': '«{name}» está de volta, com tudo o que tinha.',
   'flash.filled': { one: '{count} artigo adicionado à lista.', other: '{count} artigos adicionados à lista.' },
   'flash.moved': { one: '{count} artigo movido para «{name}».', other: '{count} artigos movidos para «{name}».' },
-  'flash.copied': { one: '{count} artigo copiado para «{name}».', other: '{count} artigos copiados para «{name}».' }
+  'flash.copied': { one: '{count} artigo copiado para «{name}».', other: '{count} artigos copiados para «{name}».' },
+
+  'currency.title': 'Moeda',
+  'currency.label': 'Moeda dos preços',
+  'currency.hint': 'Mudar a moeda não converte os preços: os valores ficam iguais.',
+  'currency.change': 'Mudar a moeda',
+  'currency.changed': 'Os preços estão agora em {currency}. Os valores não foram convertidos.',
+  'currency.other': 'Os preços desta lista estão noutra moeda. Use a moeda da lista ou mude-a nas opções da lista.',
+  'currency.otherThan':
+    'Os preços desta lista estão em {currency}. Escreva o preço nessa moeda ou mude-a nas opções da lista.',
+  'currency.notConverted': 'Os preços não foram convertidos de {from} para {to}.',
+  'field.currency': 'Indique um código de moeda ISO 4217, como EUR.',
+  'history.currency': 'Mudou a moeda para {currency}.'
 } as const

@@ -64,7 +64,7 @@ export async function findAisleAfterRename(
   language: Language = FALLBACK_LANGUAGE
 ): Promise<Aisle> {
   const [correction, oldCorrection] = await aisleCorrectionQueries.findForNames(db, listId, [name, item.name])
-  // Whoever added the item may write in another language.
+  // The user who added the item may have used another language.
   const wasGuessed =
     item.aisle !== oldCorrection && SUPPORTED_LANGUAGES.some(other => item.aisle === guessAisle(item.name, other))
   return correction ?? (wasGuessed ? guessAisle(name, language) : (item.aisle as Aisle))

@@ -17,6 +17,8 @@ export interface ChangeRequest {
   key: string
   /** A digest of the request's parameters, 43 characters. */
   digest: string
+  /** For a typed addition, a digest of its text. See `createTextReplayFinder`. */
+  textDigest?: string
   at: number
 }
 
@@ -145,7 +147,7 @@ const toRecordedChange = (row: Pick<typeof changes.$inferSelect, keyof typeof CH
 
 const findByKey = async (db: Db, accountId: number, key: string) => {
   const [found] = await db
-    .select({ ...CHANGE_COLUMNS, digest: changes.digest })
+    .select({ ...CHANGE_COLUMNS, digest: changes.digest, textDigest: changes.textDigest })
     .from(changes)
     .where(and(eq(changes.accountId, accountId), eq(changes.key, key)))
   return found
@@ -221,7 +223,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
   const recordChange = async (
     db: DbSession,
     tx: Db,
-    { actorId, key, digest, at }: ChangeRequest,
+    { actorId, key, digest, textDigest, at }: ChangeRequest,
     { id: listId, version, ownerId }: LockedList,
     { kind, detail, isExempt }: ChangeDraft
   ): Promise<RecordedChange> => {
@@ -232,7 +234,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     try {
       await tx
         .insert(changes)
-        .values({ listId, version, accountId: actorId, key, digest, kind, at, itemId, detail: text })
+        .values({ listId, version, accountId: actorId, key, digest, textDigest, kind, at, itemId, detail: text })
     } catch (error) {
       throw db.isDuplicate(error, 'change') ? new KeyAlreadyUsed(undefined) : error
     }
@@ -289,6 +291,16 @@ export function createChangeLogQueries(historyLimitBytes: number) {
   return {
     findEarlierOutcome,
     applyToLists,
+
+    /** Finds the change that an account recorded with this idempotency key. */
+    async findByKey(
+      db: Db,
+      accountId: number,
+      key: string
+    ): Promise<(RecordedChange & { kind: ListChangeKind; textDigest: string | null }) | undefined> {
+      const found = await findByKey(db, accountId, toStoredKey(key))
+      return found && { ...toRecordedChange(found), kind: found.kind, textDigest: found.textDigest }
+    },
 
     /** Runs `applyToLists` for a single list, which is locked before `work` runs. */
     applyToList: <Rejection extends { status: string } = never>(

@@ -21,6 +21,7 @@ export interface ListSettings {
   name: string
   isTemplate: boolean
   hasAisles: boolean
+  currency: string
   putAwayAt: number | null
   removedAt: number | null
 }

@@ -53,8 +53,16 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
 })
 
 /** Picks the fields of a list that a change records. */
-export const toListSettings = ({ name, isTemplate, hasAisles, putAwayAt, removedAt }: ListRow): ListSettings => ({
+export const toListSettings = ({
   name,
+  isTemplate,
+  hasAisles,
+  currency,
+  putAwayAt,
+  removedAt
+}: ListRow): ListSettings => ({
+  name,
+  currency,
   putAwayAt,
   removedAt,
   isTemplate: isTemplate === 1,
@@ -320,10 +328,11 @@ export const listWriter = {
   async updateList(
     tx: Db,
     { id }: ListRow,
-    { name, isTemplate, hasAisles, putAwayAt, removedAt }: Partial<ListSettings>
+    { name, isTemplate, hasAisles, currency, putAwayAt, removedAt }: Partial<ListSettings>
   ): Promise<void> {
     const content = {
       name,
+      currency,
       putAwayAt,
       removedAt,
       isTemplate: isTemplate === undefined ? undefined : Number(isTemplate),

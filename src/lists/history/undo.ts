@@ -49,7 +49,7 @@ type MovePair = NonNullable<ChangeDetail['pair']>
 const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejection>({ status })
 
 /** The kinds of change to a list's settings, which can be undone although they affect no item. */
-const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'aisles', 'away', 'back']
+const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'aisles', 'currency', 'away', 'back']
 /** The kinds of change that stay in effect when a list is reverted to a version, which affects only its items. */
 const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
 
@@ -109,6 +109,9 @@ export function createUndoOperations({ accounts, changes, history, items, member
     const current = toListSettings(list)
     const isUnchanged = Object.entries(after).every(([field, value]) => current[field as keyof ListSettings] === value)
     if (!isUnchanged) throw undoError('overtaken')
+    // A list that had no currency may have got prices since, which need one.
+    if (before.currency === '' && (await listWriter.findAll(tx, list)).some(({ price }) => price !== null))
+      throw undoError('overtaken')
     await listWriter.updateList(tx, list, before)
   }
 

@@ -1,25 +1,20 @@
-import type { Language } from '../../i18n/index.ts'
-import type { Db, DbSession } from '../../store/db-session.ts'
+import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
-import {
-  type AlreadyListedItem,
-  type ChangeDetail,
-  diffItemContent,
-  type ItemChange,
-  type ItemContent
-} from '../changes/diff.ts'
-import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { applyAisleCorrections } from '../aisles/assign.ts'
+import { type ChangeApplied, type ChangeRejected, createChangeRequest } from '../changes/change-log.ts'
+import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent } from '../changes/diff.ts'
+import { type Item, listWriter } from '../changes/list-writer.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../frozen-formats.ts'
-import { MAX_ITEMS_PER_LIST } from '../limits.ts'
+import { ensureListCurrency, type OtherCurrencyRejection } from '../prices/list-currency.ts'
+import { withCanonicalPricePer } from '../prices/unit-change.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
 import type { ListStore } from '../store.ts'
+import { addOrMergeItems } from './add-or-merge.ts'
 import { type SubmittedItemFields, withItemFieldDefaults } from './fields.ts'
 import { createKnownItemNameResolver } from './known-names.ts'
-import { planItemMerge } from './merge.ts'
 import { isValidQuantity } from './quantity.ts'
+import { computeTextDigest, createTextReplayFinder, type TypedRequest } from './text-replay.ts'
 import { findItemIdsByUid } from './uids.ts'
 
 /** An item to add, as the client sent it. */
@@ -27,6 +22,8 @@ export type NewItem = SubmittedItemFields &
   Partial<Pick<ItemContent, 'uid'>> & {
     /** Adds the item already ticked. */
     done?: boolean
+    /** The sign or ISO 4217 code that the price came with. Without it, the price is in the list's currency. */
+    currency?: string | undefined
     /**
      * The line as the user entered it. The whole line may turn out to be a known item name.
      * @see createKnownItemNameResolver
@@ -35,14 +32,16 @@ export type NewItem = SubmittedItemFields &
   }
 
 /** Converts a parsed quick-entry line into an item to add. */
-export const toNewItem = ({ name, thousandths, unit, shop, note, done }: ParsedLine): NewItem => ({
-  name,
-  thousandths,
-  unit,
-  shop,
-  note,
-  done
-})
+export const toNewItem = ({ explicit: _explicit, line: _line, ...item }: ParsedLine): NewItem => item
+
+/** Completes an item to add with the defaults. `at` is the time of the tick, if the item is ticked. */
+const toContent = (item: NewItem, at: number): ItemContent =>
+  withCanonicalPricePer({
+    uid: item.uid ?? null,
+    ...withItemFieldDefaults(item),
+    doneAt: item.done ? at : null,
+    pictures: null
+  })
 
 /** The effect of an add request on one item: the item was created, or an addition was merged into it. */
 export type AddedItem = ItemChange & {
@@ -68,6 +67,8 @@ export interface AddItemsResult {
   again?: readonly DuplicateItem[]
   /** The additions, completed with the account's known names and shops. A retry may complete them differently. */
   resolved?: readonly ItemContent[]
+  /** Set for the retry of a text that is now parsed differently: its items as the first request recorded them. */
+  recorded?: readonly NewItem[]
 }
 
 interface AddOptions {
@@ -96,14 +97,45 @@ interface AddEnteredOptions extends AddOptions {
    * late duplicate of the request would untick an item that the user has ticked since.
    */
   alwaysUsesKey?: boolean
+  /** The text that the items were parsed from. */
+  typed?: TypedRequest | undefined
 }
 
-type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' }
-/** Every requested item is already on the list and unticked, so nothing changed. */
-type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[] }
+type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' } | OtherCurrencyRejection
+/** Every requested item is already on the list and unticked. `change` is the empty change of `alwaysUsesKey`. */
+type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[]; change?: ChangeApplied<AddItemsResult> }
 
-export function createAddItemOperations({ changes, suggestions }: ListStore) {
-  const applyKnownNames = createKnownItemNameResolver({ suggestions })
+/** Converts the result of an addition that changed no item into `AllDuplicates`. */
+const reportAllDuplicates = (
+  change: ChangeApplied<AddItemsResult>,
+  { items }: ChangeDetail
+): ChangeApplied<AddItemsResult> | AllDuplicates =>
+  items.length === 0 && change.again ? { status: 'again', again: change.again, change } : change
+
+export function createAddItemOperations(store: ListStore) {
+  const { changes } = store
+  const applyKnownNames = createKnownItemNameResolver(store)
+  const findTextReplay = createTextReplayFinder(store)
+
+  /** Returns the result of an earlier request with this idempotency key and text, however that was parsed. */
+  const replayTypedAddition = async (
+    db: DbSession,
+    list: ListAccess,
+    key: string | undefined,
+    typed: TypedRequest,
+    parsed: readonly NewItem[] = []
+  ): Promise<ChangeApplied<AddItemsResult> | AllDuplicates | undefined> => {
+    const replay = key === undefined ? undefined : await findTextReplay(db, list, key, typed, parsed)
+    if (!replay) return undefined
+    const { change, lines } = replay
+    const { listId, version, detail } = change
+    const again = detail.present?.map(duplicate => ({
+      ...duplicate,
+      requested: toContent(lines[duplicate.index] as NewItem, 0)
+    }))
+    const result = { listId, version, ...toAddItemsResult(change), recorded: lines, ...(again && { again }) }
+    return reportAllDuplicates({ status: 'already', ...result }, detail)
+  }
 
   const add = async (
     db: DbSession,
@@ -116,7 +148,8 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
       isWritten = false,
       shop: defaultShop,
       insteadOf = [],
-      alwaysUsesKey = false
+      alwaysUsesKey = false,
+      typed
     }: AddEnteredOptions
   ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection | AllDuplicates> => {
     const uids = added.flatMap(({ uid }) => uid ?? [])
@@ -136,14 +169,9 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
       uids.length + insteadOf.length > 0 || list.id !== 'first' ? undefined : computeLegacyAddDigest(added)
     if (legacyDigest !== undefined) changeRequest.digest = legacyDigest
     if (!added.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
-    const contents = added.map(item => ({
-      uid: item.uid ?? null,
-      ...withItemFieldDefaults(item),
-      shop: item.shop || (defaultShop ?? ''),
-      doneAt: item.done ? changeRequest.at : null,
-      pictures: null
-    }))
-    const { language } = list
+    if (typed) changeRequest.textDigest = computeTextDigest(list, typed)
+    const contents = added.map(item => toContent({ ...item, shop: item.shop || (defaultShop ?? '') }, changeRequest.at))
+    const { language, localeCurrency } = list
     const shops = new Map<number, string>()
     const texts = added.map(item => item.written ?? '')
     let resolved: readonly ItemContent[] = contents
@@ -156,12 +184,14 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
       async (tx, list) => {
         if (new Set(uids).size < uids.length) throw new Rollback({ status: 'uidTwice' })
         if ((await findItemIdsByUid(tx, list, uids)).size > 0) throw new Rollback({ status: 'uidTaken' })
+        await ensureListCurrency(tx, list, added, localeCurrency)
         const replaced = [...(await listWriter.findByIds(tx, list, insteadOf)).values()]
         const removed = await listWriter.removeAll(tx, list, replaced)
         const present: AlreadyListedItem[] = []
         const { items, each } = await addOrMergeItems(tx, list, contents, merge, {
           language,
           keepsAisles: isCopy,
+          refusesLastPrice: index => added[index]?.price === null,
           onMerged: (id, { shop }) => shops.set(id, shop),
           ...(isWritten && {
             onDuplicate: (index: number, { id, name, thousandths, unit, shop }: Item) =>
@@ -188,16 +218,17 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
         }
       }
     )
-    if ('detail' in outcome && outcome.detail.items.length === 0 && outcome.detail.present) {
-      return { status: 'again', again: toDuplicates(outcome.detail.present) }
-    }
+    if (outcome.status === 'reused' && typed) return (await replayTypedAddition(db, list, key, typed, added)) ?? outcome
+    if (!('detail' in outcome)) return outcome
+    const { status, listId, version, detail } = outcome
     // A retry runs against the list as the first request left it, before its key is found. The shops that it saw there
     // are not part of the result.
-    return toChangeResult(outcome, change => ({
-      ...toAddItemsResult(change, outcome.status === 'done' ? shops : undefined),
+    const result = {
+      ...toAddItemsResult(outcome, status === 'done' ? shops : undefined),
       ...((isWritten || resolved !== contents) && { resolved }),
-      ...(change.detail.present && { again: toDuplicates(change.detail.present) })
-    }))
+      ...(detail.present && { again: toDuplicates(detail.present) })
+    }
+    return reportAllDuplicates({ status, listId, version, ...result }, detail)
   }
 
   return {
@@ -206,7 +237,9 @@ export function createAddItemOperations({ changes, suggestions }: ListStore) {
       add(db, list, added, options) as Promise<ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection>,
 
     /** Adds items like `addItems`, with extra options for text that a user entered. */
-    addEnteredItems: add
+    addEnteredItems: add,
+
+    replayTypedAddition
   }
 }
 
@@ -226,84 +259,4 @@ export const toAddItemsResult = (
       return { ...item, merged: item.before !== null, ...(shop !== undefined && { shop }) }
     })
   return { items, each: detail.each ?? items.map((_, index) => index) }
-}
-
-/**
- * Checks that a list can hold `count` more items.
- * @param currentCount the number of items on the list, if already known
- * @throws `Rollback` with status `full` if the list would exceed MAX_ITEMS_PER_LIST
- */
-export async function assertCapacity(tx: Db, list: LockedList, count: number, currentCount?: number): Promise<void> {
-  if (count > 0 && (currentCount ?? (await listWriter.count(tx, list))) + count > MAX_ITEMS_PER_LIST)
-    throw new Rollback({ status: 'full' })
-}
-
-interface AddOrMergeOptions {
-  /** The language for guessing the aisles of new items that have none. */
-  language?: Language | undefined
-  /** Leaves existing items in their aisles. Set for copies, whose aisles may be mere guesses. */
-  keepsAisles?: boolean
-  /** Called for each existing item that a merge changed. */
-  onMerged?: (id: number, content: ItemContent) => void
-  /**
-   * Called for each addition that is already on the list, whose quantity then stays unchanged. Without this callback,
-   * quantities are summed.
-   */
-  onDuplicate?: (index: number, item: Item) => void
-  /**
-   * Returns the final contents to add, given the existing items. An existing name may show that a leading number is
-   * part of the name.
-   */
-  resolveContents?: (existing: readonly Pick<ItemContent, 'name' | 'unit'>[]) => Promise<readonly ItemContent[]>
-}
-
-/**
- * Adds items to a locked list, optionally merging them into existing ones. Returns each changed item once. `each` maps
- * each addition to its index among them, or to −1 if it changed nothing; it is omitted if every addition became a
- * separate item.
- */
-export async function addOrMergeItems(
-  tx: Db,
-  list: LockedList,
-  requested: readonly ItemContent[],
-  shouldMerge: boolean,
-  {
-    language,
-    keepsAisles,
-    onMerged = () => {},
-    onDuplicate,
-    resolveContents = async () => requested
-  }: AddOrMergeOptions = {}
-): Promise<Pick<ChangeDetail, 'items' | 'each'>> {
-  const existing = shouldMerge ? (await listWriter.findAll(tx, list)).toReversed() : []
-  const contents = await resolveContents(existing)
-  const plan = shouldMerge
-    ? planItemMerge(existing, contents, toItemContent, onDuplicate === undefined)
-    : { changed: [], newItems: contents, each: undefined, duplicates: [] }
-  if (!plan) throw new Rollback({ status: 'outOfBounds' })
-  for (const index of plan.duplicates) onDuplicate?.(index, plan.changed[plan.each?.[index] ?? -1]?.item as Item)
-  await assertCapacity(tx, list, plan.newItems.length, shouldMerge ? existing.length : undefined)
-  const newItems = plan.newItems.map(content => withGuessedAisle(content, language))
-  // Lists show the newest item first. To keep entered lines in their order, the first line gets the highest id.
-  const toInsert = onDuplicate ? newItems.toReversed() : newItems
-  const insertedIds = await listWriter.add(tx, list, toInsert)
-  const ids = new Map(toInsert.map((content, index) => [content, insertedIds[index] as number]))
-  const items: ItemChange[] = []
-  /** Maps an index in the plan, which includes unchanged items, to the index in `items`. */
-  const itemIndexes: number[] = []
-  for (const { item, content: merged } of plan.changed) {
-    const content = keepsAisles ? { ...merged, aisle: item.aisle } : merged
-    const change = diffItemContent(toItemContent(item), content)
-    itemIndexes.push(change ? items.length : -1)
-    if (!change) continue
-    onMerged(item.id, content)
-    await listWriter.update(tx, list, item.id, content)
-    items.push({ id: item.id, ...change })
-  }
-  for (const content of newItems) {
-    itemIndexes.push(items.length)
-    items.push({ id: ids.get(content) as number, before: null, after: content })
-  }
-  const each = plan.each?.map(planIndex => itemIndexes[planIndex] as number)
-  return !each || each.every((itemIndex, index) => itemIndex === index) ? { items } : { items, each }
 }

@@ -22,6 +22,8 @@ import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemCon
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
+import { ensureListCurrency } from '../prices/list-currency.ts'
+import { convertPricePer, withCanonicalPricePer } from '../prices/unit-change.ts'
 import type { ListStore } from '../store.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
 import { isValidQuantity, toUnitComparisonKey } from './quantity.ts'
@@ -126,7 +128,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toPreconditionDigestInput(precondition).join(),
         toItemEditDigestInput(fields)
       )
-      const { language } = list
+      const { language, localeCurrency } = list
       const outcome = await changeItem<OutOfBounds | ConflictRejection>(
         db,
         changeRequest,
@@ -140,6 +142,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
           const diff = diffItemContent(before, after)
           if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
           if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
+          await ensureListCurrency(tx, list, [after], localeCurrency)
           if (diff) await listWriter.update(tx, list, item.id, after)
           return {
             kind: 'edit',
@@ -207,5 +210,8 @@ function applyEdits(
       Object.assign(after, { [field]: edit.value })
     else conflicts.push({ field, seen: edit.seen, theirs, yours: edit.value })
   }
-  return { after, conflicts }
+  const setsPricePer = fields.pricePer !== undefined && fields.pricePer.value !== fields.pricePer.seen
+  if (!setsPricePer && toUnitComparisonKey(after.unit) !== toUnitComparisonKey(before.unit))
+    after.pricePer = convertPricePer(before, after)
+  return { after: withCanonicalPricePer(after), conflicts }
 }

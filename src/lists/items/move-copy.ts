@@ -13,8 +13,11 @@ import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent, toLockedList } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
+import { storeLastPrices } from '../prices/last-prices.ts'
+import { ensureListCurrency } from '../prices/list-currency.ts'
 import type { ListStore } from '../store.ts'
-import { type AddItemsResult, addOrMergeItems, assertCapacity, toAddItemsResult } from './add.ts'
+import { type AddItemsResult, toAddItemsResult } from './add.ts'
+import { addOrMergeItems, assertCapacity } from './add-or-merge.ts'
 import { dedupeItemsById, type ItemsNotFound, type NothingToDoResult, type StrictBulkChangeOption } from './bulk.ts'
 
 type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
@@ -53,6 +56,8 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
           ownerId: target.ownerId,
           ...changeRequest
         })
+        await storeLastPrices(tx, from, found)
+        await ensureListCurrency(tx, target, found, from.currency)
         const arrived = await listWriter.move(tx, from, target, found)
         if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
           throw new Rollback<MoveRejection>({ status: 'uidTaken' })
@@ -147,6 +152,7 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
         const copies = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
         const contents = await applyAisleCorrections(tx, list.id, copies, true)
+        await ensureListCurrency(tx, list, found, from.currency)
         const result = await addOrMergeItems(tx, list, contents, merge, { keepsAisles: true })
         const pictures = collectPictureHashes(result.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })

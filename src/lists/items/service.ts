@@ -11,6 +11,7 @@ export { type AddedItem, type AddItemsResult, type DuplicateItem, type NewItem, 
 export type { ItemEditRejection, ItemEdits } from './edit.ts'
 export type { ItemWithSharedFlag } from './queries.ts'
 export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'
+export type { TypedRequest } from './text-replay.ts'
 
 export type ItemService = ReturnType<typeof createItemService>
 

@@ -42,6 +42,9 @@ export function resolveCurrency(signOrCode: string, expected: string): string {
   return meanings.includes(expected) ? expected : (meanings[0] as string)
 }
 
+/** The `Intl` locale of each language. Plain `pt` would be that of Brazil. */
+export const LOCALES = { pt: 'pt-PT', en: 'en', es: 'es' } as const
+
 const formatters = new Map<string, Intl.NumberFormat>()
 
 /** Formats cents as money in a language: `12,40 €`, `€12.40`. */
@@ -52,7 +55,7 @@ export function formatMoney(cents: number | bigint, currency: string, language: 
   const key = `${language} ${currency} ${hasCents}`
   let formatter = formatters.get(key)
   if (!formatter) {
-    formatter = new Intl.NumberFormat({ pt: 'pt-PT', en: 'en', es: 'es' }[language], {
+    formatter = new Intl.NumberFormat(LOCALES[language], {
       style: 'currency',
       currency,
       ...(hasCents && { minimumFractionDigits: 2, maximumFractionDigits: 2 })

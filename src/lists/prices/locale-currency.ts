@@ -2,7 +2,8 @@ import { FALLBACK_CURRENCY } from './currency.ts'
 
 /** The regions that use each currency. A region that is not listed uses the euro, or gets it as the fallback. */
 const REGIONS_BY_CURRENCY: Readonly<Record<string, string>> = {
-  USD: 'US PR EC SV PA TL',
+  // 419 is Latin America as a whole, where most prices are written with a dollar sign.
+  USD: 'US PR EC SV PA TL 419',
   GBP: 'GB GG IM JE',
   CHF: 'CH LI',
   XOF: 'GW SN CI',
@@ -21,13 +22,19 @@ const currenciesByRegion = new Map([
   )
 ])
 
-/** The ISO 4217 codes that a list can have. */
-export const CURRENCY_CODES: readonly string[] = Intl.supportedValuesOf('currency')
+/** The currencies that a list's options offer. */
+export const COMMON_CURRENCIES: readonly string[] = [...new Set([FALLBACK_CURRENCY, ...currenciesByRegion.values()])]
 
-export const isCurrencyCode = (value: unknown): value is string => CURRENCY_CODES.includes(value as string)
+const knownCodes = new Set(Intl.supportedValuesOf('currency'))
 
-/** Returns the currency of the region of the first language in an `Accept-Language` header: `BRL` for `pt-BR`. */
+/** Returns whether a value is an upper-case ISO 4217 code. */
+export const isCurrencyCode = (value: unknown): value is string => knownCodes.has(value as string)
+
+/** Returns the currency of the first locale in an `Accept-Language` header: `BRL` for `pt-BR`, `PLN` for `pl`. */
 export function getLocaleCurrency(acceptLanguage = ''): string {
-  const region = /^\s*[a-z]{2,3}(?:-[a-z]{4})?-([a-z]{2})\b/i.exec(acceptLanguage)?.[1] ?? ''
-  return currenciesByRegion.get(region.toUpperCase()) ?? FALLBACK_CURRENCY
+  const [, language, region] = /^\s*([a-z]{2,3})(?:-[a-z]{4})?(?:-([a-z]{2}|\d{3}))?\b/i.exec(acceptLanguage) ?? []
+  // This application's Portuguese is that of Portugal, whereas the language's likely region is Brazil.
+  if (language === undefined || (language === 'pt' && !region)) return FALLBACK_CURRENCY
+  const likelyRegion = region?.toUpperCase() ?? new Intl.Locale(language).maximize().region
+  return currenciesByRegion.get(likelyRegion ?? '') ?? FALLBACK_CURRENCY
 }

@@ -4,14 +4,12 @@ import { getRequestTranslator, hasJsonBody } from '../../../http/request/languag
 import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { itemFieldsForm, parseItemForm, quickEntryForm } from '../../../lists/items/schema.ts'
-import type { ItemService } from '../../../lists/items/service.ts'
-import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
-import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../lists/quick-entry/shops.ts'
+import type { ItemService, NewItem, TypedRequest } from '../../../lists/items/service.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
-import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
+import { parseWithKnownShops, quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { encodePreLoginTicks } from '../forms/row-forms.ts'
 import { type AddItemsInput, buildAddItemsResponse } from '../presenters/add-response.ts'
@@ -39,10 +37,16 @@ interface AddItemDeps {
   renderList: ListPageRenderer
 }
 
+type AddResult = NonNullable<Awaited<ReturnType<ItemService['replayTypedAddition']>>>
+
 /** The items to add, as submitted by a form. */
 interface AddRequest extends AddItemsInput {
   merge: boolean
+  typed?: TypedRequest | undefined
 }
+
+/** An empty price input means that the user gave no price, so the item may get its last one. */
+const toNewItemFromForm = ({ price, ...item }: NewItem): NewItem => (price === null ? item : { ...item, price })
 
 /** Registers the route that adds items to a list. A rejected form is rendered again with the submitted values. */
 export function registerAddItemRoute(
@@ -94,45 +98,49 @@ export function registerAddItemRoute(
     if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
     // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
     const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined
-    return add(request, reply, { items: [checked.value], merge, isQuick: false, unusedWords: [], alternatives: [] })
-  }
-
-  /** Parses the lines. The account's shops are fetched only if the text may name one, as in `pão no Lidl`. */
-  const parseWithKnownShops = async ({ db, list }: FastifyRequest, text: string) => {
-    const parsed = parseQuickEntryText(text)
-    const needsShops = parsed.ok
-      ? POSSIBLE_SHOP_MENTION_REGEX.test(text)
-      : parsed.errors.some(({ error }) => error.key === 'quick.onlyShop')
-    return needsShops
-      ? parseQuickEntryText(text, { shops: await shopService.findKnownNames(db, list.actorId) })
-      : parsed
+    return add(request, reply, {
+      items: [toNewItemFromForm(checked.value)],
+      merge,
+      isQuick: false,
+      unusedWords: [],
+      alternatives: []
+    })
   }
 
   const addFromText = async (request: FastifyRequest, reply: FastifyReply) => {
     const fields = getFormBody(request)
-    const parsed = await parseWithKnownShops(request, rawValue(fields, 'entry'))
+    const text = rawValue(fields, 'entry')
+    const hasItemFields = rawValue(fields, itemFieldsForm.fields.name.name) !== ''
+    const typed = hasItemFields ? undefined : { text }
+    const parsed = await parseWithKnownShops(request, shopService, text)
     if (!parsed.ok) {
+      // An earlier release may have accepted this text.
+      const key = getRawFormIdempotencyKey(request)
+      const replay = typed && (await itemService.replayTypedAddition(request.db, request.list, key, typed))
+      if (replay)
+        return respond(request, reply, replay, { items: [], isQuick: true, unusedWords: [], alternatives: [] })
       return rejectFields(request, reply, true, {
         entry: quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request))
       })
     }
     const items = quickEntryToNewItems(parsed)
     // Without scripts a page of an earlier release sends both of its forms.
-    if (rawValue(fields, itemFieldsForm.fields.name.name) !== '') {
+    if (hasItemFields) {
       const checked = parseItemForm(fields)
       if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
-      items.push(checked.value)
+      items.push(toNewItemFromForm(checked.value))
     }
     return add(request, reply, {
       items,
       merge: true,
+      typed,
       isQuick: true,
       unusedWords: parsed.ignored,
       alternatives: parsed.alternatives
     })
   }
 
-  const add = async (request: FastifyRequest, reply: FastifyReply, { merge, ...input }: AddRequest) => {
+  const add = async (request: FastifyRequest, reply: FastifyReply, { merge, typed, ...input }: AddRequest) => {
     const { db, list } = request
     const fields = getFormBody(request)
     const { shop } = parsePageAndShopFilter(fields)
@@ -143,6 +151,7 @@ export function registerAddItemRoute(
       merge,
       isWritten,
       shop,
+      typed,
       alwaysUsesKey: isFromBrowserOutbox(request)
     }
     const result = await itemService.addEnteredItems(db, list, input.items, addOptions)
@@ -156,14 +165,23 @@ export function registerAddItemRoute(
           key: 'operation.reused'
         })
       }
+      if (result.status === 'otherCurrency') {
+        const error = { key: 'currency.otherThan', params: { currency: result.currency } } as const
+        return rejectFields(request, reply, input.isQuick, { entry: error })
+      }
       return rejectForm(request, reply, result.status, {
         ...errorResponse(request, reply, submitted),
         field: (input.isQuick ? quickEntryForm.fields.entry : itemFieldsForm.fields.name).name
       })
     }
+    return respond(request, reply, result, { ...input, shop })
+  }
+
+  const respond = (request: FastifyRequest, reply: FastifyReply, result: AddResult, input: AddItemsInput) => {
+    const recorded = ('items' in result ? result : result.change)?.recorded
     return sendRouteOutcome(request, reply, {
       redirectTo: getReturnUrl(request),
-      ...buildAddItemsResponse(request, legacyListJson, result, { ...input, shop })
+      ...buildAddItemsResponse(request, legacyListJson, result, { ...input, items: recorded ?? input.items })
     })
   }
 }

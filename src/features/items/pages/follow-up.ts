@@ -45,6 +45,7 @@ export function registerFollowUpButtonRoute(
       key: getRowButtonIdempotencyKey(fields, 'more', value),
       merge: true,
       insteadOf,
+      typed: { text: followUp?.text ?? '' },
       isWritten: insteadOf.length > 0
     })
     const redirectTo = buildListUrlWithDraft(list, fields)

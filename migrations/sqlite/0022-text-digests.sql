@@ -1,0 +1,3 @@
+-- serves: 0.2.0
+-- A digest of the text of a typed addition, by which its retry is recognised after the parser has changed.
+alter table changes add column text_digest text;
