@@ -173,6 +173,8 @@ const isIsomorphic = (path: string) =>
     'src/lists/aisles/headings.ts',
     'src/lists/items/name-stems.ts',
     'src/lists/items/quantity.ts',
+    'src/lists/prices/currency.ts',
+    'src/lists/prices/price.ts',
     'src/lists/shops/shop-names.ts'
   ].includes(path)
 

@@ -4,8 +4,9 @@ import { findStandardUnit, parseUnitField } from '../items/quantity.ts'
 import { joinShopNames } from '../shops/shop-names.ts'
 import { looksLikePrice, parseAmountOnlyText, type QuantityWithUnit } from './amount.ts'
 import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
-import { findColumnKindByHeader, type PastedColumnKind } from './column-headers.ts'
-import { type ParsedQuickEntryItem, parseItemLine, validateItemNameAndShop } from './line.ts'
+import { findColumnKindByHeader, type PastedColumnKind, parsePriceHeader } from './column-headers.ts'
+import { type ParsedQuickEntryItem, parseItemLine, toPriceFields, validateItemNameAndShop } from './line.ts'
+import { parsePriceCell } from './prices.ts'
 import { PACKAGING_UNIT_WORDS, UNITS_ONLY_BEFORE_NAME } from './words.ts'
 
 /** Parses rows pasted from a spreadsheet or table, with separate cells for the name, amount and shop. */
@@ -40,7 +41,9 @@ export function parsePastedTableHeader(line: string): PastedTableHeader | undefi
   // A bulleted line is an item in our own list format, whatever its name.
   if (!delimiter || /^- /.test(line)) return undefined
   const names = splitCells(stripOuterPipes(line), delimiter)
-  const columns = names.map(findColumnKindByHeader)
+  const columns = names.map(
+    name => findColumnKindByHeader(name) ?? (parsePriceHeader(name) === undefined ? undefined : 'other')
+  )
   return columns.includes('name') && columns.filter(Boolean).length > 1 ? { delimiter, names, columns } : undefined
 }
 
@@ -109,7 +112,7 @@ export function guessPastedColumnKinds(allCells: readonly string[]): (PastedColu
     assign(count, 'quantity')
   }
   assign(
-    findUnassigned(name, cell => /^[^\d€$£]*\p{L}/u.test(cell)),
+    findUnassigned(name, cell => /^[^\d€$£]*\p{L}/u.test(cell) && !parsePriceCell(cell)),
     'shop'
   )
   return columns
@@ -121,7 +124,8 @@ export function guessPastedColumnKinds(allCells: readonly string[]): (PastedColu
  */
 export function parsePastedTableRow(
   cells: readonly string[],
-  header?: PastedTableHeader
+  header: PastedTableHeader | undefined,
+  readsPrices: boolean
 ): FieldValidationResult<ParsedPastedRow> | undefined {
   const columns = header?.columns ?? guessPastedColumnKinds(cells)
   const getCell = (column: PastedColumnKind) =>
@@ -129,18 +133,30 @@ export function parsePastedTableRow(
   const [name, quantity, unit, shop] = [getCell('name'), getCell('quantity'), getCell('unit'), getCell('shop')]
   if (name === '') return undefined
   const amount = parseAmountOnlyText(`${quantity} ${unit}`.trim()) ?? withUnit(parseAmountOnlyText(quantity), unit)
-  const parsed = parseItemLine(name)
+  // With a quantity in its own cell, the name is taken as it stands.
+  const parsed = parseItemLine(name, { readsPrices: readsPrices && amount === undefined })
   if (parsed.error) return parsed
+  const prices = cells.slice(0, readsPrices ? MAX_CELLS : 0).map((cell, index) => {
+    if (!header) return columns[index] ? undefined : parsePriceCell(cell)
+    const suffix = parsePriceHeader(header.names[index] ?? '')
+    return suffix === undefined ? undefined : parsePriceCell(cell, suffix)
+  })
+  // A second price is usually the row's total.
+  const priceIndex = parsed.value.price === undefined ? prices.findIndex(Boolean) : -1
+  const price = prices[priceIndex]
+  if (price?.error) return price
+  const priceFields = price && toPriceFields(price.value, amount ?? parsed.value, `${quantity} ${unit} ${name}`)
   const notes = cells.flatMap((cell, index) => {
     const column = columns[index]
     const isAmount = column === 'quantity' || column === 'unit'
     const isUsed = isAmount ? amount !== undefined : column && column !== 'note' && column !== 'other'
-    if (cell === '' || isUsed) return []
+    if (cell === '' || isUsed || (priceFields && index === priceIndex)) return []
     return column === 'note' || !header ? cell : `${header.names[index] ?? ''}: ${cell}`
   })
   return validateItemNameAndShop({
     ...parsed.value,
     ...(amount && { ...amount, name: stripBulletsAndCheckboxes(name).text, text: '' }),
+    ...priceFields,
     shop: joinShopNames([parsed.value.shop, shop]),
     done: parsed.value.done || isTicked(getCell('done')),
     explicit: {

@@ -4,6 +4,9 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 
 export type PastedColumnKind = 'name' | 'quantity' | 'unit' | 'shop' | 'done' | 'note' | 'count' | 'other'
 
+const PRICE_NAMES = 'preco|precos|valor|custo|price|cost|precio|precios|coste'
+const UNIT_PRICE_NAMES = 'preco unitario|valor unitario|unit price|precio unitario'
+
 /** The folded header names that users give each column. */
 const COLUMN_NAMES: Readonly<Record<PastedColumnKind, string>> = {
   name:
@@ -16,8 +19,8 @@ const COLUMN_NAMES: Readonly<Record<PastedColumnKind, string>> = {
   note: 'nota|notas|observacao|observacoes|obs|comentario|comentarios|note|notes|comment|comments|observaciones',
   count: 'n.o|no|nr|#',
   other:
-    'preco|precos|preco unitario|valor|custo|total|subtotal|categoria|seccao|secao|corredor|marca|price|unit price|cost|category|' +
-    'section|aisle|department|brand|precio|precios|precio unitario|importe|coste|seccion|pasillo'
+    `${PRICE_NAMES}|${UNIT_PRICE_NAMES}|total|subtotal|categoria|seccao|secao|corredor|marca|category|` +
+    'section|aisle|department|brand|importe|seccion|pasillo'
 }
 const columnsByName = new Map(
   (Object.keys(COLUMN_NAMES) as PastedColumnKind[]).flatMap(column =>
@@ -28,3 +31,19 @@ const columnsByName = new Map(
 /** Returns the meaning of a column from its header text, or undefined if it is not recognised. */
 export const findColumnKindByHeader = (name: string): PastedColumnKind | undefined =>
   columnsByName.get(foldCaseAndAccents(name).replace(/[.:?]$/, ''))
+
+const PRICE_HEADER = new RegExp(`^(?:(${UNIT_PRICE_NAMES})|${PRICE_NAMES})(?=$|[ (/.:])`)
+
+/**
+ * Parses the header of a price column, such as `Preço (€/kg)`. Returns what would follow the number in a typed line:
+ * `€/kg`. Returns undefined for any other header.
+ */
+export function parsePriceHeader(name: string): string | undefined {
+  const [match, unitPrice] = PRICE_HEADER.exec(foldCaseAndAccents(name)) ?? []
+  if (match === undefined) return undefined
+  const rest = name
+    .slice(match.length)
+    .replace(/[()]|[.:]$/g, '')
+    .trim()
+  return unitPrice && !rest.includes('/') ? `${rest} each`.trim() : rest
+}

@@ -45,6 +45,8 @@ export interface QuickEntryParseOptions {
   maxLines?: number
   /** The account's known shops, which a line may start with. */
   shops?: readonly string[]
+  /** Set to false for text that was written before lines had prices, in which `vale 5€` is a name. */
+  readsPrices?: boolean
 }
 
 export type QuickEntryParseResult =
@@ -104,7 +106,7 @@ function splitInputLines(text: string, maxLines: number, ignored: string[]): Inp
  */
 export function parseQuickEntryText(
   text: string,
-  { maxLines = MAX_QUICK_ENTRY_LINES, shops: shopNames = [] }: QuickEntryParseOptions = {}
+  { maxLines = MAX_QUICK_ENTRY_LINES, shops: shopNames = [], readsPrices = true }: QuickEntryParseOptions = {}
 ): QuickEntryParseResult {
   const knownShops = new Map(shopNames.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
   const ignored: string[] = []
@@ -135,6 +137,7 @@ export function parseQuickEntryText(
   const isBulleted =
     itemLines.length > 1 && itemLines.every(({ content }) => stripMarkersAndNumbering(content, isNumbered).hasTick)
 
+  const lineOptions = { knownShops, isNumbered, readsPrices }
   const entries: ParsedLine[] = []
   const texts: string[] = []
   let alternatives: ParsedLine[] = []
@@ -188,9 +191,9 @@ export function parseQuickEntryText(
     // Only a single line may name several items.
     const { items, isCertain, mayBeOne } =
       isSingleLine && !cells && stripped.text === content
-        ? parseMultiItemLine(content, knownShops)
+        ? parseMultiItemLine(content, lineOptions)
         : EMPTY_MULTI_ITEM_RESULT
-    const parsed = cells ? parsePastedTableRow(cells, table) : parseItemLine(content, isNumbered, knownShops)
+    const parsed = cells ? parsePastedTableRow(cells, table, readsPrices) : parseItemLine(content, lineOptions)
     if (!parsed) ignored.push((cells ?? []).filter(Boolean).join(' '))
     else if (parsed.error && !isCertain && items.length < 2) addError(parsed)
     else {

@@ -1,21 +1,32 @@
 import { stripInvisible } from '../../shared/text.ts'
 import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../items/quantity.ts'
+import { FALLBACK_CURRENCY } from '../prices/currency.ts'
+import { formatPriceNumber, getPricePer } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
 import { type ParsedLine, parseItemLine } from './line.ts'
+import { containsPrice } from './prices.ts'
 import { parseQuickEntryHeading } from './shops.ts'
+import { isMeasureUnit, isWeightOrVolume } from './units.ts'
 
-export type ItemToFormatAsText = Omit<ParsedLine, 'explicit' | 'line'>
+export interface ItemToFormatAsText extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer'> {
+  price?: number | null
+  pricePer?: number | null
+}
 
 type LineFields = Omit<ItemToFormatAsText, 'shop' | 'note'>
 
 /** Returns whether a parsed item equals the original, whose unit is compared in its displayed form. */
-const isSameItem = (parsed: LineFields, { name, thousandths, unit, done }: LineFields): boolean =>
-  parsed.name === name &&
-  parsed.thousandths === thousandths &&
-  parsed.unit === inflectUnit(thousandths, unit) &&
-  parsed.done === done
+const isSameItem = (parsed: LineFields, item: LineFields): boolean =>
+  parsed.name === item.name &&
+  parsed.thousandths === item.thousandths &&
+  parsed.unit === inflectUnit(item.thousandths, item.unit) &&
+  parsed.done === item.done &&
+  toPriceKey(parsed) === toPriceKey(item)
+
+const toPriceKey = ({ price = null, pricePer = null, unit }: LineFields): string =>
+  price === null ? '' : `${price}/${getPricePer({ pricePer, unit })}`
 
 const clean = (text: string): string => stripInvisible(text).trim()
 /** Strips invisible characters, as the parser would. Adopted and old rows may contain them. */
@@ -26,19 +37,38 @@ const cleanItem = (item: ItemToFormatAsText): ItemToFormatAsText => ({
   note: clean(item.note)
 })
 
+/** Formats what follows an item that has a price: ` 0,35 €`, ` 8,99 €/kg`, ` 1.00 USD/3`. */
+function formatPriceSuffix(
+  { price = null, pricePer = null, currency, thousandths, unit }: LineFields,
+  language: 'pt' | 'en' | 'es'
+): string {
+  if (price === null) return ''
+  const code = currency || FALLBACK_CURRENCY
+  const money = ` ${formatPriceNumber(price, language)} ${code === 'EUR' ? '€' : code}`
+  const per = getPricePer({ pricePer, unit })
+  if (per === (isMeasureUnit(unit) ? thousandths : QUANTITY_SCALE)) return money
+  if (pricePer === null && (unit === 'g' || unit === 'ml')) return `${money}/${unit === 'g' ? 'kg' : 'l'}`
+  // A bare number is in the item's own unit, whatever that is.
+  const basis = formatRoundTripQuantity(per, isWeightOrVolume(unit) && /^[a-z]+$/.test(unit) ? unit : '', language)
+  return `${money}/${basis.replace(/^1 /, '')}`
+}
+
 /**
- * Formats a name and amount without quotes if the text parses back to the same item, and otherwise with the name in
+ * Formats a name, amount and price without quotes if the text parses back to the same item, and otherwise with the name in
  * quotes.
  */
 function formatNameAndAmount(
-  { name, thousandths, unit }: LineFields,
+  item: LineFields,
   language: 'pt' | 'en' | 'es',
   roundTrips: (text: string) => boolean
 ): string {
+  const { name, thousandths, unit } = item
   const amount = formatRoundTripQuantity(thousandths, unit, language)
+  const price = formatPriceSuffix(item, language)
   const candidates =
     thousandths === QUANTITY_SCALE && unit === '' ? [name] : [`${amount} ${name}`, `${name} (${amount})`]
-  return candidates.find(roundTrips) ?? `"${name.replace(/"/g, '""')}" (${amount})`
+  const plain = containsPrice(name) ? undefined : candidates.map(text => text + price).find(roundTrips)
+  return plain ?? `"${name.replace(/"/g, '""')}" (${amount})${price}`
 }
 
 /** Formats an item, without its shop and note, as a bulleted line of a plain-text list. */
@@ -63,7 +93,9 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   const item = cleanItem(rawItem)
   // Each shop gets its own @, because a comma could start another item.
   const shops = splitShopNames(item.shop).map(shop => ` @${shop}`)
-  const buildLine = (text: string) => (item.done ? '[x] ' : '') + text + shops.join('')
+  // Before a colon, a shop such as `Tudo a 1€` is not read as a price.
+  const [before, after] = containsPrice(item.shop) ? [`${shops.join('').trim()}: `, ''] : ['', shops.join('')]
+  const buildLine = (text: string) => (item.done ? '[x] ' : '') + before + text + after
   const roundTrips = (text: string) => {
     const result = parseQuickEntryText(buildLine(text))
     const [entry, second] = result.ok ? result.entries : []

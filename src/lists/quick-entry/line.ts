@@ -8,8 +8,9 @@ import {
   stripInvisible
 } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../items/quantity.ts'
+import { getDefaultPricePer } from '../prices/price.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
-import { parseNameAndAmount } from './amount.ts'
+import { parseNameAndAmount, type QuantityWithUnit } from './amount.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
   ONLY_LIST_MARKERS_REGEX,
@@ -18,6 +19,8 @@ import {
   stripMarkdownEmphasis
 } from './bullets-and-checkboxes.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
+import { findPricePer } from './price-basis.ts'
+import { extractPrice, type WrittenPrice } from './prices.ts'
 import {
   extractLeadingShops,
   type KnownShopNameMap,
@@ -50,6 +53,14 @@ export interface ParsedLine {
 
 /** An item parsed from a line. `text` is the line without shop and list markers, or empty if the name was quoted. */
 export type ParsedQuickEntryItem = Omit<ParsedLine, 'note' | 'line'> & { text: string }
+
+export interface LineParseOptions {
+  knownShops?: KnownShopNameMap
+  /** Whether the line is one of a numbered list. */
+  isNumbered?: boolean
+  /** Set to false for text that was written before lines had prices, in which `vale 5€` is a name. */
+  readsPrices?: boolean
+}
 
 /** Returns a private-use character that does not occur in the text. */
 function findUnusedCharacter(text: string): string {
@@ -130,6 +141,44 @@ function parseItem({ body, shops, done, quoted, placeholder }: SplitLine): Field
   })
 }
 
+/** Returns the fields that a price gives an item; undefined if what the price buys does not fit the item's unit. */
+export function toPriceFields(
+  { cents, currency, basis }: WrittenPrice,
+  amount: QuantityWithUnit,
+  text: string
+): Pick<ParsedLine, 'price' | 'pricePer' | 'currency'> | undefined {
+  const pricePer = findPricePer(basis, amount, text)
+  if (pricePer === undefined) return undefined
+  return {
+    price: cents,
+    ...(pricePer !== getDefaultPricePer(amount.unit) && { pricePer }),
+    ...(currency && { currency })
+  }
+}
+
+/**
+ * Parses a line, or a part of it, with its price. A price that does not fit the item stays in the name.
+ * @param sharedShops the shops of an item that names none
+ */
+function parsePart(
+  line: NormalizedLine,
+  { knownShops = new Map(), readsPrices = true }: LineParseOptions,
+  sharedShops: string[] = []
+): FieldValidationResult<ParsedQuickEntryItem> {
+  const parse = (text: string) => {
+    const { value, error } = splitPart({ ...line, text }, knownShops)
+    return error ? { error } : parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops })
+  }
+  const extracted = readsPrices ? extractPrice(line.text, knownShops) : undefined
+  if (extracted?.error) return extracted
+  const priced = extracted?.value
+  const item = priced && parse(priced.rest).value
+  const fields = priced && item && toPriceFields(priced.price, item, priced.rest)
+  if (!item || !fields) return parse(line.text)
+  // A known name must not replace the unit that the price refers to.
+  return { value: { ...item, ...fields, text: item.unit === '' ? item.text : '' } }
+}
+
 export function validateItemNameAndShop<E extends { name: string; shop: string }>(entry: E): FieldValidationResult<E> {
   for (const text of [entry.name, entry.shop]) {
     if (hasControlCharacters(text)) return createFieldErrorResult('field.controlCharacters')
@@ -153,14 +202,11 @@ export function stripMarkersAndNumbering(
 /** Parses a line as a single item, including any leading checkbox. */
 export function parseItemLine(
   content: string,
-  isNumbered = false,
-  knownShops: KnownShopNameMap = new Map()
+  options: LineParseOptions = {}
 ): FieldValidationResult<ParsedQuickEntryItem> {
   if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
-  const { text, done } = stripMarkersAndNumbering(content, isNumbered)
-  const split = splitPart(normalizeLine(text), knownShops)
-  if (split.error) return split
-  const parsed = parseItem(split.value)
+  const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
+  const parsed = parsePart(normalizeLine(text), options)
   return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
 }
 
@@ -172,13 +218,11 @@ export const EMPTY_MULTI_ITEM_RESULT: MultiItemLine = { items: [], isCertain: fa
  * Parses a line that may name several items, such as `leite, pão e ovos`. A shop applies to the item before it and ends
  * at the next comma. A shop at the start of the line applies to all items that name none.
  */
-export function parseMultiItemLine(content: string, knownShops: KnownShopNameMap): MultiItemLine {
+export function parseMultiItemLine(content: string, options: LineParseOptions): MultiItemLine {
+  const { knownShops = new Map() } = options
   const line = normalizeLine(content)
   const { shops: sharedShops, rest } = extractLeadingShops(normalizeShopMentions(line.text, knownShops), knownShops)
   const { parts, ...flags } = splitLineIntoItems(rest, knownShops)
-  const items = parts.flatMap(text => {
-    const { value } = splitPart({ ...line, text }, knownShops)
-    return (value && parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops }).value) ?? []
-  })
+  const items = parts.flatMap(text => parsePart({ ...line, text }, options, sharedShops).value ?? [])
   return items.length === parts.length ? { ...flags, items } : EMPTY_MULTI_ITEM_RESULT
 }

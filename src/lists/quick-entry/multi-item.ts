@@ -1,5 +1,6 @@
 import { foldCaseAndAccents, stripInvisible } from '../../shared/text.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
+import { containsPrice, stripPrice } from './prices.ts'
 import { type KnownShopNameMap, splitLineIntoItemAndShops } from './shops.ts'
 import {
   AND_WORDS,
@@ -17,7 +18,7 @@ const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
 const SHOP_MARKER = / @(?=[^\s@])/
 
 const hasShop = (part: string): boolean => SHOP_MARKER.test(part)
-const stripShops = (part: string): string => part.split(SHOP_MARKER, 1)[0] ?? ''
+const stripPriceAndShops = (part: string): string => stripPrice(part).split(SHOP_MARKER, 1)[0] ?? ''
 const hasLeadingCount = (part: string): boolean =>
   startsWithAmount(part) || (/^\d/.test(part) && parseNameAndAmount(part, '') !== undefined)
 
@@ -26,7 +27,7 @@ const hasLeadingCount = (part: string): boolean =>
  * `meia dúzia de ovos` is an item.
  */
 function isItem(part: string): boolean {
-  const itemText = stripShops(part)
+  const itemText = stripPriceAndShops(part)
   if (!/[\p{L}\p{Co}]/u.test(itemText) || parseAmountOnlyText(itemText) !== undefined) return false
   if (startsWithAmount(itemText)) return true
   const words = foldCaseAndAccents(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
@@ -68,7 +69,10 @@ function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShopNameMap)
   if (second.startsWith('@')) return halves
   const shop = first.split(SHOP_MARKER)[1]
   const isCertain =
-    hasLeadingCount(second) || hasShop(second) || (shop !== undefined && knownShops.has(foldCaseAndAccents(shop)))
+    hasLeadingCount(second) ||
+    hasShop(second) ||
+    halves.every(containsPrice) ||
+    (shop !== undefined && knownShops.has(foldCaseAndAccents(shop)))
   return isItem(second) && (isCertain || (isLast && shop === undefined)) ? halves : [part]
 }
 
@@ -77,7 +81,7 @@ function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShopNameMap)
  * azul)`.
  */
 const isShort = (part: string): boolean => {
-  const itemText = stripShops(part)
+  const itemText = stripPriceAndShops(part)
   const { name } = parseNameAndAmount(itemText, '') ?? { name: itemText }
   const words = foldCaseAndAccents(name.replace(/ ?\([^()]*\)/g, ''))
     .split(' ')
@@ -125,7 +129,9 @@ export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): 
   return {
     parts,
     isCertain:
-      parts.length > 2 || (isPair && (areShort || hasLeadingCount(second))) || (pieces.length > 1 && hasShop(first)),
+      parts.length > 2 ||
+      (isPair && (areShort || hasLeadingCount(second) || parts.every(containsPrice))) ||
+      (pieces.length > 1 && hasShop(first)),
     mayBeOne:
       !parts.slice(0, -1).some(hasShop) ||
       (isPair && segments.length === 2 && pieces.length === 2 && !hasLeadingCount(second))

@@ -1,11 +1,10 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, RECIPE_UNIT_FORMS } from '../items/quantity.ts'
+import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
+import { RECIPE_UNITS } from './units.ts'
 import { AND_WORDS, areOnlyDescriptorWords, OF_WORDS, PREPOSITIONS, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
 
 /** Recognises the measures and headings of pasted recipes. */
 
-const OTHER_UNITS = 'cup cups tbsp tbsps tbs tsp tsps slice slices fatia fatias loncha lonchas rebanada rebanadas'
-const RECIPE_UNITS = new Set(foldCaseAndAccents(`${RECIPE_UNIT_FORMS} ${OTHER_UNITS}`).split(/[ /]/))
 /** Matches the folded units that need no `of` or `de`. The others are also things to buy: `6 tazas blancas`. */
 const UNIT_WITHOUT_OF =
   /^(?:c\. |cucharad|cd|dente|diente|clove|cup|pinch|sprig|slices|stalk|sticks|handful|t[bs]|\w+spoon)/

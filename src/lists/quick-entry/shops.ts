@@ -23,7 +23,7 @@ const SHOP_PREPOSITIONS = new Set('no na nos nas do da dos das em en del from at
  * shops.
  */
 export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
-  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:(#]|[-=*_~–—]{2}|@[^@\n]*(?:[,;]|\s(?:${[...AND_WORDS].join('|')})\s)`,
+  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:：(#]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...AND_WORDS].join('|')})\s)`,
   'i'
 )
 

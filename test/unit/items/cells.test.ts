@@ -24,7 +24,7 @@ describe('spreadsheet cells in quick entry', () => {
     '2 kg batatas\tLidl': '2 kg|batatas|Lidl',
     '7up\t2': '2 |7up',
     '19 Crimes\t2': '2 |19 Crimes',
-    'leite\t2\t1,29 €': '2 |leite||1,29 €',
+    'leite\t2\t1,29 €': '2 |leite',
     '3\tleite\t2,49': '3 |leite||2,49',
     'leite\t0,89\tLidl': '1 |leite|Lidl|0,89',
     'leite\t1 L\t6': '6 |leite 1 L',
@@ -55,11 +55,8 @@ describe('spreadsheet cells in quick entry', () => {
         assert.deepEqual(parse(`${headings.join(separator)}\n${row.join(separator)}`), ['2 l|leite|Lidl'])
       }
     }
-    assert.deepEqual(parse('Feito\tArtigo\tQtd\tPreço\n\tleite\t2\t1,29\nx\tpão\t\t'), [
-      '2 |leite||Preço: 1,29',
-      'x 1 |pão'
-    ])
-    assert.deepEqual(parse('Item\tPrice\nmilk\t3'), ['1 |milk||Price: 3'])
+    assert.deepEqual(parse('Feito\tArtigo\tQtd\tPreço\n\tleite\t2\t1,29\nx\tpão\t\t'), ['2 |leite', 'x 1 |pão'])
+    assert.deepEqual(parse('Item\tPrice\nmilk\t3'), ['1 |milk'])
     assert.deepEqual(parse('Marca\tProduto\nMimosa\tleite'), ['1 |leite||Marca: Mimosa'])
     assert.deepEqual(parse('Produto\tQuant.\tUnid.\narroz\t2\tkg'), ['2 kg|arroz'])
     assert.deepEqual(parse('Artigo;Qtd\n"queijo; fatias";2'), ['2 |queijo; fatias'])
