@@ -22,6 +22,7 @@ const tables = [
   'changes',
   'remembered',
   'aisle_corrections',
+  'last_prices',
   'hidden_suggestions',
   'shop_orders',
   'sessions',

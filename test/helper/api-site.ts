@@ -21,6 +21,9 @@ export interface ItemResponseBody {
   shop: string
   note: string
   aisle: string
+  price: number | null
+  pricePer: number
+  total: number | null
   done: boolean
   doneAt: string | null
   pictures: PictureResponseBody[]
@@ -34,6 +37,7 @@ export interface ListResponseBody {
   isFirst: boolean
   isTemplate: boolean
   hasAisles: boolean
+  currency: string
   putAwayAt: string | null
   open: number
   done: number

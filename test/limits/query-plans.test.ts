@@ -7,6 +7,7 @@ import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
 import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
+import { findLastPrices, storeLastPrices } from '../../src/lists/prices/last-prices.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
 import { getPruneCutoffs } from '../../src/pruning.ts'
 import { openDialect } from '../../src/store/database.ts'
@@ -44,6 +45,7 @@ const GROWING_TABLES = [
   'history_usage',
   'remembered',
   'aisle_corrections',
+  'last_prices',
   'hidden_suggestions',
   'shop_orders',
   'pictures',
@@ -361,6 +363,9 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await rows.lockForWriter(tx, { ...other, actorId: id + 1 }).catch(error => assert.ok(error instanceof Rollback))
     await hiddenSuggestions.set(tx, { listId: id, stem: 'pao', boughtAt: now })
     await aisleCorrections.revert(tx, list, [await aisleCorrections.set(tx, list, 'Pão', 'frozen')])
+    const priced = { ...item, price: 100 }
+    await storeLastPrices(tx, { ...list, currency: 'EUR' }, [priced])
+    await findLastPrices(tx, list, [priced], [])
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)
@@ -430,6 +435,8 @@ async function seedDatabase(database: TestDatabase): Promise<void> {
       select ${owner}, ${concatSql('leite ')}, ${concatSql('Leite ')}, '', '', 1000, n, ${now} from ${allRows}`,
     `insert into aisle_corrections (list_id, stem, aisle, version)
       select ${owner}, ${concatSql('leite ')}, 'drinks', ${position} from ${allRows}`,
+    `insert into last_prices (list_id, item_key, name, unit, shop, price, version)
+      select ${owner}, ${concatSql('k')}, 'Leite', '', '', 100, ${position} from ${allRows}`,
     `insert into hidden_suggestions (list_id, stem, bought_at)
       select ${owner}, ${concatSql('leite ')}, ${now} + n from ${allRows}`,
     `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)

@@ -31,7 +31,7 @@ const toWords = (text: string): string[] => foldCaseAndAccents(text).match(/\p{L
 /**
  * Decides whether a change without a text digest, which an older release wrote, came from this text. The recorded names
  * must consist of the text's words, and must cover the names that the text gives now. A line whose name is read as
- * before must have the same quantity.
+ * before must have the same quantity, and no price.
  */
 function isReadingOfText(
   recorded: readonly RecordedLine[],
@@ -44,10 +44,10 @@ function isReadingOfText(
   if (!created.every(({ name }) => toWords(name).every(word => textWords.has(word)))) return false
   if (recorded.some(({ name }) => name === '')) return true
   const recordedWords = new Set(recorded.flatMap(line => toWords([line.name, line.unit, line.shop, line.note].join())))
-  return parsed.every(({ name, thousandths }) => {
+  return parsed.every(({ name, thousandths, price }) => {
     const sameName = created.filter(line => line.name === name)
     return sameName.length > 0
-      ? sameName.some(line => line.thousandths === thousandths)
+      ? price === undefined && sameName.some(line => line.thousandths === thousandths)
       : toWords(name).every(word => recordedWords.has(word))
   })
 }

@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { describe, test } from 'node:test'
+import type { ItemResponseBody } from '../helper/api-site.ts'
+import { setUpSuiteHousehold, type TestListClient } from '../helper/households.ts'
+import { assertProblemResponse, extractVisibleText, forEachEngine } from '../helper.ts'
+
+type Additions = { version: number; items: (ItemResponseBody & { wasListed?: true })[]; ignored: string[] }
+
+const addText = ({ user, api }: TestListClient, body: object, key = randomUUID()) =>
+  user.apiClient.post(`${api}/add`, body, { headers: { 'idempotency-key': key } })
+const describeItems = (items: readonly ItemResponseBody[]) =>
+  items.map(({ quantity, unit, name, shop }) => [quantity, unit, name, shop].join('|'))
+
+forEachEngine('typed additions', engine => {
+  const { site, createList } = setUpSuiteHousehold(engine)
+
+  describe('through the API', () => {
+    test('give the same items as the page’s field', async () => {
+      const [viaApi, viaPage] = [await createList(), await createList()]
+      const text = 'For the sauce:\n2 tbsp olive oil\n2 kg laranjas 1,99 €/kg @Lidl\npão no Lidl'
+      await viaPage.type('sal @Lidl')
+      await viaPage.buy('sal')
+      await viaPage.type(text)
+      const { items, ignored } = (await addText(viaApi, { text })).json() as Additions
+      assert.deepEqual(describeItems(items), ['2|tbsp|olive oil|', '2|kg|laranjas|Lidl', '1||pão|Lidl'])
+      assert.deepEqual([items[1]?.total, ignored], [3.98, ['For the sauce']])
+      assert.deepEqual(describeItems(await viaApi.getItems()), describeItems(await viaPage.getItems()))
+    })
+
+    test('leave an item that is on the list, unless `merge` says otherwise', async () => {
+      const list = await createList()
+      await addText(list, { text: '2 ovos' })
+      const { items } = (await addText(list, { text: '2 ovos' })).json() as Additions
+      assert.deepEqual([describeItems(items), items[0]?.wasListed], [['2||ovos|'], true])
+      await addText(list, { text: '2 ovos', merge: true })
+      await addText(list, { text: '2 ovos', merge: false })
+      assert.deepEqual(describeItems(await list.getItems()), ['2||ovos|', '4||ovos|'])
+    })
+
+    test('get the same response when retried, and reject the key for another text', async () => {
+      const [list, key] = [await createList(), randomUUID()]
+      await list.add('mel')
+      const first = await addText(list, { text: 'mel\n3 peras' }, key)
+      await list.edit('mel', { done: true })
+      const retry = await addText(list, { text: 'mel\n3 peras' }, key)
+      assert.deepEqual([retry.json(), retry.headers['idempotency-replayed']], [first.json(), 'true'])
+      assertProblemResponse(await addText(list, { text: 'mel\n4 peras' }, key), 422, 'key_reused')
+      assert.equal((await list.getItem('mel')).done, true)
+    })
+
+    test('need either `items` or `text`, and name the line with an error', async () => {
+      const list = await createList()
+      for (const body of [{}, { text: '' }, { text: ' ' }, { text: 'sal', items: [{ name: 'sal' }] }])
+        assertProblemResponse(await addText(list, body), 400, 'invalid')
+      const { errors } = (await addText(list, { text: 'sal\nmel 1,299€' })).json() as { errors: object[] }
+      assert.match(JSON.stringify(errors), /"pointer":"\/text".*Line 2.*two decimals/)
+      assert.deepEqual(await list.getItems(), [])
+    })
+  })
+
+  describe('that are retried after their text came to be read differently', () => {
+    /** Stores what release 1.0 read from a line: the items, without a digest of the text. */
+    const commitAsRelease1 = async (list: TestListClient, name: string, quantity = '1') => {
+      const operation = randomUUID()
+      await list.submit('/novo', '/', { operation, product_type: name, quantity })
+      return operation
+    }
+
+    for (const [entry, name, quantity] of [
+      ['2 tbsp olive oil', 'tbsp olive oil', '2'],
+      ['3 iogurtes 0,35€', 'iogurtes 0,35€', '3'],
+      ['vale 1,299€', 'vale 1,299€', '1']
+    ] as const) {
+      test(`are a replay of what an older release stored for “${entry}”`, async () => {
+        const list = await createList()
+        const operation = await commitAsRelease1(list, name, quantity)
+        assert.equal((await list.submit('/', '/', { operation, entry })).status, 303)
+        assert.match(extractVisibleText(await list.getPage()), /já tinha sido/)
+        assert.deepEqual(describeItems(await list.getItems()), [`${quantity}||${name}|`])
+      })
+    }
+
+    test('are no replay of an older release’s change if the text is another', async () => {
+      const list = await createList()
+      const operation = await commitAsRelease1(list, 'leite', '2')
+      for (const entry of ['pão', '2 leite\npão', '3 leite', '2 leite magro', '2 leite 1€'])
+        assert.equal((await list.submit('/', '/', { operation, entry })).status, 409, entry)
+    })
+
+    test('are a replay if the account has learned a shop since', async () => {
+      const [list, operation] = [await createList(), randomUUID()]
+      await list.submit('/', '/', { operation, entry: 'broa no Zeca' })
+      await list.add({ name: 'sal', shop: 'Zeca' })
+      assert.equal((await list.submit('/', '/', { operation, entry: 'broa no Zeca' })).status, 303)
+      const changes = await site.database.query(`select version from changes where list_id = ${list.id} and kind = 'add'`)
+      assert.equal(changes.length, 2)
+    })
+  })
+})
