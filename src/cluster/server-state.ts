@@ -47,12 +47,7 @@ export class ServerState {
   #writablePeer: string | undefined
   #reachability: DatabaseReachability = 'reachable'
   #peerWithDatabase: string | undefined
-  /**
-   * True from when all servers lost the database until a query succeeds here. A connection is not enough: pgpool
-   * accepts one without a database.
-   */
-  #wasDown = false
-  readonly #peerOnlyListeners: ((server: string, wasDown: boolean) => void)[] = []
+  readonly #peerOnlyListeners: ((server: string) => void)[] = []
   #address = ''
 
   constructor(serverName: string, readyGraceMs: number) {
@@ -84,7 +79,6 @@ export class ServerState {
   }
 
   recordDatabaseResponse(schema: SchemaCompatibility): void {
-    this.#wasDown = false
     this.#respondedAt = performance.now()
     this.#schema = schema
   }
@@ -165,11 +159,8 @@ export class ServerState {
     this.#address = `${address.includes(':') ? `[${address}]` : address}:${localPort}`
   }
 
-  /**
-   * Adds a listener that is called whenever a peer turns out to reach the database while this server does not.
-   * `wasDown` means that all servers had lost it before, so the peer is merely the first to reconnect.
-   */
-  onPeerOnly(listener: (server: string, wasDown: boolean) => void): void {
+  /** Adds a listener that is called whenever a peer turns out to reach the database while this server does not. */
+  onPeerOnly(listener: (server: string) => void): void {
     this.#peerOnlyListeners.push(listener)
   }
 
@@ -186,10 +177,9 @@ export class ServerState {
   /** Records the peer that reaches the database while this server does not; undefined if none is known. */
   recordPeerCheck(server: string | undefined): void {
     const isNew = server !== undefined && this.#reachability !== 'peerOnly'
-    this.#wasDown ||= server === undefined || this.#reachability === 'down'
     this.#reachability = server === undefined ? 'down' : 'peerOnly'
     this.#peerWithDatabase = server
-    if (isNew) for (const listener of this.#peerOnlyListeners) listener(server, this.#wasDown)
+    if (isNew) for (const listener of this.#peerOnlyListeners) listener(server)
   }
 
   /**

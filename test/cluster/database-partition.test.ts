@@ -10,6 +10,7 @@ import pg from 'pg'
 import {
   ApiClient,
   assertProblemResponse,
+  buildAddItemFormFields,
   buildWebHaproxyConfig,
   createSignedInBrowser,
   createTestApiToken,
@@ -132,19 +133,20 @@ async function readFirstStatusLine(port: number, lines: string[]): Promise<strin
   return chunk.toString().split('\r\n', 1)[0] ?? ''
 }
 
-/** Locks the items table, so that reads block until the test ends. */
-async function lockItems(t: TestCleanupScope, { engine, url = '' }: TestDatabase): Promise<void> {
+/** Locks the items table, so that reads block. Returns a function that releases the lock. */
+async function lockItems(t: TestCleanupScope, { engine, url = '' }: TestDatabase): Promise<() => Promise<unknown>> {
   if (engine === 'mariadb') {
     const connection = await mysql.createConnection(url)
     registerTestCleanup(t, () => connection.end())
     await connection.query('lock tables compras write')
-  } else {
-    const connection = new pg.Client({ connectionString: url })
-    await connection.connect()
-    registerTestCleanup(t, () => connection.end())
-    await connection.query('begin')
-    await connection.query('lock table compras in access exclusive mode')
+    return () => connection.query('unlock tables')
   }
+  const connection = new pg.Client({ connectionString: url })
+  await connection.connect()
+  registerTestCleanup(t, () => connection.end())
+  await connection.query('begin')
+  await connection.query('lock table compras in access exclusive mode')
+  return () => connection.query('rollback')
 }
 
 const cookieHeader = (client: TestBrowser) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
@@ -225,10 +227,10 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         )
       })
 
-      test('returns 503, not 504, after an interim response, because the balancer can no longer retry', async t => {
+      test('lets a request wait that had an interim response, because the balancer can no longer retry it', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
         const client = await createSignedInBrowser(t, first)
-        await lockItems(t, database)
+        const unlock = await lockItems(t, database)
         const pageRequest = http.get(`${first.url}/carrinho/`, {
           agent: false,
           headers: { cookie: cookieHeader(client), 'x-carrinho-interim': '102' }
@@ -237,6 +239,34 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         // The request waits on the lock while the database is still reachable. Then the connection is cut.
         await once(pageRequest, 'information')
         proxies[0].freeze()
+        await eventually(async () =>
+          assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+        )
+        await unlock()
+        await proxies[0].restore()
+        const [response] = await responsePromise
+        response.resume()
+        assert.equal(response.statusCode, 200)
+      })
+
+      test('returns 503, not 504, after an interim response, because the balancer would replace the page', async t => {
+        const { proxies, first, second } = await startSite(t, engine)
+        const client = await createSignedInBrowser(t, first)
+        await client.get('/carrinho/')
+        proxies[0].freeze()
+        await eventually(async () =>
+          assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+        )
+        const headers = { 'content-type': 'application/x-www-form-urlencoded', 'x-carrinho-interim': '102' }
+        const slowPost = http.request(`${first.url}/carrinho/`, {
+          method: 'POST',
+          agent: false,
+          headers: { ...headers, cookie: cookieHeader(client) }
+        })
+        const responsePromise = once(slowPost, 'response') as Promise<[http.IncomingMessage]>
+        slowPost.flushHeaders()
+        await once(slowPost, 'information')
+        slowPost.end(new URLSearchParams(buildAddItemFormFields(client, { tipo: 'Cerejas' })).toString())
         const [response] = await responsePromise
         response.resume()
         assert.deepEqual([response.statusCode, response.headers['x-carrinho-elsewhere']], [503, second.name])

@@ -46,13 +46,13 @@ export function registerRequestContext(
   const strictTransport = HSTS_HEADER_VALUES[config.hsts]
   /**
    * Requests in flight. When only a peer can reach the database, they are aborted so that the load balancer retries
-   * them there. After a full outage, those that can no longer be retried keep waiting, because this server will
-   * reconnect shortly too.
+   * them there. Those that it can no longer retry keep waiting: after a failover, the peer is merely the first to
+   * reconnect.
    */
   const inFlight = new Map<DbSession, ServerResponse>()
-  serverState.onPeerOnly((server, wasLost) => {
+  serverState.onPeerOnly(server => {
     for (const [db, response] of inFlight) {
-      if (!wasLost || !hasSentInterim(response)) db.abort(retryOnOtherServerError(server))
+      if (!hasSentInterim(response)) db.abort(retryOnOtherServerError(server))
     }
   })
   const staticHeaders = { ...SECURITY_HEADERS, 'x-served-by': serverState.serverName }
