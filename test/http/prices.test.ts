@@ -115,14 +115,22 @@ forEachEngine('prices', engine => {
 
     test('are limited in number, and the oldest go first', async () => {
       const list = await createList()
-      const rows = Array.from({ length: MAX_LAST_PRICES_PER_LIST }, (_, n) => `(${list.id}, 'k${n}', 'a', '', '', 1, ${-n})`)
-      await site.database.query(`insert into last_prices (list_id, item_key, name, unit, shop, price, version) values ${rows}`)
+      const rows = Array.from(
+        { length: MAX_LAST_PRICES_PER_LIST },
+        (_, n) => `(${list.id}, 'k${n}', 'a', '', '', 1, ${-n})`
+      )
+      await site.database.query(
+        `insert into last_prices (list_id, item_key, name, unit, shop, price, version) values ${rows}`
+      )
       await list.add({ name: 'leite', price: 0.8 })
       await list.buy('leite')
       const [stored] = await site.database.query(
         `select count(*) as n, min(version) as oldest from last_prices where list_id = ${list.id}`
       )
-      assert.deepEqual([Number(stored?.n), Number(stored?.oldest)], [MAX_LAST_PRICES_PER_LIST, 2 - MAX_LAST_PRICES_PER_LIST])
+      assert.deepEqual(
+        [Number(stored?.n), Number(stored?.oldest)],
+        [MAX_LAST_PRICES_PER_LIST, 2 - MAX_LAST_PRICES_PER_LIST]
+      )
     })
   })
 
@@ -144,7 +152,11 @@ forEachEngine('prices', engine => {
       const { status, text } = await list.submit('/', '/', { entry: 'bread £2' })
       assert.equal(status, 400)
       assert.ok(text.includes('bread £2') && text.includes('estão em EUR'))
-      assertProblemResponse(await list.user.apiClient.post(`${list.api}/add`, { text: 'tea 2 USD' }), 409, 'other_currency')
+      assertProblemResponse(
+        await list.user.apiClient.post(`${list.api}/add`, { text: 'tea 2 USD' }),
+        409,
+        'other_currency'
+      )
       assert.deepEqual([await getCurrency(list), (await list.getItems()).length], ['EUR', 1])
     })
 
@@ -163,12 +175,18 @@ forEachEngine('prices', engine => {
     test('which only the owner sets, to a known code', async () => {
       const { ana, rui } = await createSharedList()
       assertProblemResponse(await patchList(rui, { currency: 'USD' }), 403, 'not_allowed')
-      for (const currency of ['usd', 'ABC', '']) assertProblemResponse(await patchList(ana, { currency }), 400, 'invalid')
+      for (const currency of ['usd', 'ABC', ''])
+        assertProblemResponse(await patchList(ana, { currency }), 400, 'invalid')
       assert.equal(parseListResponse(await patchList(ana, { currency: 'USD' })).currency, 'USD')
     })
 
     test('which goes with moved and copied prices to a list that has none', async () => {
-      const [source, moved, copied, filled] = [await createList(), await createList(), await createList(), await createList()]
+      const [source, moved, copied, filled] = [
+        await createList(),
+        await createList(),
+        await createList(),
+        await createList()
+      ]
       await source.type('500 g ham £4.50')
       const items = [(await source.getItem('ham')).id]
       await source.post('/copy', { items, to: copied.id })

@@ -54,7 +54,7 @@ forEachEngine('typed additions', engine => {
       for (const body of [{}, { text: '' }, { text: ' ' }, { text: 'sal', items: [{ name: 'sal' }] }])
         assertProblemResponse(await addText(list, body), 400, 'invalid')
       const { errors } = (await addText(list, { text: 'sal\nmel 1,299€' })).json() as { errors: object[] }
-      assert.match(JSON.stringify(errors), /"pointer":"\/text".*Line 2.*two decimals/)
+      assert.match(JSON.stringify(errors), /Line 2.*two decimals.*"pointer":"\/text"/)
       assert.deepEqual(await list.getItems(), [])
     })
   })
@@ -93,7 +93,9 @@ forEachEngine('typed additions', engine => {
       await list.submit('/', '/', { operation, entry: 'broa no Zeca' })
       await list.add({ name: 'sal', shop: 'Zeca' })
       assert.equal((await list.submit('/', '/', { operation, entry: 'broa no Zeca' })).status, 303)
-      const changes = await site.database.query(`select version from changes where list_id = ${list.id} and kind = 'add'`)
+      const changes = await site.database.query(
+        `select version from changes where list_id = ${list.id} and kind = 'add'`
+      )
       assert.equal(changes.length, 2)
     })
   })

@@ -92,7 +92,7 @@ function startWriting(t: TestCleanupScope, site: { url: string }, client: TestBr
   }
 }
 
-for (const { commit, hasApi } of EARLIER_RELEASES) {
+for (const { commit, hasApi, hasSharing } of EARLIER_RELEASES) {
   forEachEngine(`a rolling upgrade from ${commit}`, engine => {
     const skip = skipWithoutCommit(commit) ?? skipWithoutDumpProgram(engine) ?? skipWithoutHaproxy() ?? false
     test('preserves data, backups, open pages and API retries, and loses no concurrent write', { skip }, async t => {
@@ -134,6 +134,20 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
         (await callApiInReleaseTest(site, ana.token, 'POST', '/lists/first/items', { name: 'Sal' }, key)).json()
       const salt = await addSalt()
       await ana.client.get('/carrinho/')
+      // Release 1.0 read these lines differently, or accepted what is now an error.
+      const typedForms = (hasSharing ? ['2 tbsp olive oil\n1/3 cup milk', '3 iogurtes 0,35€', 'vale 1,299€'] : []).map(
+        entry => ({
+          csrf_token: buildAddItemFormFields(ana.client, { tipo: '' }).csrf_token,
+          operation: randomUUID(),
+          entry
+        })
+      )
+      const sendTypedForms = async () => {
+        for (const form of typedForms)
+          assert.equal((await ana.client.postRaw('/carrinho/', form)).status, 303, form.entry)
+      }
+      await sendTypedForms()
+      await ana.client.get('/carrinho/')
       const openForm = buildAddItemFormFields(ana.client, { tipo: 'Ovos' })
       const readAll = async (server: { url: string }) => {
         for (const { client } of [ana, rui]) client.moveTo(server)
@@ -166,6 +180,8 @@ for (const { commit, hasApi } of EARLIER_RELEASES) {
         salt,
         'retrying an API request sent to the old release returns the same response'
       )
+      await sendTypedForms()
+      await ana.client.get('/carrinho/')
       assert.deepEqual(omitNewlyAddedProperties(before, await readAll(site)), before)
       await new TestBrowser(t, site).login(ana.client.account)
       for (let attempt = 1; attempt <= 2; attempt++) {
