@@ -39,5 +39,11 @@ export const MAX_UPLOAD_MB = 32
 /** The size limit of an import in megabytes, applied to the bytes of a file and the characters of a text. */
 export const MAX_IMPORT_MB = 5
 export const MAX_IMPORT_BYTES = MAX_IMPORT_MB * 1024 * 1024
-/** The maximum number of lines in an imported file, including notes and empty rows. */
+/**
+ * The size limit for importing one of our own exports. A full list takes up to 38 MB, if every character of its names,
+ * shops and notes has four bytes, or is a line break in Markdown.
+ */
+export const MAX_IMPORTED_EXPORT_MB = 40
+export const MAX_IMPORTED_EXPORT_BYTES = MAX_IMPORTED_EXPORT_MB * 1024 * 1024
+/** The maximum number of lines in an imported file, including notes and empty rows. Our own exports may have more. */
 export const MAX_IMPORT_LINES = 100_000

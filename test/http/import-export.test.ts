@@ -182,13 +182,13 @@ describe('import and export pages', () => {
   test('a heading becomes a shop if the account has a shop of that name, and a note otherwise', async t => {
     const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
-    const text = 'Talho\n- frango\n\nLegumes\n- cenouras'
+    const text = 'Talho\n- frango\n\nFesta\n- cenouras'
     const { lists } = (await submitImport(client, { text }, { accept: 'application/json' })).json() as ParsedFile
     assert.deepEqual(
       lists[0]?.items.map(({ shop, note }) => [shop, note]),
       [
         ['Talho', ''],
-        ['', 'Legumes']
+        ['', 'Festa']
       ]
     )
   })

@@ -74,7 +74,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     ],
     invalid: text('garden'),
     merged: ['personal-care'],
-    isInMarkdown: false
+    isInMarkdown: true
   },
   price: {
     values: [
@@ -83,7 +83,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     ],
     invalid: { text: '1,299', json: 1.299 },
     merged: [1250.5],
-    isInMarkdown: false
+    isInMarkdown: true
   },
   pricePer: {
     values: [
@@ -93,7 +93,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     invalid: { text: '0,0001', json: 0.0001 },
     // It changes only together with a price.
     merged: [0.5],
-    isInMarkdown: false
+    isInMarkdown: true
   }
 }
 

@@ -23,6 +23,7 @@ const previewSchema = Type.Object(
       Type.Object({
         name: Type.String({ description: 'Empty where the file does not say it.' }),
         isTemplate: Type.Boolean({ description: 'Whether it is to fill other lists with.' }),
+        currency: Type.Optional(Type.String({ description: 'The ISO 4217 code of the prices, if the file names it.' })),
         items: Type.Array(
           Type.Object({
             ...itemFieldSchemas,
@@ -48,7 +49,7 @@ const previewSchema = Type.Object(
 )
 const importedSchema = Type.Object(
   { lists: Type.Array(createSchemaRef('List'), { description: 'In the order of the file.' }), ...remarkProperties },
-  { $id: 'ImportedLists', description: 'The lists that were made of a file.' }
+  { $id: 'ImportedLists', description: 'The lists that were created from a file, or the one that received its items.' }
 )
 export const importOpenApiSchemas = [previewSchema, importedSchema]
 
@@ -57,6 +58,13 @@ export const importQuerySchema = Type.Object(
     preview: Type.Optional(Type.String({ enum: ['true', 'false'], description: 'With `true` nothing is made.' })),
     name: Type.Optional(
       Type.String({ maxLength: MAX_LIST_NAME_LENGTH, description: 'For lists that have no name in the file.' })
+    ),
+    to: Type.Optional(
+      Type.String({
+        description:
+          'The id of an existing list, or `first`. All items are merged into it as one change, and no list is created. ' +
+          'The `version` of the returned list identifies that change for an undo.'
+      })
     ),
     decimal: Type.Optional(
       Type.String({
@@ -73,4 +81,4 @@ export const exportQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
-export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none.`
+export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none. A file with items, none of which can be read, is rejected.`

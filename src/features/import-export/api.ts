@@ -10,14 +10,21 @@ import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../ht
 import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
 import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
+import { getRequestCurrency, getRequestLanguage } from '../../http/request/language.ts'
 import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
-import { createOwnerListAccess } from '../../lists/access.ts'
+import { createOwnerListAccess, type ListAccess } from '../../lists/access.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
+import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
-import { getImportedListVersion, type ImportService, withGuessedAisles } from '../../lists/import-export/service.ts'
+import {
+  getImportedListVersion,
+  type ImportService,
+  toItemsForExistingList,
+  withGuessedAisles
+} from '../../lists/import-export/service.ts'
 import type {
   DecimalSeparator,
   ImportLineWarning,
@@ -28,7 +35,7 @@ import type {
 import type { ExportFormat } from '../../lists/import-export/writers/write.ts'
 import { toListExportJson } from '../../lists/import-export/writers/write.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
@@ -48,8 +55,12 @@ interface ImportExportApiDeps {
   importUploadLimiter: UploadLimiter
 }
 
-const invalidBodyProblem = (error: FieldError): ApiProblem =>
-  createInvalidFieldsProblem({ field: 'body', in: 'body', pointer: '', error })
+const invalidBodyProblem = (error: FieldError): ApiProblem => {
+  const field = { field: 'body', in: 'body', pointer: '', error } as const
+  return error.key === 'file.tooLarge'
+    ? new ApiProblem('too_large', { fields: [field] })
+    : createInvalidFieldsProblem(field)
+}
 
 /** Registers the API routes that export lists as files and import them. */
 export function registerImportExportApiRoutes(
@@ -119,16 +130,19 @@ export function registerImportExportApiRoutes(
               { description: 'With `preview`: what would be made.', body: createSchemaRef('ListsInFile') },
               { status: 201, description: 'The lists.', body: createSchemaRef('ImportedLists') }
             ],
+            404,
             ...WRITE_ERROR_STATUSES
           )
         }
       },
       async (request, reply) => {
-        const { preview, name = '', decimal } = request.query as Static<typeof importQuerySchema>
+        const { preview, name = '', decimal, to } = request.query as Static<typeof importQuerySchema>
+        const target = to === undefined ? undefined : await loadTarget(request, to)
         const knownShops = await shopService.findKnownNames(request.db, getApiCaller(request).account.id)
         const parsed = await parseUpload(request.body, {
           ...(decimal && { decimal: decimal as DecimalSeparator }),
-          shops: knownShops
+          shops: knownShops,
+          expectedCurrency: target?.currency || getRequestCurrency(request)
         })
         request.db.resetDeadline()
         const t = getTranslatorForLanguage(getApiLanguage(request))
@@ -139,41 +153,62 @@ export function registerImportExportApiRoutes(
             detail: t(why.key, why.params)
           }))
         const remarks = { unread: toRemarksJson(parsed.unread), doubts: toRemarksJson(parsed.doubts) }
-        const language = getRequestLanguage(request)
         if (preview === 'true') {
-          const lists = await withGuessedAisles(parsed.lists, language)
+          const lists = await withGuessedAisles(parsed.lists, getRequestLanguage(request))
           return reply.send({ lists: lists.map(toListExportJson), ...remarks })
         }
 
-        const checkedName = listNameForm.check({ name: name || t('lists.new') })
-        if (!checkedName.ok)
-          throw createInvalidFieldsProblem({ field: 'name', in: 'query', error: checkedName.errors.name as FieldError })
-        if (parsed.lists.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
-        const namedLists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
-        const { id: accountId } = getApiCaller(request).account
-        const outcome = await importService.importLists(
-          request.db,
-          accountId,
-          namedLists,
-          getIdempotencyKey(request),
-          language
-        )
-        if (!('lists' in outcome)) throw problemForReason(outcome.status)
-        const createdLists = []
-        for (const [index, listId] of outcome.lists.entries()) {
-          const version = getImportedListVersion(namedLists[index] as ListData)
-          const created = await listService.findAtVersion(request.db, createOwnerListAccess(accountId, listId), {
-            listId,
-            version
-          })
-          if (created) createdLists.push(toListJson(request, created))
-        }
-        return setHeaderIfReplayed(reply, outcome.status)
+        const { status, lists } = target
+          ? await addToList(request, target.access, parsed.lists)
+          : await createLists(request, parsed.lists, name || t('lists.new'))
+        return setHeaderIfReplayed(reply, status)
           .status(201)
-          .send({ lists: createdLists, ...remarks })
+          .send({ lists: lists.flatMap(list => (list ? toListJson(request, list) : [])), ...remarks })
       }
     )
   })
+
+  async function loadTarget(request: FastifyRequest, to: string) {
+    const id = parseListId(to)
+    const access = id === undefined ? undefined : await checkListAccess(request, id)
+    const list = access && (await listService.find(request.db, access))
+    if (!access || !list) throw new ApiProblem('not_found')
+    return { access, currency: list.currency }
+  }
+
+  async function addToList(request: FastifyRequest, access: ListAccess, lists: readonly ListData[]) {
+    const items = toItemsForExistingList(lists)
+    if (!items?.length) throw invalidBodyProblem({ key: items ? 'file.nothing' : 'file.tooLargeToAdd' })
+    const options = { key: getIdempotencyKey(request), merge: true, isCopy: true }
+    const outcome = await itemService.addItems(request.db, access, items, options)
+    if (!('items' in outcome)) throw problemForReason(outcome.status)
+    return { status: outcome.status, lists: [await listService.findAtVersion(request.db, access, outcome)] }
+  }
+
+  /** @param name that of the lists that have none in the file */
+  async function createLists(request: FastifyRequest, lists: readonly ListData[], name: string) {
+    const checkedName = listNameForm.check({ name })
+    if (!checkedName.ok)
+      throw createInvalidFieldsProblem({ field: 'name', in: 'query', error: checkedName.errors.name as FieldError })
+    const namedLists = lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
+    const { id: accountId } = getApiCaller(request).account
+    const outcome = await importService.importLists(
+      request.db,
+      accountId,
+      namedLists,
+      getIdempotencyKey(request),
+      getRequestLanguage(request),
+      getRequestCurrency(request)
+    )
+    if (!('lists' in outcome)) throw problemForReason(outcome.status)
+    const created = []
+    for (const [index, listId] of outcome.lists.entries()) {
+      const version = getImportedListVersion(namedLists[index] as ListData)
+      const access = createOwnerListAccess(accountId, listId)
+      created.push(await listService.findAtVersion(request.db, access, { listId, version }))
+    }
+    return { status: outcome.status, lists: created }
+  }
 }
 
 const busyProblem = (): ApiProblem => new ApiProblem('busy', { headers: { 'retry-after': '5' } })
@@ -187,10 +222,7 @@ async function parseUpload(
   options: ImportParseOptions = {}
 ): Promise<ParsedFile> {
   if (rejection === 'busy') throw busyProblem()
-  if (rejection === 'tooLarge') {
-    const error: FieldError = { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } }
-    throw new ApiProblem('too_large', { fields: [{ field: 'body', in: 'body', pointer: '', error }] })
-  }
+  if (rejection === 'tooLarge') throw invalidBodyProblem(TOO_LARGE_FAILURE.why)
   if (!bytes || bytes.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
   const decoded = await decodeImportFileToText(bytes)
   if ('why' in decoded) throw invalidBodyProblem(decoded.why)

@@ -35,6 +35,7 @@ export async function loadListForExport(
   return {
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
+    ...(view.list.currency && { currency: view.list.currency }),
     items: view.items.map(item => ({ ...withItemFieldDefaults(item), done: item.doneAt !== null }))
   }
 }

@@ -6,9 +6,20 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.list': 'List',
   'file.column.template': 'Template',
   'file.column.number': 'List no.',
+  'file.pricesIn': 'Prices in {currency}',
   'file.empty': 'It is empty. Choose another file, or paste the list here.',
-  'file.tooLarge': 'It is too large: files of up to {max} MB are taken. Split it in two.',
-  'file.tooMany': 'It has more than {max} items. Split it in two and import one at a time.',
+  'file.tooLarge': 'It is too large: files of up to {max} MB are taken. Import it list by list.',
+  'file.tooLargeToAdd': 'It is too large to add to an existing list. Import it as a new list.',
+  'file.tooMany': 'It has more than {max} items. Import it list by list, or split it in two.',
+  'file.tooManyValues': 'It has more than {max} values. Import it list by list.',
+  'file.tooManyLists': 'It has more than {max} lists. Import fewer at a time.',
+  'file.tooManyUnread':
+    'More than {max} of its lines or entries cannot be read as items. Check that it is a shopping list.',
+  'file.noneRead':
+    'None of its items can be read. The first is “{text}”. Check the lengths of the names, the quantities and the prices.',
+  'file.noNames': 'None of its items has a name. Call the column or the field with the names “name”.',
+  'file.priceInNote': 'This price cannot be used. What is written goes into the note.',
+  'file.currencyInNote': 'This price is in another currency than the rest of the list, and goes into the note.',
   'file.tooManyLines': 'It has more than {max} lines. Split it in two and import one at a time.',
   'file.picture':
     'It is a picture, and what is in it cannot be read here. Import the list as text or as a spreadsheet.',

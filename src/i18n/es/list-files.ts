@@ -6,9 +6,21 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.column.list': 'Lista',
   'file.column.template': 'Plantilla',
   'file.column.number': 'N.º de la lista',
+  'file.pricesIn': 'Precios en {currency}',
   'file.empty': 'Está vacío. Elige otro archivo, o pega aquí la lista.',
-  'file.tooLarge': 'Es demasiado grande: caben archivos de hasta {max} MB. Divídelo en dos.',
-  'file.tooMany': 'Tiene más de {max} artículos. Divídelo en dos e importa uno cada vez.',
+  'file.tooLarge': 'Es demasiado grande: caben archivos de hasta {max} MB. Importa lista por lista.',
+  'file.tooLargeToAdd': 'Es demasiado grande para añadirlo a una lista que ya existe. Impórtalo como una lista nueva.',
+  'file.tooMany': 'Tiene más de {max} artículos. Importa lista por lista, o divídelo en dos.',
+  'file.tooManyValues': 'Tiene más de {max} valores. Importa lista por lista.',
+  'file.tooManyLists': 'Tiene más de {max} listas. Importa menos cada vez.',
+  'file.tooManyUnread':
+    'Más de {max} líneas o entradas no se pueden leer como artículos. Mira si es una lista de la compra.',
+  'file.noneRead':
+    'No se puede leer ninguno de los artículos. El primero es «{text}». Mira la longitud de los nombres, las cantidades y los precios.',
+  'file.noNames':
+    'Ninguno de los artículos tiene nombre. Llama «nombre» a la columna o al campo que tiene los nombres.',
+  'file.priceInNote': 'Este precio no se puede usar. Lo que está escrito va a la nota.',
+  'file.currencyInNote': 'Este precio está en una moneda distinta de la del resto de la lista, y va a la nota.',
   'file.tooManyLines': 'Tiene más de {max} líneas. Divídelo en dos e importa uno cada vez.',
   'file.picture':
     'Es una imagen, y aquí no se puede leer lo que hay en ella. Importa la lista como texto o como hoja de cálculo.',

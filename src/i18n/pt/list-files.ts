@@ -4,9 +4,20 @@ export const listFileTexts = {
   'file.column.list': 'Lista',
   'file.column.template': 'Modelo',
   'file.column.number': 'N.º da lista',
+  'file.pricesIn': 'Preços em {currency}',
   'file.empty': 'Está vazio. Escolha outro ficheiro, ou cole aqui a lista.',
-  'file.tooLarge': 'É demasiado grande: cabem ficheiros até {max} MB. Divida-o em dois.',
-  'file.tooMany': 'Tem mais de {max} artigos. Divida-o em dois e importe um de cada vez.',
+  'file.tooLarge': 'É demasiado grande: cabem ficheiros até {max} MB. Importe lista a lista.',
+  'file.tooLargeToAdd': 'É demasiado grande para adicionar a uma lista que já existe. Importe-o como uma lista nova.',
+  'file.tooMany': 'Tem mais de {max} artigos. Importe lista a lista, ou divida-o em dois.',
+  'file.tooManyValues': 'Tem mais de {max} valores. Importe lista a lista.',
+  'file.tooManyLists': 'Tem mais de {max} listas. Importe menos de cada vez.',
+  'file.tooManyUnread':
+    'Mais de {max} linhas ou entradas não se conseguem ler como artigos. Veja se é uma lista de compras.',
+  'file.noneRead':
+    'Não se consegue ler nenhum dos artigos. O primeiro é «{text}». Veja o comprimento dos nomes, as quantidades e os preços.',
+  'file.noNames': 'Nenhum dos artigos tem nome. Chame «nome» à coluna ou ao campo que tem os nomes.',
+  'file.priceInNote': 'Este preço não se pode usar. O que está escrito vai para a nota.',
+  'file.currencyInNote': 'Este preço está numa moeda diferente da do resto da lista, e vai para a nota.',
   'file.tooManyLines': 'Tem mais de {max} linhas. Divida-o em dois e importe um de cada vez.',
   'file.picture':
     'É uma imagem, e daqui não se lê o que está nela. Importe a lista como texto ou como folha de cálculo.',

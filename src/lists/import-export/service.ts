@@ -14,19 +14,49 @@ import {
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { toFrozenImportFormat } from '../frozen-formats.ts'
+import type { NewItem } from '../items/add.ts'
 import { withItemFieldDefaults } from '../items/fields.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
+import { FALLBACK_CURRENCY } from '../prices/currency.ts'
+import { withCanonicalPricePer } from '../prices/unit-change.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
-import type { ListData } from './types.ts'
+import { splitIntoChanges } from './change-batches.ts'
+import type { ImportExportItem, ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
 
+/** Lists show the highest id first, so a file's first item is added last. */
+const toAdditions = ({ items }: ListData) => splitIntoChanges(items.toReversed())
+
+/** Returns the version of a newly imported list. One change creates it, and others, which can be undone, add its items. */
+export const getImportedListVersion = (list: ListData): number => 1 + toAdditions(list).length
+
 /**
- * Returns the version of a newly imported list. One change creates the list, and a second, which can be undone, adds
- * any items.
+ * Returns the items of a file's lists for adding them to an existing list as one change. Returns undefined if they are
+ * too large for that.
  */
-export const getImportedListVersion = ({ items }: ListData): number => (items.length > 0 ? 2 : 1)
+export function toItemsForExistingList(lists: readonly ListData[]): NewItem[] | undefined {
+  const items = lists.flatMap(({ items, currency }) =>
+    items.map(item => (currency && hasPrice(item) ? { ...item, currency } : item))
+  )
+  const [batch = [], another] = splitIntoChanges(items.toReversed())
+  return another ? undefined : batch
+}
+
+const hasPrice = ({ price }: ImportExportItem): boolean => typeof price === 'number'
+
+/**
+ * Returns the digest input of an import. One that needs several changes, which no earlier release could record, is
+ * hashed in parts to save memory.
+ */
+function toDigestInput(lists: readonly ListData[]): string {
+  const serialize = (some: readonly ListData[]) => JSON.stringify(toFrozenImportFormat(some))
+  if (lists.every(list => toAdditions(list).length <= 1)) return serialize(lists)
+  return lists
+    .flatMap(list => [[], ...toAdditions(list)].map(items => computeSha256Digest(serialize([{ ...list, items }]))))
+    .join()
+}
 
 /** Other requests are served after this many guesses. */
 const GUESSES_PER_TURN = 200
@@ -47,6 +77,9 @@ export async function withGuessedAisles(lists: readonly ListData[], language?: L
   return completed
 }
 
+const toImportedContent = (item: ImportExportItem, at: number): ItemContent =>
+  withCanonicalPricePer({ ...withItemFieldDefaults(item), uid: null, doneAt: item.done ? at : null, pictures: null })
+
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
   const { lists, changes, history } = store
@@ -56,20 +89,17 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
      * Creates the lists with their items, and returns their ids in `lists`, in the given order. The returned change is
      * the one that created the last list.
      * @param importedLists must not be empty
+     * @param localeCurrency the currency of a list that has prices and names none
      */
     async importLists(
       db: DbSession,
       accountId: number,
       importedLists: readonly ListData[],
       key?: string,
-      language?: Language
+      language?: Language,
+      localeCurrency = FALLBACK_CURRENCY
     ): Promise<ChangeApplied<{ lists: number[] }> | ChangeRejected | ListLimitExceeded> {
-      const changeRequest = createChangeRequest(
-        accountId,
-        key,
-        'import',
-        JSON.stringify(toFrozenImportFormat(importedLists))
-      )
+      const changeRequest = createChangeRequest(accountId, key, 'import', toDigestInput(importedLists))
       const completedLists = await withGuessedAisles(importedLists, language)
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
         await assertCanOwnMoreLists(tx, accountId, importedLists.length, changeRequest.at)
@@ -77,27 +107,25 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
         const allContents: ItemContent[] = []
         let lastChange: RecordedChange | undefined
         for (const listData of completedLists) {
-          const { name, isTemplate, items } = listData
-          const contents = items.map(({ done, ...item }) => ({
-            ...withItemFieldDefaults(item),
-            uid: null,
-            doneAt: done ? changeRequest.at : null,
-            pictures: null
-          }))
-          allContents.push(...contents)
+          const { name, isTemplate, items, currency } = listData
+          const additions = toAdditions(listData)
           const list = await lists.add(tx, {
             ownerId: accountId,
             createdAt: changeRequest.at,
             name,
             isTemplate,
-            version: getImportedListVersion(listData)
+            currency: items.some(hasPrice) ? (currency ?? localeCurrency) : '',
+            version: 1 + additions.length
           })
           listIds.push(list.id)
-          if (contents.length > 0) {
-            // Lists show the highest id first, so the file's first item is inserted last.
-            const ids = (await listWriter.add(tx, list, contents.toReversed())).toReversed()
-            const added = contents.map((after, index) => ({ id: ids[index] as number, before: null, after }))
-            await recordChange(list, { kind: 'add', detail: { items: added } }, `items of ${listIds.length}`)
+          for (const [index, addition] of additions.entries()) {
+            const contents = addition.map(item => toImportedContent(item, changeRequest.at))
+            const listAtAddition = { ...list, version: 2 + index }
+            const ids = await listWriter.add(tx, listAtAddition, contents)
+            const added = contents.map((after, at) => ({ id: ids[at] as number, before: null, after })).reverse()
+            const part = `items of ${listIds.length}${index > 0 ? ` ${index}` : ''}`
+            await recordChange(listAtAddition, { kind: 'add', detail: { items: added } }, part)
+            allContents.push(...contents.toReversed())
           }
           const detail = { items: [], list: { before: {}, after: { name, isTemplate } } }
           const listAtCreation = { ...list, version: 1 }

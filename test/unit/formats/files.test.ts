@@ -8,7 +8,7 @@ import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFile
 
 const folder = join(REPO_ROOT, 'test/unit/formats/files')
 
-const mealie = [': 2 apples (Produce)', ': 1.5 kg potatoes (Produce)', ': 1 milk (Dairy)', ': 1 batteries']
+const mealie = [': 2 apples', ': 1.5 kg potatoes', ': 1 milk', ': 1 batteries']
 const tandoor = [': 2 l Milk (Dairy)', ': 1.5 kg Cheese (Dairy)', ': 1 Batteries']
 const koffan = [
   'Semana: 1 Leite (Lacticínios; meio gordo)',
@@ -44,7 +44,7 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
   ],
   'phone.txt': [['Compras: 1 Leite', 'Compras: 2 kg batatas ✓', 'Compras: 1 Pão de forma']],
   'koffan.csv': [koffan, ['6 file.aside']],
-  'koffan.json': [[...koffan, 'Usuais: 1 Pão (Padaria)']],
+  'koffan.json': [['Semana: 1 Leite (meio gordo)', 'Semana: 2 kg queijo ✓', 'Festa: 1 Bolo (?)', 'Usuais: 1 Pão']],
   'kitchenowl.json': [[], ['file.onlyNames']],
   'mealie.md': [mealie],
   'mealie.txt': [mealie],
@@ -52,9 +52,7 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
   'tandoor-table.md': [tandoor],
   'tandoor.md': [[': 2 l Milk', ': 1.5 kg Cheese', ': 1 Batteries', ': 3 Candles']],
   'grocy.json': [[': 1 Velas de aniversário'], ['file.onlyNumbers']],
-  'grocy-names.json': [
-    [': 2 Pacotes Leite @Lidl (Lacticínios)', ': 1 Velas de aniversário ✓', ': 1 Pacote Sal (grosso)']
-  ]
+  'grocy-names.json': [[': 2 Pacotes Leite @Lidl', ': 1 Velas de aniversário ✓', ': 1 Pacote Sal (grosso)']]
 }
 
 describe('sample import files', () => {

@@ -4,7 +4,8 @@ import { parseImportText } from '../../../src/lists/import-export/parsers/parse.
 import { detectImportTable } from '../../../src/lists/import-export/parsers/table-detection.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../../src/lists/limits.ts'
 import { listNameForm } from '../../../src/lists/schema.ts'
-import { formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
+import { needsManyRows } from '../../helper/quick-run.ts'
+import { parseImportFileOrFail } from './parse-helpers.ts'
 
 const rejectionKey = (text: string) => {
   const file = parseImportText(text)
@@ -33,13 +34,12 @@ describe('import limits', () => {
     assert.equal(rejectionKey(' \n\t;;\n'), 'file.empty')
   })
 
-  test('a 1 MB line is reported in a remark and does not inflate the result', () => {
+  test('a 1 MB line is reported in a remark or a rejection, and does not inflate the result', () => {
     for (const token of ['a', '"a";', '[', 'a @', '1 ', '\\*']) {
       for (const prefix of ['', '# ', 'Artigo;Quantidade\nsal;', 'Artigo;Quantidade\n']) {
         const text = prefix + token.repeat(1_000_000 / token.length)
-        const file = parseImportFileOrFail(text)
-        const remarks = [...formatImportRemarksForTest(file.unread), ...formatImportRemarksForTest(file.doubts)]
-        assert.ok(remarks.length > 0, `${prefix}${token}`)
+        const file = parseImportText(text)
+        assert.ok('why' in file || file.unread.length + file.doubts.length > 0, `${prefix}${token}`)
         assert.ok(JSON.stringify(file).length < 10_000, `${prefix}${token}`)
       }
     }
@@ -53,8 +53,26 @@ describe('import limits', () => {
     )
   })
 
-  test('rejects a JSON array of 300,000 values that are not items', () => {
-    assert.equal(rejectionKey(JSON.stringify(Array(300_000).fill(1))), 'file.tooMany')
+  test('a rejection names the limit that the file exceeds', () => {
+    assert.equal(rejectionKey(JSON.stringify(Array(300_000).fill(1))), 'file.tooManyUnread')
+    assert.equal(rejectionKey(JSON.stringify(Array(1_100_000).fill(''))), 'file.tooManyValues')
+    assert.equal(rejectionKey('# Casa\n\n'.repeat(1001)), 'file.tooManyLists')
+    assert.equal(rejectionKey('# Festa\n\nsal\n'.repeat(1002)), 'file.tooManyLists')
+  })
+
+  test('rejects a file that has items, none of which can be read, and accepts an empty list', () => {
+    assert.equal(rejectionKey(`# Casa\n\n- ${'a'.repeat(200)}`), 'file.noneRead')
+    assert.equal(rejectionKey('Artigo;Quantidade\n;2\n;3'), 'file.noNames')
+    for (const text of ['# Casa\n', '{"items":[]}']) assert.equal(rejectionKey(text), undefined)
+  })
+
+  test('only a text with the shape of an export may exceed the limits on size and lines', needsManyRows, () => {
+    const item = `- [ ] sal\n  > a\n${'  > \n'.repeat(490)}  > a\n`
+    const exported = `# Casa\n\n${item.repeat(2150)}`
+    assert.ok(exported.length > MAX_IMPORT_BYTES)
+    assert.equal(parseImportFileOrFail(exported).lists[0]?.items.length, 2150)
+    assert.equal(rejectionKey(`${exported}mel`), 'file.tooLarge')
+    assert.equal(rejectionKey(`Artigo;Quantidade;Unidade;Loja;Nota;${';'.repeat(MAX_IMPORT_BYTES)}`), 'file.tooLarge')
   })
 
   test('sanitises list names so that the list form accepts them', () => {

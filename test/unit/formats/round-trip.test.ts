@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { AISLES } from '../../../src/lists/aisles/aisle.ts'
+import { withGuessedAisle } from '../../../src/lists/aisles/assign.ts'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import type { ImportExportItem, ListData } from '../../../src/lists/import-export/types.ts'
 import {
@@ -10,9 +12,11 @@ import {
 } from '../../../src/lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
+import { CENTS_PER_UNIT, getDefaultPricePer, MAX_PRICE } from '../../../src/lists/prices/price.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
+import { parseImportFileOrFail } from './parse-helpers.ts'
 
 const item = (name: string, overrides: Partial<ImportExportItem> = {}): ImportExportItem => ({
   name,
@@ -74,6 +78,11 @@ test('export and import round-trip names that look like syntax, in every format 
       item(Array(40).fill('@a').join(' ')),
       item('🥛 חלב', { shop: 'שוק' }),
       item('1.500'),
+      item('``` a', { note: '```\n---' }),
+      item('Total', { shop: 'Padaria' }),
+      item('DAIRY', { shop: 'Talho' }),
+      item('vale 5€', { shop: 'For the sauce' }),
+      item('bifes — *Talho*'),
       item('N/A', { unit: 'latas', thousandths: 2000 })
     ]),
     list('Semana', [item('ovos')], true),
@@ -89,6 +98,49 @@ test('export and import round-trip names that look like syntax, in every format 
         assertRoundTrips(lists, format, language)
     }
   }
+})
+
+test('JSON and Markdown round-trip any price, aisle and currency', () => {
+  const quantity = fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
+  const pricedItem = fc
+    .record({
+      name: fc.constantFrom('leite', 'Total', 'vale 5€', 'omega 3', 'vale de', '2 em 1', 'pão — *Padaria*', 'a/b'),
+      thousandths: fc.oneof(fc.constant(QUANTITY_SCALE), quantity),
+      unit: fc.constantFrom('', 'kg', 'g', 'ml', 'latas', 'c. sopa', 'xyz'),
+      shop: fc.constantFrom('', 'Talho', 'Tudo a 1€'),
+      aisle: fc.constantFrom(...AISLES),
+      price: fc.option(fc.integer({ min: 0, max: MAX_PRICE * CENTS_PER_UNIT })),
+      pricePer: fc.option(quantity, { freq: 2 })
+    })
+    .filter(({ pricePer, unit }) => pricePer !== getDefaultPricePer(unit))
+    .map(({ name, ...fields }) => item(name, fields))
+  const property = fc.property(
+    fc.array(pricedItem, { minLength: 1, maxLength: 3 }),
+    fc.constantFrom('EUR', 'USD', 'BRL', 'JPY', 'CUP'),
+    fc.constantFrom<ExportFormat>('json', 'md'),
+    fc.constantFrom(...SUPPORTED_LANGUAGES),
+    (items, currency, format, language) => {
+      const lists = [{ ...list('Casa', items), currency }]
+      const parsed = parseImportFileOrFail(serializeListsForExport(lists, format, language))
+      const imported = parsed.lists.map(({ items, ...fileList }) => ({
+        ...fileList,
+        items: items.map(fileItem => withGuessedAisle({ aisle: '', ...fileItem }, 'es'))
+      }))
+      assert.deepEqual(withAllFields(imported), withAllFields(asWritten(lists, format)))
+    }
+  )
+  fc.assert(property, { numRuns: reduceCaseCountInQuickRun(3000) })
+})
+
+test('Markdown names an aisle only where an import would guess another', () => {
+  const items = [
+    item('bananas', { thousandths: 1500, unit: 'kg', aisle: 'produce', price: 129 }),
+    item('bananas', { aisle: 'baby', shop: 'Lidl' })
+  ]
+  assert.equal(
+    serializeListsForExport([{ ...list('Casa', items), currency: 'EUR' }], 'md', 'pt'),
+    '# Casa\n\n*Preços em EUR*\n\n- [ ] 1,5 kg bananas 1,29 €/kg\n\n## Lidl\n\n- [ ] bananas — *Bebé*\n'
+  )
 })
 
 test('export and import round-trip arbitrary lists', () => {

@@ -46,12 +46,12 @@ describe('text import', () => {
   test('parses AI assistant output, treating bold headings as shops only if they are known', () => {
     const text = 'Aqui está a lista:\n\n**Talho**\n- Frango (2)\n\n**Legumes:**\n* 1 kg cenouras\n'
     assert.deepEqual(formatImportedItemsForTest(parseImportFileOrFail(text)), [
-      'Aqui está a lista: 2 Frango (Talho)',
-      'Aqui está a lista: 1 kg cenouras (Legumes)'
+      'Aqui está a lista: 2 Frango',
+      'Aqui está a lista: 1 kg cenouras'
     ])
     assert.deepEqual(formatImportedItemsForTest(parseImportFileOrFail(text, { shops: ['talho'] })), [
       'Aqui está a lista: 2 Frango @Talho',
-      'Aqui está a lista: 1 kg cenouras (Legumes)'
+      'Aqui está a lista: 1 kg cenouras'
     ])
   })
 

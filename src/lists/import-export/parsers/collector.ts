@@ -8,7 +8,7 @@ import {
 } from '../../../shared/text.ts'
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
 import { itemFieldsForm, parseItemForm } from '../../items/schema.ts'
-import { MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../limits.ts'
+import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../limits.ts'
 import type { ImportExportItem, ListData, ParsedFile, ParseFailure } from '../types.ts'
 
 /**
@@ -22,6 +22,8 @@ export const TOO_MANY_ITEMS_FAILURE: ParseFailure = {
 const MAX_EXCERPT_LENGTH = 80
 /** The maximum number of lists in an imported file, which is more than an account may own. Parsing stops beyond it. */
 const MAX_LISTS = 1000
+/** The maximum number of skipped lines. Parsing stops beyond it. */
+const MAX_UNREAD = 2 * MAX_ITEMS_PER_LIST
 
 const truncate = (text: string, max = MAX_EXCERPT_LENGTH): string =>
   hasMoreCodePointsThan(text, max) ? `${[...text.slice(0, 2 * max)].slice(0, max - 1).join('')}…` : text
@@ -36,6 +38,9 @@ export const MAX_IMPORT_VALUE_LENGTH = 4 * MAX_NOTE_LENGTH
 const LINE_BREAKS = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
 const toSingleLine = (text: string): string => text.replace(LINE_BREAKS, ' ').trim()
 
+/** Shortens a text for a remark. */
+export const toExcerpt = (text: string): string => truncate(toSingleLine(text.slice(0, MAX_IMPORT_VALUE_LENGTH)))
+
 const CONTROL_CHARACTERS = new RegExp(`[${CONTROL_CHARS_REGEX_CLASS}]`, 'gu')
 const cleanName = (name: string): string =>
   stripInvisible(toSingleLine(name.slice(0, MAX_IMPORT_VALUE_LENGTH)).replace(CONTROL_CHARACTERS, '')).trim()
@@ -49,13 +54,17 @@ const { name: nameField, thousandths, unit, shop, note } = itemFieldsForm.fields
 export function createImportCollector() {
   const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
   let count = 0
-  const isFull = () =>
-    count > MAX_ITEMS_PER_LIST || parsed.lists.length > MAX_LISTS || parsed.unread.length > MAX_IMPORT_LINES
+  const findExceededLimit = (): ParseFailure | undefined => {
+    if (count > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
+    if (parsed.lists.length > MAX_LISTS) return { why: { key: 'file.tooManyLists', params: { max: MAX_OWNED_LISTS } } }
+    if (parsed.unread.length > MAX_UNREAD) return { why: { key: 'file.tooManyUnread', params: { max: MAX_UNREAD } } }
+    return undefined
+  }
 
   const createReporter = (remarks: ParsedFile['unread']) => (text: string, why: FieldError, line?: number) => {
     remarks.push({
       ...(line !== undefined && { line }),
-      text: truncate(toSingleLine(text.slice(0, MAX_IMPORT_VALUE_LENGTH))),
+      text: toExcerpt(text),
       why
     })
   }
@@ -101,7 +110,6 @@ export function createImportCollector() {
       line?: number,
       laterFields: RawFormValues = {}
     ): void {
-      count += 1
       const checked = parseItemForm({
         ...laterFields,
         [nameField.name]: toSingleLine(item.name),
@@ -112,6 +120,7 @@ export function createImportCollector() {
       })
       if (checked.ok) {
         const { value } = checked
+        count += 1
         list.items.push({ ...value, done: item.done })
         return
       }
@@ -123,11 +132,13 @@ export function createImportCollector() {
       )
     },
 
-    isFull,
+    /** Returns whether the file exceeds a limit, which `result` then names. */
+    isFull: (): boolean => findExceededLimit() !== undefined,
 
     /** Returns the collected lists, or the reason why the file is rejected. */
     result(): ParsedFile | ParseFailure {
-      if (isFull()) return TOO_MANY_ITEMS_FAILURE
+      const failure = findExceededLimit()
+      if (failure) return failure
       return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : { why: { key: 'file.nothing' } }
     }
   }

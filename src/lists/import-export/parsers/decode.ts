@@ -1,13 +1,15 @@
 import type { MessageKey } from '../../../i18n/index.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_MB } from '../../limits.ts'
+import { MAX_IMPORT_BYTES } from '../../limits.ts'
 import type { ParseFailure } from '../types.ts'
+import { checkImportSize } from './own-exports.ts'
 
 /** Decodes an uploaded file into text, whichever application and locale saved it. */
 
 const failure = (key: MessageKey): ParseFailure => ({ why: { key } })
 
 export async function decodeImportFileToText(bytes: Uint8Array): Promise<{ text: string } | ParseFailure> {
-  if (bytes.length > MAX_IMPORT_BYTES) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
+  const tooLarge = checkImportSize(new TextDecoder().decode(bytes.subarray(0, 200)), bytes.length)
+  if (tooLarge) return tooLarge
   if (bytes.length === 0) return failure('file.empty')
   const kind = detectBinaryType(bytes)
   if (kind === 'workbook') {
@@ -16,7 +18,8 @@ export async function decodeImportFileToText(bytes: Uint8Array): Promise<{ text:
     return convertWorkbookToText(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
   }
   if (kind) return failure(kind)
-  const text = decodeText(bytes)
+  // A larger file is an export, which is UTF-8. Detecting another encoding would take several copies of it.
+  const text = bytes.length > MAX_IMPORT_BYTES ? new TextDecoder().decode(bytes) : decodeText(bytes)
   return text === undefined ? failure('file.unknown') : { text }
 }
 

@@ -1,84 +1,207 @@
-import { findAisleByLabel } from '../../aisles/labels.ts'
-import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { getRowQuantityInThousandths, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { findAisleByHeading } from '../../aisles/headings.ts'
+import { getRowQuantityInThousandths, parseUnitField, QUANTITY_SCALE, toThousandths } from '../../items/quantity.ts'
+import { getDefaultPricePer } from '../../prices/price.ts'
+import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
-import { parseItemLine } from '../../quick-entry/line.ts'
-import type { ImportExportItem, ListData } from '../types.ts'
-import { type ImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
+import { parseItemLine, toPriceFields } from '../../quick-entry/line.ts'
+import { parsePriceCell } from '../../quick-entry/prices.ts'
+import type { ListData } from '../types.ts'
+import { parseBoughtCell } from './bought-column.ts'
+import { collectFileItem, type FileItem, joinItemNotes } from './collect-item.ts'
+import type { ImportCollector } from './collector.ts'
+import {
+  findJsonMemberKind,
+  isJsonObject,
+  type JsonMembers,
+  type JsonObject,
+  jsonValueToText,
+  parseJsonCurrency,
+  pickJsonMembers
+} from './json-members.ts'
+import { isTotalLine } from './text-asides.ts'
 
-/** Parses imported JSON items that use our own field names. */
+/** Parses the items of imported JSON: strings, objects, and arrays that start with a name. */
 
-export type JsonObject = Record<string, unknown>
-
-export const isJsonObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-export const filterJsonObjects = (value: unknown): JsonObject[] =>
-  Array.isArray(value) ? value.filter(isJsonObject) : []
-export const firstStringOrNumberAsText = (...values: unknown[]): string => {
-  const found = values.find(value => typeof value === 'string' || typeof value === 'number')
-  return found === undefined ? '' : String(found).slice(0, MAX_IMPORT_VALUE_LENGTH)
+/** What the objects around an item say about it. */
+export interface JsonItemDefaults {
+  shop?: string
+  category?: string
+  done?: boolean
+  /** A sign or code. */
+  currency?: string
+  expectedCurrency?: string | undefined
 }
 
-export const joinItemNotes = (...notes: string[]): string => notes.filter(Boolean).join('\n')
+type Warning = 'file.quantity' | 'file.priceInNote' | 'file.tick'
+/** Reports a value that fits no field, and adds it to the note. */
+type ReportUnused = (why: Warning, text: string) => void
 
-export function collectImportedJsonItems(collector: ImportCollector, list: ListData, items: readonly unknown[]): void {
-  for (const item of items) {
+export function collectImportedJsonItems(
+  collector: ImportCollector,
+  list: ListData,
+  values: readonly unknown[],
+  defaults: JsonItemDefaults = {}
+): void {
+  for (const value of values) {
     if (collector.isFull()) return
-    const parsed =
-      typeof item === 'string' ? parseStringItem(item) : isJsonObject(item) ? parseItemObject(item) : undefined
-    const excerpt = isJsonObject(item) ? Object.values(item).filter(isDisplayable).join(' ') : String(item ?? '')
-    if (parsed) collector.addItem(list, parsed, excerpt, undefined, isJsonObject(item) ? pickLaterFields(item) : {})
-    else collector.reportSkipped(excerpt, { key: 'file.noName' })
+    const text = joinValues(value)
+    if (typeof value === 'string' && isTotalLine(value)) {
+      collector.reportSkipped(text, { key: 'file.aside' })
+      continue
+    }
+    const unused: string[] = []
+    const item = parseItem(toItemObject(value), (key, unusedText) => {
+      collector.reportWarning(text, { key })
+      unused.push(unusedText)
+    })
+    if (item.name === '') {
+      collector.reportSkipped(text, { key: 'file.noName' })
+      continue
+    }
+    const completed = {
+      ...item,
+      shop: item.shop || (defaults.shop ?? ''),
+      note: joinItemNotes(item.note, ...unused),
+      done: item.done || defaults.done === true,
+      category: item.category || (defaults.category ?? ''),
+      currency: item.currency || (defaults.currency ?? '')
+    }
+    collectFileItem(collector, list, completed, { text, expectedCurrency: defaults.expectedCurrency })
   }
 }
 
-/** Returns an item's later fields by their form names. The account's data export has them under their keys. */
-const pickLaterFields = (item: JsonObject): JsonObject => ({
-  ...Object.fromEntries(
-    POST_V1_ITEM_FIELD_KEYS.map(key => {
-      const { form, apiName } = getItemFieldSpec(key)
-      return [form.field, item[apiName] ?? item[key] ?? undefined]
-    })
-  ),
-  // Other programs have aisles of their own, which must not cost the item.
-  aisle: findAisleByLabel(firstStringOrNumberAsText(item.aisle))
-})
+const MAX_EXCERPT_VALUES = 10
 
-const isDisplayable = (value: unknown): boolean =>
-  typeof value === 'number' || (typeof value === 'string' && value !== '')
+const joinValues = (value: unknown): string =>
+  (typeof value === 'object' && value !== null ? Object.values(value).slice(0, MAX_EXCERPT_VALUES) : [value])
+    .map(jsonValueToText)
+    .filter(Boolean)
+    .join(' ')
 
-function parseStringItem(line: string): ImportExportItem | undefined {
-  const { value } = line.length > MAX_QUICK_ENTRY_LINE_LENGTH ? {} : parseItemLine(line)
-  return value && { ...value, note: '' }
+function toItemObject(value: unknown): JsonObject {
+  if (typeof value === 'string') return { name: value }
+  if (!Array.isArray(value)) return isJsonObject(value) ? value : {}
+  const [name, ...others] = value.slice(0, MAX_EXCERPT_VALUES)
+  const [quantity, ...notes] = others.filter(other => typeof other !== 'boolean')
+  return { name, quantity, note: notes.map(jsonValueToText).join(' '), done: others.includes(true) }
 }
+
+/** Parses an item's members. If it has no quantity, its name may contain one, and a price, a shop and a tick. */
+function parseItem(object: JsonObject, reportUnused: ReportUnused): FileItem {
+  const members = pickJsonMembers(object)
+  const nameKind = NAME_KINDS.find(kind => jsonValueToText(members[kind]) !== '') ?? 'name'
+  const getText = (kind: keyof JsonMembers) => (kind === nameKind ? '' : jsonValueToText(members[kind]))
+  const name = jsonValueToText(members[nameKind])
+  const amount = parseAmount(members, object.thousandths, reportUnused)
+  const parsed = amount || name.length > MAX_QUICK_ENTRY_LINE_LENGTH ? undefined : parseItemLine(name).value
+  const item = { name, thousandths: QUANTITY_SCALE, unit: '', ...amount, ...parsed }
+  const categories = (['aisle', 'category', 'label'] as const).map(getText).filter(text => /\p{L}/u.test(text))
+  return {
+    ...item,
+    ...parsePrice(members, item, reportUnused),
+    shop: getText('shop') || getText('shops') || (parsed?.shop ?? ''),
+    note: joinItemNotes(...NOTE_KINDS.map(getText), amount?.note ?? ''),
+    done: parseDone(members, reportUnused) || parsed?.done === true,
+    category: [...categories, getText('categories'), getText('type')].find(findAisleByHeading) ?? categories[0] ?? ''
+  }
+}
+
+const NAME_KINDS = ['name', 'description', 'label', 'type', 'note'] as const
+const NOTE_KINDS = ['note', 'description', 'brand', 'size'] as const
+
+/** Returns whether an object has a member that could name an item. */
+export const hasItemName = (members: JsonMembers): boolean =>
+  NAME_KINDS.some(kind => jsonValueToText(members[kind]) !== '')
+
+/** Returns whether an object has a member, besides a name, that shows it to be an item. */
+export const hasItemDetails = (members: JsonMembers): boolean =>
+  (['quantity', 'units', 'unit', 'done', 'price', 'shop', 'aisle', 'category'] as const).some(
+    kind => members[kind] !== undefined && !Array.isArray(members[kind])
+  )
+
+/** Unwraps a value with its unit or currency: `{ "value": 2, "unit": "kg" }`. */
+function unwrapNumber(value: unknown): { number: unknown; members: JsonMembers } {
+  if (!isJsonObject(value)) return { number: value, members: {} }
+  const members = pickJsonMembers(value)
+  return { number: members.quantity ?? members.envelope ?? members.price, members }
+}
+
+/** Returns undefined if the item has neither a quantity nor a unit. An invalid unit is returned as `note`. */
+function parseAmount(
+  members: JsonMembers,
+  storedThousandths: unknown,
+  reportUnused: ReportUnused
+): (Pick<FileItem, 'thousandths' | 'unit'> & { note?: string }) | undefined {
+  const hasCountedUnits = /^\d/.test(jsonValueToText(members.units))
+  const { number, members: inner } = unwrapNumber(members.quantity ?? (hasCountedUnits ? members.units : undefined))
+  const unitText = jsonValueToText(members.unit ?? inner.unit ?? (hasCountedUnits ? '' : members.units))
+  if (number === undefined && unitText === '' && storedThousandths === undefined) return undefined
+  const { value: unit = '', error } = parseUnitField(unitText)
+  const note = error ? unitText : ''
+  const text = jsonValueToText(number).trim()
+  if (typeof storedThousandths === 'number') {
+    const thousandths = getRowQuantityInThousandths({ quantity: Number(text || 1), thousandths: storedThousandths })
+    return { thousandths, unit, note }
+  }
+  if (typeof number === 'number' || /^(?:\d+(?:\.\d+)?)?$/.test(text))
+    return { thousandths: Math.round(Number(text || 1) * QUANTITY_SCALE), unit, note }
+  const parse = (amount: string) =>
+    amount.length > MAX_QUICK_ENTRY_LINE_LENGTH ? undefined : parseAmountOnlyText(amount.trim())
+  const parsed = parse(`${text} ${unit}`) ?? parse(text)
+  if (parsed) return { thousandths: parsed.thousandths, unit: parsed.unit || unit, note }
+  reportUnused('file.quantity', `${text} ${unitText}`.trim())
+  return { thousandths: QUANTITY_SCALE, unit: '' }
+}
+
+const MAX_PRICE_TEXT_LENGTH = 60
 
 /**
- * Parses an item with the field names of the API, the legacy JSON or the database tables. If it has no quantity, its
- * name may contain one.
+ * Parses an item's price, or else its total. As in the API, a price buys one of the unit; but that of grams or
+ * millilitres buys the item's quantity, unless the item has `pricePer`.
  */
-function parseItemObject(item: JsonObject): ImportExportItem {
-  const name = firstStringOrNumberAsText(item.name, item.type, item.tipo)
-  const hasQuantity = [item.quantity, item.quantidade, item.thousandths].some(value => value !== undefined)
-  const parsed = hasQuantity || item.unit !== undefined ? undefined : parseStringItem(name)
-  const unit = parseUnitField(item.unit).value
-  return {
-    name,
-    thousandths: parseThousandths(item),
-    unit: unit ?? '',
-    shop: firstStringOrNumberAsText(item.shop, item.local) || (parsed?.shop ?? ''),
-    note: joinItemNotes(
-      firstStringOrNumberAsText(item.note),
-      unit === undefined ? firstStringOrNumberAsText(item.unit) : ''
-    ),
-    done: item.done === true || (item.doneAt ?? null) !== null || parsed?.done === true,
-    ...(parsed && { name: parsed.name, thousandths: parsed.thousandths, unit: parsed.unit })
-  }
+function parsePrice(
+  members: JsonMembers,
+  amount: Pick<FileItem, 'thousandths' | 'unit'>,
+  reportUnused: ReportUnused
+): Pick<FileItem, 'price' | 'pricePer' | 'currency'> {
+  const defaultPer = getDefaultPricePer(amount.unit)
+  const statedPer = toThousandths(Number(jsonValueToText(members.pricePer)))
+  const per = statedPer && statedPer !== defaultPer ? { pricePer: statedPer } : {}
+  const { number, members: inner } = unwrapNumber(members.price ?? members.total)
+  // Programs write sums such as 3.3000000000000003.
+  const text = typeof number === 'number' ? String(Number(number.toPrecision(12))) : jsonValueToText(number).trim()
+  if (text === '') return per
+  const written = text.length > MAX_PRICE_TEXT_LENGTH ? undefined : parsePriceCell(text, '')?.value
+  const isTotal = members.price === undefined || defaultPer !== QUANTITY_SCALE
+  const basis = written?.basis ?? (isTotal ? 'total' : undefined)
+  const fields =
+    written &&
+    (basis && !statedPer ? toPriceFields({ ...written, basis }, amount, '') : { price: written.cents, ...per })
+  if (fields) return { ...fields, currency: written.currency || parseJsonCurrency(members.currency ?? inner.currency) }
+  reportUnused('file.priceInNote', text)
+  return {}
 }
 
-function parseThousandths(item: JsonObject): number {
-  const quantity = Number(item.quantity ?? item.quantidade ?? 1)
-  const { thousandths } = item
-  return typeof thousandths === 'number'
-    ? getRowQuantityInThousandths({ quantity, thousandths })
-    : Math.round(quantity * QUANTITY_SCALE)
+/** Folded values of a `status` member, besides the names of the members that mean done or not done. */
+const STATUS_WORDS = new Map([
+  ...'closed|finished|acquired|got it|terminado|finalizado|adquirido'.split('|').map(word => [word, true] as const),
+  ...'needs_action|needsaction|notstarted|incomplete|active|open|todo|unchecked|missing|falta|aberto|ativo|activo'
+    .split('|')
+    .map(word => [word, false] as const)
+])
+
+function parseTick(value: unknown): boolean | undefined {
+  if (typeof value === 'boolean') return value
+  const text = jsonValueToText(value)
+  const kind = findJsonMemberKind(text)
+  return (
+    kind === 'done' || (kind === 'open' ? false : (STATUS_WORDS.get(foldCaseAndAccents(text)) ?? parseBoughtCell(text)))
+  )
+}
+
+function parseDone({ done, doneAt, open, status }: JsonMembers, reportUnused: ReportUnused): boolean {
+  const isDone = parseTick(done)
+  if (isDone === undefined) reportUnused('file.tick', jsonValueToText(done))
+  return isDone === true || Boolean(doneAt) || open === false || parseTick(status) === true
 }

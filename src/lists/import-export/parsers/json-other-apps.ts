@@ -1,14 +1,9 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import type { ListData } from '../types.ts'
+import { joinItemNotes } from './collect-item.ts'
 import type { ImportCollector } from './collector.ts'
-import {
-  collectImportedJsonItems,
-  filterJsonObjects,
-  firstStringOrNumberAsText,
-  type JsonObject,
-  joinItemNotes
-} from './json-items.ts'
-import { importedLabelToNote } from './text-headings.ts'
+import { collectImportedJsonItems } from './json-items.ts'
+import { filterJsonObjects, type JsonObject, jsonValueToText } from './json-members.ts'
 
 /** Parses the JSON exports of other applications. Their sections and categories are places within a shop, not shops. */
 
@@ -21,11 +16,8 @@ export const collectListsFromOtherAppJson = (root: JsonObject, collector: Import
 /** Maps a Koffan item to our field names. An uncertain item gets a question mark in its note, as Koffan shows it. */
 const mapKoffanItem = ({ name, description, completed, uncertain }: JsonObject, section: unknown): JsonObject => ({
   name,
-  note: joinItemNotes(
-    importedLabelToNote(firstStringOrNumberAsText(section)),
-    firstStringOrNumberAsText(description),
-    uncertain === true ? '?' : ''
-  ),
+  category: section,
+  note: joinItemNotes(jsonValueToText(description), uncertain === true ? '?' : ''),
   done: completed === true
 })
 
@@ -36,14 +28,16 @@ function collectKoffanLists({ app, data }: JsonObject, collector: ImportCollecto
     const items = filterJsonObjects(sections).flatMap(section =>
       filterJsonObjects(section.items).map(item => mapKoffanItem(item, section.name))
     )
-    collectImportedJsonItems(collector, collector.addList(firstStringOrNumberAsText(name)), items)
+    collectImportedJsonItems(collector, collector.addList(jsonValueToText(name)), items)
   }
   for (const { name, items } of filterJsonObjects(templates)) {
     const mapped = filterJsonObjects(items).map(item => mapKoffanItem(item, item.section_name))
-    collectImportedJsonItems(collector, collector.addList(firstStringOrNumberAsText(name), true), mapped)
+    collectImportedJsonItems(collector, collector.addList(jsonValueToText(name), true), mapped)
   }
   return 'read'
 }
+
+const KITCHENOWL_PRODUCT_MEMBERS = ['name', 'icon', 'category']
 
 /**
  * Parses a KitchenOwl export, which has only the names of the lists and, separately, all known products and recipes.
@@ -52,11 +46,15 @@ function collectKitchenOwlLists(
   { shoppinglists, recipes, items }: JsonObject,
   collector: ImportCollector
 ): ParseOutcome {
-  if (!Array.isArray(shoppinglists)) {
-    const areProducts = filterJsonObjects(items).some(item => 'icon' in item || 'category' in item)
-    return areProducts || Array.isArray(recipes) ? 'file.products' : undefined
+  if (!Array.isArray(shoppinglists) || shoppinglists.some(name => typeof name !== 'string')) {
+    const products = filterJsonObjects(items)
+    const areProducts =
+      products.length > 0 &&
+      products.every(product => Object.keys(product).every(key => KITCHENOWL_PRODUCT_MEMBERS.includes(key))) &&
+      (Array.isArray(recipes) || products.some(product => 'icon' in product))
+    return areProducts ? 'file.products' : undefined
   }
-  for (const name of shoppinglists) collector.addList(firstStringOrNumberAsText(name))
+  for (const name of shoppinglists) if (!collector.isFull()) collector.addList(name)
   collector.reportSkipped('KitchenOwl', { key: 'file.onlyNames' })
   return 'read'
 }
@@ -73,13 +71,10 @@ function collectGrocyLists({ items }: JsonObject, collector: ImportCollector): P
     const list = lists.get(row.shopping_list_id) ?? collector.addList('')
     lists.set(row.shopping_list_id, list)
     const { product_name, product_id, note, amount, done } = row
-    const [name, ...notes] = [firstStringOrNumberAsText(product_name), firstStringOrNumberAsText(note)].filter(Boolean)
+    const [name, ...notes] = [jsonValueToText(product_name), jsonValueToText(note)].filter(Boolean)
     if (name === undefined || (product_id && !product_name)) {
       collector.reportSkipped(
-        joinItemNotes(
-          `${firstStringOrNumberAsText(amount)} × ${firstStringOrNumberAsText(product_id)}`,
-          firstStringOrNumberAsText(note)
-        ),
+        joinItemNotes(`${jsonValueToText(amount)} × ${jsonValueToText(product_id)}`, jsonValueToText(note)),
         {
           key: 'file.onlyNumbers'
         }
@@ -91,7 +86,8 @@ function collectGrocyLists({ items }: JsonObject, collector: ImportCollector): P
       quantity: Number(amount) || 1,
       unit: Number(amount) > 1 ? (row.qu_name_plural ?? row.qu_name) : row.qu_name,
       shop: row.default_shopping_location_name,
-      note: joinItemNotes(...notes, firstStringOrNumberAsText(row.product_group_name)),
+      note: joinItemNotes(...notes),
+      category: row.product_group_name,
       done: Number(done) === 1
     }
     collectImportedJsonItems(collector, list, [item])

@@ -1,105 +1,103 @@
-import type { ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { QUANTITY_SCALE } from '../../items/quantity.ts'
+import { isCurrencyCode } from '../../prices/locale-currency.ts'
+import { centsToDecimal, getDefaultPricePer } from '../../prices/price.ts'
+import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, type ImportCollector } from './collector.ts'
-import {
-  collectImportedJsonItems,
-  filterJsonObjects,
-  firstStringOrNumberAsText,
-  isJsonObject,
-  type JsonObject
-} from './json-items.ts'
+import { collectImportedJsonItems } from './json-items.ts'
+import { collectJsonLists } from './json-lists.ts'
+import { filterJsonObjects, isJsonObject, type JsonObject, jsonValueToText } from './json-members.ts'
 import { collectListsFromOtherAppJson } from './json-other-apps.ts'
 
-/**
- * Parses our own JSON formats: list exports, responses of the API and `GET /carrinho/`, and the account's data export.
- */
+/** Parses imported JSON: our own exports and responses, those of other applications, and lists of any other shape. */
 
 /**
  * Parses the lists in a JSON object or array. Returns a failure for text that looks like one but is broken, and
  * undefined for any other text.
  */
-export function parseJsonImport(source: string): ParsedFile | ParseFailure | undefined {
+export function parseJsonImport(source: string, options: ImportParseOptions): ParsedFile | ParseFailure | undefined {
   const trimmed = source.trimStart()
   if (!/^[{[]/.test(trimmed)) return undefined
   // `[Padaria]` and `[ ] leite` are plain text, not broken JSON.
   const looksLikeJson = /^(?:\{|\[\s*[{"])/.test(trimmed)
-  if (isTooDeep(trimmed)) return looksLikeJson ? { why: { key: 'file.noLists' } } : undefined
-  let json: unknown
-  try {
-    json = JSON.parse(trimmed)
-  } catch {
-    return looksLikeJson ? { why: { key: 'file.cutOff' } } : undefined
-  }
-  const root = Array.isArray(json) ? (hasItems(json[0]) ? { lists: json } : { items: json }) : json
+  const tooComplex = checkComplexity(trimmed)
+  if (tooComplex) return looksLikeJson ? tooComplex : undefined
+  const root = tryParseJson(trimmed) ?? tryParseJsonLines(trimmed)
+  if (root === undefined) return looksLikeJson ? { why: { key: 'file.cutOff' } } : undefined
   const collector = createImportCollector()
-  if (!isJsonObject(root)) return { why: { key: 'file.noLists' } }
-  const outcome = collectListsFromOtherAppJson(root, collector) ?? collectOwnLists(root, collector)
-  return outcome === 'read' ? collector.result() : { why: { key: outcome } }
-}
-
-/**
- * Returns whether JSON is nested so deeply that parsing would be slow. Brackets in strings are counted too; the limit
- * allows for them.
- */
-function isTooDeep(json: string): boolean {
-  let depth = 0
-  for (let index = 0; index < json.length && depth < MAX_DEPTH; index += 1) {
-    const code = json.charCodeAt(index)
-    if (code === 0x5b || code === 0x7b) depth += 1
-    else if (code === 0x5d || code === 0x7d) depth -= 1
-  }
-  return depth >= MAX_DEPTH
-}
-const MAX_DEPTH = 1000
-
-const hasItems = (value: unknown): boolean => isJsonObject(value) && Array.isArray(value.items)
-
-/** Collects the lists in our own formats. Returns `file.noLists` if there are none. */
-function collectOwnLists(root: JsonObject, collector: ImportCollector): 'read' | 'file.noLists' {
-  const lists = filterJsonObjects(root.lists)
-  const items = Array.isArray(root.items) ? root.items : undefined
-  if (items && lists.some(({ id }) => id !== undefined)) return collectAccountExport(lists, items, collector)
-  for (const list of lists) {
-    if (!Array.isArray(list.items)) continue
-    collectImportedJsonItems(
-      collector,
-      collector.addList(firstStringOrNumberAsText(list.name), list.isTemplate === true),
-      list.items
-    )
-  }
-  if (items)
-    collectImportedJsonItems(
-      collector,
-      collector.addList(firstStringOrNumberAsText(root.name), root.isTemplate === true),
-      items
-    )
+  const object = Array.isArray(root) ? { items: root } : root
+  const outcome = collectListsFromOtherAppJson(object, collector) ?? collectAccountExport(object, collector)
+  if (outcome !== undefined && outcome !== 'read') return { why: { key: outcome } }
+  if (outcome === undefined) collectJsonLists(root, collector, options)
   // `GET /carrinho/` paginates long lists.
-  if (typeof root.next === 'string') collector.reportWarning(root.next, { key: 'file.part' })
-  return items !== undefined || lists.some(hasItems) ? 'read' : 'file.noLists'
+  if (typeof object.next === 'string') collector.reportWarning(object.next, { key: 'file.part' })
+  if (collector.parsed.lists.length > 0) return collector.result()
+  return { why: { key: Array.isArray(object.recipes) ? 'file.products' : 'file.noLists' } }
+}
+
+function tryParseJson(text: string): JsonObject | unknown[] | undefined {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+/** Parses JSON Lines, which has one object on each line. */
+const tryParseJsonLines = (text: string) =>
+  /^\{.*\}[ \t]*\n/.test(text) ? tryParseJson(`[${text.replace(/\}[ \t]*\n\s*\{/g, '},{')}]`) : undefined
+
+const MAX_DEPTH = 1000
+/** The maximum number of values. The longest list that we export has 100,000, and each takes up to 64 bytes of memory. */
+const MAX_VALUES = 1_000_000
+
+/** Rejects JSON that is nested so deeply, or has so many values, that parsing it would be slow or exhaust the memory. */
+function checkComplexity(json: string): ParseFailure | undefined {
+  let [depth, values, isInString] = [0, 0, false]
+  for (let index = 0; index < json.length; index += 1) {
+    const character = json[index]
+    if (character === '"') isInString = !isInString
+    else if (isInString) index += character === '\\' ? 1 : 0
+    else if (character === ']' || character === '}') depth -= 1
+    else if (character === ',' || character === '[' || character === '{') {
+      values += 1
+      depth += character === ',' ? 0 : 1
+      if (depth >= MAX_DEPTH) return { why: { key: 'file.noLists' } }
+      if (values > MAX_VALUES) return { why: { key: 'file.tooManyValues', params: { max: MAX_VALUES } } }
+    }
+  }
+  return undefined
 }
 
 /**
  * Collects the lists of an account's data export, where items are separate and refer to their list by id. The first
  * list has the id 0 there.
  */
-function collectAccountExport(
-  lists: readonly JsonObject[],
-  items: readonly unknown[],
-  collector: ImportCollector
-): 'read' {
+function collectAccountExport(root: JsonObject, collector: ImportCollector): 'read' | undefined {
+  const lists = filterJsonObjects(root.lists)
+  if (!Array.isArray(root.items) || !lists.some(({ id }) => id !== undefined)) return undefined
   const byId = new Map<unknown, ListData>()
-  for (const { id, name, isTemplate, firstOf, removedAt } of lists) {
+  for (const { id, name, isTemplate, currency, firstOf, removedAt } of lists) {
     // A deleted list has no items.
-    if (removedAt) continue
-    byId.set(
-      typeof firstOf === 'number' ? 0 : id,
-      collector.addList(firstStringOrNumberAsText(name), Boolean(isTemplate))
-    )
+    if (removedAt || collector.isFull()) continue
+    const list = collector.addList(jsonValueToText(name), Boolean(isTemplate))
+    if (isCurrencyCode(currency)) list.currency = currency
+    byId.set(typeof firstOf === 'number' ? 0 : id, list)
   }
-  for (const item of items) {
+  for (const item of root.items) {
+    if (collector.isFull()) break
     const id = isJsonObject(item) ? item.listId : 0
     const list = byId.get(id) ?? collector.addList('')
     byId.set(id, list)
-    collectImportedJsonItems(collector, list, [item])
+    collectImportedJsonItems(collector, list, [
+      isJsonObject(item) && 'thousandths' in item ? fromStoredPrice(item) : item
+    ])
   }
   return 'read'
 }
+
+/** Converts a table row's cents and thousandths to the API's numbers. */
+const fromStoredPrice = ({ price, pricePer, ...row }: JsonObject): JsonObject => ({
+  ...row,
+  price: typeof price === 'number' ? centsToDecimal(price) : null,
+  pricePer: (typeof pricePer === 'number' ? pricePer : getDefaultPricePer(String(row.unit))) / QUANTITY_SCALE
+})

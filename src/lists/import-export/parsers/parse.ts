@@ -1,35 +1,57 @@
-import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import type { MessageKey } from '../../../i18n/index.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
-import { sanitizeListName, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { sanitizeListName, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
 import { parseJsonImport } from './json.ts'
+import { checkImportSize, parseOwnExport, TOO_LARGE_FAILURE } from './own-exports.ts'
 import { parsePlainTextImport } from './plain-text.ts'
 import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
 import { parseListsFromTable } from './table-rows.ts'
-
-/** Matches Markdown code fences, which often surround pasted CSV or JSON. */
-const CODE_FENCE = /^```.*$/gm
+import { extractFrontMatter, stripCodeFences } from './text-asides.ts'
 
 /** Parses the lists in an imported text, detecting its format from the content. */
 export function parseImportText(text: string, options: ImportParseOptions = {}): ParsedFile | ParseFailure {
-  if (text.length > MAX_IMPORT_BYTES) return { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
-  const normalised = trimEmptyRows(
-    text
-      .replace(/^\ufeff/, '')
-      .replaceAll('\r\n', '\n')
-      .replaceAll('\r', '\n')
-      .replace(CODE_FENCE, '')
-  )
+  const tooLarge = checkImportSize(text.slice(0, 200), text.length)
+  if (tooLarge) return tooLarge
+  const source = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+  const parsed = parseOwnExport(source, options) ?? parseOtherText(source, options)
+  return 'why' in parsed ? parsed : (findNothingReadFailure(parsed) ?? parsed)
+}
+
+/** Returns the failure for a file that has items, none of which could be read. */
+function findNothingReadFailure({ lists, unread }: ParsedFile): ParseFailure | undefined {
+  if (lists.some(({ items }) => items.length > 0)) return undefined
+  const invalid = unread.filter(({ why }) => !NON_ITEM_REMARKS.includes(why.key))
+  const [first] = invalid
+  if (!first) return lists.length > 0 ? undefined : { why: { key: 'file.nothing' } }
+  if (invalid.every(({ why }) => why.key === 'file.noName')) return { why: { key: 'file.noNames' } }
+  return {
+    why: first.why.key === 'file.onlyNumbers' ? first.why : { key: 'file.noneRead', params: { text: first.text } }
+  }
+}
+
+/** The reasons for skipping something that is not an item. */
+const NON_ITEM_REMARKS: readonly MessageKey[] = ['file.aside', 'file.onlyHeading', 'file.onlyNames']
+
+function parseOtherText(source: string, options: ImportParseOptions): ParsedFile | ParseFailure {
+  if (source.length > MAX_IMPORT_BYTES) return TOO_LARGE_FAILURE
+  const { text, title, others } = extractFrontMatter(stripCodeFences(source))
+  const normalised = trimEmptyRows(text)
   if (normalised === '') return { why: { key: 'file.empty' } }
   if (hasMoreLines(normalised, MAX_IMPORT_LINES))
     return { why: { key: 'file.tooManyLines', params: { max: MAX_IMPORT_LINES } } }
   if (/^\s*<(?:!doctype|html|\?xml|div|ul|table)\b/i.test(normalised)) return { why: { key: 'file.page' } }
   if (/^\{\\rtf/.test(normalised)) return { why: { key: 'file.document' } }
-  return parseSheets(splitTextIntoWorksheets(normalised), options)
+  const sheets = splitTextIntoWorksheets(normalised).map(sheet => ({ ...sheet, name: sheet.name || title }))
+  const parsed = parseSheets(sheets, options)
+  if (others && 'unread' in parsed)
+    parsed.unread.unshift({ line: 1, text: toExcerpt(others), why: { key: 'file.aside' } })
+  return parsed
 }
 
 function parseSheet(text: string, options: ImportParseOptions): ParsedFile | ParseFailure {
-  const json = parseJsonImport(text)
+  const json = parseJsonImport(text, options)
   if (json) return json
   const table = detectImportTable(text) ?? detectImportTable(unquoteRows(text))
   return table ? parseListsFromTable(table, options) : parsePlainTextImport(text, options)

@@ -1,13 +1,16 @@
-import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
 import { ITEM_NOTE_LINE_REGEX, MAX_QUICK_ENTRY_LINE_LENGTH, parseQuickEntryText } from '../../quick-entry/entries.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
 import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { collectFileItem, joinItemNotes } from './collect-item.ts'
 import { createImportCollector, type ImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
-import { isTemplateListMarker } from './template-line.ts'
-import { createImportHeadingDetector, type ImportHeading, importedLabelToNote } from './text-headings.ts'
+import { createHeadingStack } from './heading-stack.ts'
+import { parseListMark, splitOffItemMarks } from './markdown-marks.ts'
+import { isOnlyMoney, isTotalLine } from './text-asides.ts'
+import { createImportHeadingDetector, createKnownShopCheck } from './text-headings.ts'
 
 /** Parses lists with one item per line, in plain text or Markdown. */
 
@@ -27,6 +30,9 @@ function isFarTooLong(line: string): boolean {
 }
 /** How many characters of a line are allowed for its amount, checkbox and bullet. */
 const MAX_DECORATION_LENGTH = 60
+
+/** Matches a horizontal rule, or the underline of a heading. */
+const RULE = /^[-=_*]{3,}\s*$/
 
 const MAX_PARSE_ROUNDS = 10
 /**
@@ -50,13 +56,13 @@ function parseBlock(
   { reportSkipped }: ImportCollector
 ): { entries: ParsedLine[]; title: string } {
   const remaining = lines.map((line, index) => {
-    if (!isFarTooLong(line)) return line
+    if (!isFarTooLong(line)) return RULE.test(line) ? '' : line
     reportSkipped(line, { key: 'field.tooLong', params: { max: MAX_TEXT_FIELD_LENGTH } }, from + index + 1)
     return ''
   })
   // Dropping a line may leave its heading empty, which is an error in the next round.
   for (let round = 0; round < MAX_PARSE_ROUNDS && remaining.some(hasVisibleCharacters); round += 1) {
-    const result = parseQuickEntryText(remaining.join('\n'), { maxLines: MAX_ITEMS_PER_LIST })
+    const result = parseQuickEntryText(remaining.join('\n'), { maxLines: MAX_ITEM_LINES })
     if (result.ok) {
       const [first = '', ...others] = result.ignored
       const title = remaining.find(hasVisibleCharacters)?.trim().startsWith(first) ? first : ''
@@ -106,62 +112,85 @@ const isHeader = (line: string): boolean =>
   findColumnKindByHeader(line) === 'name' &&
   parseQuickEntryHeading(line.trim(), true) === undefined
 
-export function parsePlainTextImport(text: string, { shops = [] }: ImportParseOptions): ParsedFile | ParseFailure {
-  const knownShops = new Set(shops.map(foldCaseAndAccents))
+/** Empties the lines that sum up the list, and reports them. */
+function dropTotals(lines: string[], { reportSkipped }: ImportCollector): void {
+  for (const [index, line] of lines.entries()) {
+    if (ITEM_NOTE_LINE_REGEX.test(line)) continue
+    const isAmountBelow = isOnlyMoney(lines[index + 1] ?? '') && isTotalLine(`${line} ${lines[index + 1]}`)
+    if (!isAmountBelow && !isTotalLine(line)) continue
+    reportSkipped(isAmountBelow ? `${line} ${lines[index + 1]}` : line, { key: 'file.aside' }, index + 1)
+    lines.fill('', index, index + (isAmountBelow ? 2 : 1))
+  }
+}
+
+export function parsePlainTextImport(
+  text: string,
+  { shops = [], expectedCurrency }: ImportParseOptions
+): ParsedFile | ParseFailure {
   const lines = text.split('\n')
-  if (countItemLines(lines) > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
+  if (countItemLines(lines) > MAX_ITEM_LINES) return TOO_MANY_ITEMS_FAILURE
   const header = lines.findIndex(hasVisibleCharacters)
   // Drops the header of a spreadsheet with a single column.
   if (isHeader(lines[header] ?? '') && header < lines.length - 1) lines[header] = ''
   const collector = createImportCollector()
-  const headingAt = createImportHeadingDetector(lines, name => knownShops.has(foldCaseAndAccents(name)))
+  dropTotals(lines, collector)
+  const headingAt = createImportHeadingDetector(lines, createKnownShopCheck(shops))
+  const headings = createHeadingStack(collector)
   let list: ListData | undefined
-  let heading: ImportHeading | undefined
+  let isBelowListName = false
   let block: Block = { from: 0, lines: [] }
 
-  const flushBlock = () => {
+  /** Collects the current block's items, and starts a new block at a line index. */
+  const flushBlock = (nextIndex: number) => {
     const notes = extractNotes(block.lines, block.from)
-    const { entries, title } = parseBlock(block, collector)
-    const { kind, text: headingText = '' } = heading ?? {}
-    const label = kind === 'label' ? importedLabelToNote(headingText) : ''
+    const marked = block.lines.map(splitOffItemMarks)
+    const { entries, title } = parseBlock({ ...block, lines: marked.map(({ text }) => text) }, collector)
     if (title && list) collector.reportSkipped(title, { key: 'file.aside' })
-    for (const { name, thousandths, unit, shop, note, done, line } of entries) {
+    for (const entry of entries) {
       list ??= collector.addList(title)
-      const lineNumber = block.from + line
-      const fullNote = [note, notes.get(lineNumber) ?? '', label].filter(hasVisibleCharacters).join('\n')
+      const line = block.from + entry.line
       const item = {
-        name,
-        thousandths,
-        unit,
-        shop: shop || (kind === 'shop' ? headingText : ''),
-        note: fullNote,
-        done
+        ...entry,
+        ...marked[entry.line - 1]?.marks,
+        category: headings.use('category'),
+        shop: entry.shop || headings.use('shop'),
+        note: joinItemNotes(entry.note, notes.get(line) ?? '')
       }
-      collector.addItem(list, item, lines[lineNumber - 1] ?? '', lineNumber)
+      collectFileItem(collector, list, item, { text: lines[line - 1] ?? '', line, expectedCurrency })
     }
-    const isUsed = kind === 'shop' ? entries.some(({ shop }) => shop === '') : kind === 'label' && entries.length > 0
-    if (headingText && kind !== 'list' && !isUsed)
-      collector.reportSkipped(headingText, { key: 'file.onlyHeading' }, block.from)
     for (const { line } of entries) notes.delete(block.from + line)
     for (const [line, note] of notes)
       if (hasVisibleCharacters(note)) collector.reportSkipped(note, { key: 'file.aside' }, line + 1)
+    block = { from: nextIndex, lines: [] }
   }
+
   for (const [index, line] of lines.entries()) {
-    if (collector.isFull()) return TOO_MANY_ITEMS_FAILURE
-    const next = headingAt(index)
-    if (next) {
-      flushBlock()
-      block = { from: index + 1, lines: [] }
-      heading = next
-      if (next.kind === 'list') list = collector.addList(next.text)
-    } else if (list?.items.length === 0 && heading?.kind === 'list' && isTemplateListMarker(line)) {
-      list.isTemplate = true
-      block.lines.push('')
-    } else block.lines.push(line)
+    if (collector.isFull()) return collector.result()
+    const heading = headingAt(index)
+    const mark = isBelowListName ? parseListMark(line) : undefined
+    if (list && mark) Object.assign(list, mark)
+    if (!heading) {
+      block.lines.push(mark ? '' : line)
+      continue
+    }
+    flushBlock(index + 1)
+    isBelowListName = heading.kind === 'list'
+    if (isBelowListName) {
+      headings.closeAll()
+      list = collector.addList(heading.text)
+    } else headings.push(heading, index + 1)
+    if (heading.rest === undefined) continue
+    block = { from: index, lines: [heading.rest] }
+    flushBlock(index + 1)
+    headings.push({ kind: 'category', text: '', level: heading.level }, index + 1)
   }
-  flushBlock()
+  flushBlock(lines.length)
+  headings.closeAll()
   return collector.result()
 }
+
+/** The maximum number of lines that may be items, with an allowance for titles, headings and totals. */
+const MAX_ITEM_LINES = MAX_ITEMS_PER_LIST + 200
 
 /** Counts the lines that may be items, which excludes notes, headings and empty lines. */
 function countItemLines(lines: readonly string[]): number {

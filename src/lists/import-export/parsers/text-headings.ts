@@ -1,12 +1,18 @@
-import { ITEM_NOTE_LINE_REGEX } from '../../quick-entry/entries.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { findAisleByHeading } from '../../aisles/headings.ts'
+import { ITEM_NOTE_LINE_REGEX, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
+import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
-import { isTemplateListMarker } from './template-line.ts'
+import { parseListMark } from './markdown-marks.ts'
+import { findUnmarkedAisleHeadings, type UnmarkedHeading } from './unmarked-aisles.ts'
 
-/** Detects headings in imported text. A heading names a list, a shop, or a label (a section within a shop). */
+/** Detects headings in imported text. */
 
-export interface ImportHeading {
-  kind: 'list' | 'shop' | 'label'
-  text: string
+export interface ImportHeading extends UnmarkedHeading {
+  /** A category is an aisle or another section within a shop. `other` is, for example, a part of a recipe. */
+  kind: 'list' | 'shop' | 'category' | 'other'
+  /** A heading ends those of the same or a higher level above it. */
+  level: number
 }
 
 const MARKDOWN_HEADING = /^(#{1,6})(?:[ \t]+(\S.*))?$/
@@ -30,10 +36,10 @@ export const importedLabelToNote = (label: string): string => (NO_LABEL.test(lab
 const isEmpty = (line: string | undefined): boolean => line === undefined || line.trim() === ''
 
 /** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
-const unescapeHeading = (text: string): string =>
+export const unescapeMarkdownHeading = (text: string): string =>
   (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
 
-/** Escapes a name for use in a Markdown heading. `unescapeHeading` reverses it. */
+/** Escapes a name for use in a Markdown heading. `unescapeMarkdownHeading` reverses it. */
 export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
 /** Matches a bold line, which AI assistants and word processors use as a heading. */
@@ -50,46 +56,93 @@ function findNextNonEmptyLines(lines: readonly string[]): string[] {
   return next
 }
 
+/** Returns a function that checks whether a name is that of one of these shops. */
+export function createKnownShopCheck(shops: readonly string[]): (name: string) => boolean {
+  const folded = new Set(shops.map(foldCaseAndAccents))
+  return name => name.length <= MAX_IMPORT_VALUE_LENGTH && folded.has(foldCaseAndAccents(name))
+}
+
+/** Matches a heading that is only an aisle's number. */
+const AISLE_NUMBER = /^(?:aisle|corredor|pasillo) \d+$/i
+/** The level of a heading without hashes. */
+const LOWEST_LEVEL = 7
+
 /**
- * Creates a function that returns the heading at a line index, if any. `#` headings name lists if one is followed by an
- * empty line or another heading, as in our own exports, or if a text with checkboxes has only one. In any other text
- * with checkboxes, a heading is a known shop or a Mealie label. Otherwise it is a shop, which is left to
- * `parseQuickEntryText`.
+ * Creates a function that returns the heading at a line index, if any. A heading is a known shop first, then an aisle,
+ * then a recipe's heading. Any other is a shop if it has hashes or a colon, and otherwise a category.
+ *
+ * `#` headings name lists if one is followed by an empty line or another heading, or if a text with checkboxes has only
+ * one. In any other text with checkboxes, they are Mealie's categories. In a text without aisles, other headings with
+ * hashes or a colon are left to `parseQuickEntryText`.
  * @param isShop returns whether a heading names a known shop
  */
 export function createImportHeadingDetector(lines: readonly string[], isShop: (name: string) => boolean) {
   const next = findNextNonEmptyLines(lines)
+  const isAisle = (text: string) => findAisleByHeading(text) !== undefined || AISLE_NUMBER.test(text)
   const topLevelIndexes = lines.flatMap((line, index) => (/^#(?:\s|$)/.test(line) ? index : []))
+  const topLevelAisleCount = topLevelIndexes.filter(index => isAisle(lines[index]?.slice(2) ?? '')).length
   const hasCheckboxes = lines.some(line => CHECKBOX_LINE.test(line))
   const headingsNameLists =
     topLevelIndexes.some(index => isEmpty(lines[index + 1]) || MARKDOWN_HEADING.test(lines[index + 1] ?? '')) ||
     (topLevelIndexes.length === 1 && hasCheckboxes)
   const isMarked = (line: string) =>
     isEmpty(line) ||
-    isTemplateListMarker(line) ||
+    parseListMark(line) !== undefined ||
     [BULLETED_LINE, ITEM_NOTE_LINE_REGEX, MARKDOWN_HEADING, BOLD_HEADING].some(mark => mark.test(line))
+  const unmarkedAisles = findUnmarkedAisleHeadings(lines, next)
+  const first = lines.findIndex(line => !isEmpty(line))
   const isAboveBullets = (index: number) => isEmpty(lines[index - 1]) && BULLETED_LINE.test(next[index] ?? '')
   // Tandoor marks its categories only with a preceding empty line.
   const hasBareHeadings =
     lines.some(line => BULLETED_LINE.test(line)) &&
     lines.every((line, index) => isMarked(line) || isAboveBullets(index))
   const bareIndexes = hasBareHeadings ? lines.flatMap((line, index) => (isMarked(line) ? [] : index)) : []
-  const first = lines.findIndex(line => !isEmpty(line))
-  // The first line names the list if it is the only unmarked line, or if a bold heading follows it.
-  const titleIndex =
-    (bareIndexes.length === 1 && bareIndexes[0] === first) || BOLD_HEADING.test(next[first] ?? '') ? first : undefined
 
-  const toShopOrLabel = (text: string): ImportHeading => ({ kind: isShop(text) ? 'shop' : 'label', text })
+  const findTypedHeading = (index: number) => {
+    const line = lines[index] ?? ''
+    const mayBeHeading = line.length <= MAX_QUICK_ENTRY_LINE_LENGTH && !ITEM_NOTE_LINE_REGEX.test(line)
+    return mayBeHeading && /^#|[-:：=*_~–—]\s*$/.test(line) ? parseQuickEntryHeading(line.trim()) : undefined
+  }
+  const isAisleHeading = (index: number) => unmarkedAisles.has(index) || isAisle(findTypedHeading(index)?.text ?? '')
+  const hasAisles = lines.some((_, index) => isAisleHeading(index))
+  const second = lines.findIndex((line, index) => index > first && /[\p{L}\d]/u.test(line))
+  // The first line names the list if it is the only unmarked line, or if a bold heading or an aisle follows it.
+  const hasTitle =
+    (bareIndexes.length === 1 && bareIndexes[0] === first) ||
+    BOLD_HEADING.test(next[first] ?? '') ||
+    (isAisleHeading(second) && !findTypedHeading(first) && !/^\s*\d/.test(lines[first] ?? ''))
+
+  const classify = (text: string, level: number, otherwise: ImportHeading['kind']): ImportHeading => {
+    if (isShop(text)) return { kind: 'shop', text, level }
+    if (isAisle(text)) return { kind: 'category', text, level }
+    const isRecipe = otherwise === 'shop' && text !== '' && parseQuickEntryHeading(`# ${text}`)?.shop === ''
+    return { kind: isRecipe ? 'other' : otherwise, text, level }
+  }
+
   return (index: number): ImportHeading | undefined => {
     const line = lines[index]?.slice(0, MAX_IMPORT_VALUE_LENGTH).trimEnd() ?? ''
-    const [, marks, text = ''] = MARKDOWN_HEADING.exec(line) ?? []
-    if (marks !== undefined) {
-      if (headingsNameLists) return { kind: marks.length === 1 ? 'list' : 'shop', text: unescapeHeading(text) }
-      return hasCheckboxes ? toShopOrLabel(unescapeHeading(text)) : undefined
+    const [, hashes, markdown = ''] = MARKDOWN_HEADING.exec(line) ?? []
+    if (hashes !== undefined) {
+      const [text, level] = [unescapeMarkdownHeading(markdown), hashes.length]
+      const isList = headingsNameLists && level === 1 && !(topLevelAisleCount > 1 && (isAisle(text) || isShop(text)))
+      if (isList) return { kind: 'list', text, level }
+      if (headingsNameLists || hasCheckboxes) return classify(text, level, headingsNameLists ? 'shop' : 'category')
+      return hasAisles ? classify(text, level, 'shop') : undefined
     }
     const [, label = BOLD_HEADING.exec(line)?.[1]] = BRACKETED_LABEL.exec(line) ?? []
-    if (label !== undefined && /\p{L}/u.test(label) && next[index]) return toShopOrLabel(label)
-    if (index === titleIndex && !isMarked(line)) return { kind: 'list', text: line.replace(/\s*[:：]$/, '') }
-    return hasBareHeadings && !isMarked(line) && !/[:：]$/.test(line) ? toShopOrLabel(line) : undefined
+    if (label !== undefined && /\p{L}/u.test(label) && next[index]) return classify(label, LOWEST_LEVEL, 'category')
+    const typed = hasAisles ? findTypedHeading(index) : undefined
+    if (typed && isAisle(typed.text)) return classify(typed.text, LOWEST_LEVEL, 'shop')
+    const unmarked = typed ? undefined : unmarkedAisles.get(index)
+    if (unmarked && (isAisle(unmarked.text) || index !== first))
+      return { ...unmarked, ...classify(unmarked.text, LOWEST_LEVEL, 'category') }
+    const title = line.replace(/\s*[:：]$/, '')
+    if (index === first && !isMarked(line) && (hasTitle || typed?.level === 0))
+      return isShop(title)
+        ? { kind: 'shop', text: title, level: LOWEST_LEVEL }
+        : { kind: 'list', text: title, level: 0 }
+    if (typed) return classify(typed.shop || typed.text, LOWEST_LEVEL, typed.shop ? 'shop' : 'other')
+    const isBare = (hasBareHeadings || (hasAisles && isShop(line))) && !isMarked(line) && !/[:：]$/.test(line)
+    return isBare ? classify(line, LOWEST_LEVEL, 'category') : undefined
   }
 }

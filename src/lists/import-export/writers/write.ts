@@ -16,9 +16,10 @@ export function serializeListsForExport(lists: readonly ListData[], format: Expo
 }
 
 /** Converts a list to the JSON of exports and import previews, which has the API's field names. */
-export const toListExportJson = ({ name, isTemplate, items }: ListData) => ({
+export const toListExportJson = ({ name, isTemplate, currency, items }: ListData) => ({
   name,
   isTemplate,
+  ...(currency && { currency }),
   items: items.map(item => ({ ...itemFieldsToApiJson(withItemFieldDefaults(item)), done: item.done }))
 })
 

@@ -1,0 +1,65 @@
+import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
+import { AISLES } from '../../aisles/aisle.ts'
+import { formatAisle } from '../../aisles/labels.ts'
+import { formatQuantity, parseQuantityToThousandths } from '../../items/quantity.ts'
+import { isCurrencyCode } from '../../prices/locale-currency.ts'
+import type { ListData } from '../types.ts'
+
+/** Writes and parses the italic marks with which Markdown holds what a typed line cannot. */
+
+const formatTemplateMark = (language: Language): string =>
+  `*${getTranslatorForLanguage(language)('file.column.template')}*`
+const formatCurrencyMark = (currency: string, language: Language): string =>
+  `*${getTranslatorForLanguage(language)('file.pricesIn', { currency })}*`
+
+/** Returns the lines below a list's name that mark it as a template, and name its currency. */
+export const formatListMarks = ({ isTemplate, currency }: ListData, language: Language): string[] => [
+  ...(isTemplate ? [formatTemplateMark(language)] : []),
+  ...(currency ? [formatCurrencyMark(currency, language)] : [])
+]
+
+const TEMPLATE_MARKS = new Set(SUPPORTED_LANGUAGES.map(formatTemplateMark))
+
+/** Returns what a line of `formatListMarks` sets, or undefined for any other line. */
+export function parseListMark(line: string): { isTemplate: true } | { currency: string } | undefined {
+  const mark = line.trim()
+  if (!mark.endsWith('*')) return undefined
+  if (TEMPLATE_MARKS.has(mark)) return { isTemplate: true }
+  const currency = mark.slice(-4, -1)
+  return isCurrencyCode(currency) &&
+    SUPPORTED_LANGUAGES.some(language => mark === formatCurrencyMark(currency, language))
+    ? { currency }
+    : undefined
+}
+
+export interface ItemMarks {
+  aisle?: string
+  /** Only for an item without a price. */
+  pricePer?: number
+}
+
+/**
+ * Formats the end of an item's line: ` — *Talho*`. No name ends that way, because one with emphasis is written in quotes
+ * and followed by its amount.
+ */
+export const formatItemMarks = ({ aisle, pricePer }: ItemMarks, language: Language): string =>
+  (pricePer ? ` — *?/${formatQuantity(pricePer, language)}*` : '') +
+  (aisle ? ` — *${formatAisle(aisle, language)}*` : '')
+
+const AISLES_BY_NAME = new Map(
+  SUPPORTED_LANGUAGES.flatMap(language => AISLES.map(aisle => [formatAisle(aisle, language), aisle] as const))
+)
+const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/
+const AISLE_MARK = / — \*([^*]{1,40})\*$/
+
+/** Splits a line into its item and the marks of `formatItemMarks`. Other italics stay in the text. */
+export function splitOffItemMarks(line: string): { text: string; marks: ItemMarks } {
+  if (!line.endsWith('*')) return { text: line, marks: {} }
+  const aisle = AISLES_BY_NAME.get(AISLE_MARK.exec(line)?.[1] ?? '')
+  const rest = aisle ? line.replace(AISLE_MARK, '') : line
+  const pricePer = parseQuantityToThousandths(PRICE_PER_MARK.exec(rest)?.[1] ?? '')
+  return {
+    text: pricePer ? rest.replace(PRICE_PER_MARK, '') : rest,
+    marks: { ...(aisle && { aisle }), ...(pricePer && { pricePer }) }
+  }
+}

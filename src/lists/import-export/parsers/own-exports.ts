@@ -1,0 +1,71 @@
+import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
+import { ITEM_FIELDS, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import {
+  MAX_IMPORT_BYTES,
+  MAX_IMPORT_MB,
+  MAX_IMPORTED_EXPORT_BYTES,
+  MAX_IMPORTED_EXPORT_MB,
+  MAX_ITEMS_PER_LIST,
+  MAX_JOINED_LISTS,
+  MAX_OWNED_LISTS
+} from '../../limits.ts'
+import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import { TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { parseJsonImport } from './json.ts'
+import { parseOwnMarkdown } from './own-markdown.ts'
+import { detectImportTable } from './table-detection.ts'
+import { parseListsFromTable } from './table-rows.ts'
+
+/**
+ * Recognises our own exports. They may be larger than other files, because their shape bounds the work of parsing them,
+ * and nothing is stripped from them.
+ */
+
+const JSON_START = /^\{\r?\n {2}"lists": \[/
+const MARKDOWN_START = /^#[ \r\n]/
+/** The titles of the columns that every release writes first, in each language. */
+const CSV_STARTS = SUPPORTED_LANGUAGES.flatMap(language => {
+  const titles = V1_ITEM_FIELD_KEYS.map(key => getTranslatorForLanguage(language)(ITEM_FIELDS[key].columnTitle))
+  return [',', ';'].map(delimiter => ({ delimiter, start: titles.join(delimiter) + delimiter }))
+})
+const findCsvDelimiter = (text: string) => CSV_STARTS.find(({ start }) => text.startsWith(start))?.delimiter
+
+export const TOO_LARGE_FAILURE: ParseFailure = { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
+
+/** Returns the failure for a file or text that is too large, judging by its first 200 characters or more. */
+export function checkImportSize(start: string, size: number): ParseFailure | undefined {
+  const text = start.replace(/^\ufeff/, '')
+  if (!JSON_START.test(text) && !MARKDOWN_START.test(text) && !findCsvDelimiter(text))
+    return size > MAX_IMPORT_BYTES ? TOO_LARGE_FAILURE : undefined
+  return size > MAX_IMPORTED_EXPORT_BYTES
+    ? { why: { key: 'file.tooLarge', params: { max: MAX_IMPORTED_EXPORT_MB } } }
+    : undefined
+}
+
+/** Parses a text with `\n` line endings. Returns undefined unless it has the shape of an export. */
+export function parseOwnExport(text: string, options: ImportParseOptions): ParsedFile | ParseFailure | undefined {
+  if (JSON_START.test(text)) return parseJsonImport(text, options)
+  if (MARKDOWN_START.test(text)) return parseOwnMarkdown(text.trimEnd())
+  const delimiter = findCsvDelimiter(text)
+  const rowCount = delimiter && countRegularCsvRows(text, delimiter)
+  if (!rowCount) return undefined
+  if (rowCount > MAX_CSV_ROWS) return TOO_MANY_ITEMS_FAILURE
+  const table = detectImportTable(text)
+  return table && parseListsFromTable(table, options)
+}
+
+/** The header, the items, and a row for each empty list. */
+const MAX_CSV_ROWS = 1 + MAX_ITEMS_PER_LIST + MAX_OWNED_LISTS + MAX_JOINED_LISTS
+const MAX_CSV_CELLS = 20
+
+/**
+ * Counts the rows of a CSV text, up to one more than MAX_CSV_ROWS. Returns undefined if a row is empty, or has a stray
+ * quote, a long cell or many cells.
+ */
+function countRegularCsvRows(text: string, delimiter: string): number | undefined {
+  const cell = `(?:"(?:[^"]|""){0,1100}"|[^"\\n${delimiter}]{0,1100})`
+  const row = new RegExp(`(?!${delimiter}*\\n)${cell}(?:${delimiter}${cell}){0,${MAX_CSV_CELLS}}(?:\\n|$)`, 'y')
+  let count = 0
+  for (; row.lastIndex < text.length && count <= MAX_CSV_ROWS; count += 1) if (!row.test(text)) return undefined
+  return count
+}

@@ -1,0 +1,87 @@
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
+
+/** Recognises the parts of an imported text that are neither items nor headings: code fences, front matter and totals. */
+
+/** Matches a fence's line, which has at most the name of a language. A CSV row that starts with backticks has more. */
+const CODE_FENCE = /^ {0,3}(?:`{3,9}|~{3,9}) ?(?:csv|tsv|json[lc5]?|markdown|md|te?xt|plain(?:text)?|yaml)?[ \t]*$/gim
+const OTHER_FENCED_BLOCK = /^```[\w+-]{1,20}$/m
+
+/** Empties the lines of Markdown code fences, which often surround pasted CSV or JSON. */
+export function stripCodeFences(text: string): string {
+  const hasClosingFence = /^```$/m.test(text)
+  return (hasClosingFence ? text.replace(OTHER_FENCED_BLOCK, '') : text).replace(CODE_FENCE, '')
+}
+
+const FRONT_MATTER = /^\n*(---|\+\+\+)[ \t]*\n((?:.{0,500}\n){1,100}?)(?:\1|\.\.\.)[ \t]*(?=\n|$)/
+const FRONT_MATTER_ENTRY = /^([\p{L}_][\p{L}\d_ -]{0,40}?) ?(?::(?: +|$)|= )(.*)$/u
+const TITLE_KEYS = new Set(['title', 'titulo'])
+/** Folded keys that show a block to be front matter, whatever their values. */
+const METADATA_KEYS = new Set(
+  (
+    'tags tag aliases alias date created updated modified author category categories type layout draft id cssclasses ' +
+    'etiquetas data criado atualizado autor categoria tipo fecha creado actualizado'
+  ).split(' ')
+)
+
+/**
+ * Empties the lines of a Markdown file's front matter, and returns its title and its other entries. Items between two
+ * rules stay, such as `leite: 2` or those below `Lidl:`.
+ */
+export function extractFrontMatter(text: string): { text: string; title: string; others: string } {
+  const [block = '', , body = ''] = FRONT_MATTER.exec(text) ?? []
+  const lines = body.split('\n').filter(line => /^[^\s#-]/.test(line))
+  const entries = lines.flatMap(line => {
+    const [, key, value = ''] = FRONT_MATTER_ENTRY.exec(line) ?? []
+    return key === undefined ? [] : { line, key: foldCaseAndAccents(key), value }
+  })
+  const isMetadata =
+    entries.some(({ key }) => TITLE_KEYS.has(key) || METADATA_KEYS.has(key)) ||
+    entries.every(({ line, value }) => /^\p{Ll}\S*[: ]/u.test(line) && /^\D|^\d{4}-/.test(value))
+  if (entries.length === 0 || entries.length < lines.length || !isMetadata) return { text, title: '', others: '' }
+  const title = entries.find(({ key }) => TITLE_KEYS.has(key))
+  return {
+    text: block.replace(/.+/g, '') + text.slice(block.length),
+    title: title?.value.trim().replace(/^(["'])(.*)\1$/, '$2') ?? '',
+    others: (title ? body.replace(title.line, '') : body).trim()
+  }
+}
+
+const toWordSet = (words: string): ReadonlySet<string> => new Set(words.split(' '))
+const TOTAL_WORDS = toWordSet('total totais totales totals subtotal soma suma sum')
+/** Folded words that mean a total only beside an amount. */
+const COST_WORDS = toWordSet(
+  'cost custo coste costo budget orcamento presupuesto importe pagar estimate estimativa valor'
+)
+/** Folded words that may stand beside those, and around the amount. */
+const FILLER_WORDS = toWordSet(
+  'grand sub estimated est approx approximately approximate about around expected running final due to pay of the for ' +
+    'price amount spent spend items item list shopping groceries week weekly with tax vat ' +
+    'geral general estimado estimada aproximado aprox aproximadamente previsto cerca gasto preco precio parcial ' +
+    'a de da do das dos del la en com con iva compra compras lista semana semanal artigos itens articulos produtos productos ' +
+    'eur euro euros usd us dollars dolares gbp brl r reais pesos mxn'
+)
+const MAX_TOTAL_LENGTH = 100
+
+/** Returns whether a line is only an amount of money, as one below `Total:` is. */
+export const isOnlyMoney = (line: string): boolean =>
+  line.length <= MAX_TOTAL_LENGTH && /\d/.test(line) && /^(?:\P{L}|R\$|EUR|USD|euros?)+$/u.test(line)
+
+/**
+ * Returns whether a line sums up the list: `**Total a pagar:** 12,40 €`. `Total 0% iogurte` is an item, and so is a
+ * bulleted `Total` without an amount. Without one, a heading such as `## Total` is a shop.
+ */
+export function isTotalLine(line: string): boolean {
+  if (line.length > MAX_TOTAL_LENGTH) return false
+  const trimmed = line.trim()
+  const { text } = stripBulletsAndCheckboxes(trimmed)
+  const words = foldCaseAndAccents(text).match(/\p{L}+/gu) ?? []
+  if (
+    /^\d|[%"@]/.test(text) ||
+    !words.every(word => [TOTAL_WORDS, COST_WORDS, FILLER_WORDS].some(set => set.has(word)))
+  )
+    return false
+  const hasTotalWord = words.some(word => TOTAL_WORDS.has(word))
+  if (/\d/.test(text)) return hasTotalWord || words.some(word => COST_WORDS.has(word))
+  return hasTotalWord && (text === trimmed || text.startsWith('**')) && !/^#|:\**$/.test(text)
+}
