@@ -79,6 +79,36 @@ forEachEngine(
   { only: ['mariadb', 'postgres'] }
 )
 
+/** Statements that make the first two inserts into `schema_migrations` fail as the victims of a deadlock. */
+const DEADLOCK_TWICE = {
+  mariadb: [
+    'create sequence attempts',
+    `create trigger deadlock before insert on schema_migrations for each row
+       if nextval(attempts) <= 2 then signal sqlstate '40001' set mysql_errno = 1213; end if`
+  ],
+  postgres: [
+    'create sequence attempts',
+    `create function deadlock() returns trigger language plpgsql as $$
+       begin if nextval('attempts') <= 2 then raise deadlock_detected; end if; return new; end $$`,
+    'create trigger deadlock before insert on schema_migrations for each row execute function deadlock()'
+  ]
+}
+
+forEachEngine(
+  'a migration that loses a deadlock against a web server',
+  engine => {
+    test('is retried, and reported once', async t => {
+      const database = await createTestDatabase(t, engine)
+      await database.query('delete from schema_migrations where version = 21')
+      for (const statement of DEADLOCK_TWICE[engine as 'mariadb' | 'postgres']) await database.query(statement)
+      const { code, stdout, stderr } = await runCliInChildProcess(['migrate'], database.env)
+      assert.equal(code, 0, stderr)
+      assert.equal(stdout.match(/0021-prices/g)?.length, 1, stdout)
+    })
+  },
+  { only: ['mariadb', 'postgres'] }
+)
+
 /**
  * Holds the migration lock and returns a function that releases it. On MariaDB the lock is the lease of a dead
  * migration whose clock was ahead; on PostgreSQL it is the advisory lock of a running one.

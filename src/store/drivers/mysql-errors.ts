@@ -13,6 +13,8 @@ import {
  * causal read timed out.
  */
 const LOCK_WAIT_TIMEOUT = 1205
+/** A deadlock, or a Galera certification conflict, also at COMMIT. */
+const DEADLOCK = 1213
 
 /**
  * The error codes for a prepared statement that no longer exists, or no longer matches the tables. It did not run, and
@@ -25,7 +27,7 @@ const STALE_PLAN_CODES = [
 
 // The error numbers are MariaDB's; the Galera documentation says which of them certainly had no effect.
 const RETRYABLE_CODES = new Set([
-  1213, // deadlock, or certification conflict (also at COMMIT)
+  DEADLOCK,
   LOCK_WAIT_TIMEOUT,
   1467, // no auto-increment id: the wait for it ended in a deadlock
   1020, // record changed since last read
@@ -133,3 +135,5 @@ export function toUnsupportedMysqlAuthError(error: unknown): Error | undefined {
     `the account logs in with ${plugin}, which carrinho does not support. As the server's administrator: alter user … identified via mysql_native_password using password('…')`
   )
 }
+
+export const isMysqlDeadlock = (error: unknown): boolean => Number(findDbDriverErrorCode(error)) === DEADLOCK

@@ -3,8 +3,9 @@ import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { CliError } from '../../shared/errors.ts'
 import { inspectMysqlSchema } from '../adoption/inspect-mysql.ts'
 import type { EngineMigrationAdapter, RawSqlRunnerFn } from '../dialect.ts'
+import { retryOnDeadlock } from './deadlock-retry.ts'
 import { withLeaseLock } from './lease-lock.ts'
-import { classifyMysqlError, isMysqlLockWaitTimeout } from './mysql-errors.ts'
+import { classifyMysqlError, isMysqlDeadlock, isMysqlLockWaitTimeout } from './mysql-errors.ts'
 import {
   MYSQL_SESSION_SETUP_SQL,
   type MysqlConnectionWithSocket,
@@ -57,10 +58,11 @@ async function withConnections<R>(
     for (let i = 0; i < count; i++) {
       const link = await openMysqlConnectionWithSocket(database, limits)
       opened.push(link)
-      runners.push(
-        async (statement, params = []) =>
-          (await runUnpreparedMysqlQuery(link, statement, params, STATEMENT_TIMEOUT_MS)).rows
-      )
+      // Each statement is its own transaction.
+      runners.push(async (statement, params = []) => {
+        const query = () => runUnpreparedMysqlQuery(link, statement, params, STATEMENT_TIMEOUT_MS)
+        return (await retryOnDeadlock(isMysqlDeadlock, query)).rows
+      })
       await runUnpreparedMysqlQuery(link, MIGRATION_SESSION_SQL, [], limits.connectMs)
     }
     return await work(runners)

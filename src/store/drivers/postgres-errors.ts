@@ -125,3 +125,5 @@ export function toUnsupportedPostgresAuthError(error: unknown): Error | undefine
     `the server requires a login with ${UNSUPPORTED_AUTH_METHODS[kind] ?? `number ${kind}`}, which carrinho does not support. In its pg_hba.conf, for this account: scram-sha-256`
   )
 }
+
+export const isPostgresDeadlock = (error: unknown): boolean => findDbDriverErrorCode(error) === '40P01'

@@ -3,8 +3,9 @@ import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { CliError } from '../../shared/errors.ts'
 import { inspectPostgresSchema } from '../adoption/inspect-postgres.ts'
 import type { EngineMigrationAdapter, RawSqlRunnerFn } from '../dialect.ts'
+import { retryOnDeadlock } from './deadlock-retry.ts'
 import { buildIdleTransactionTimeoutSql, connectPostgres, PGPOOL_PRIMARY_HINT } from './postgres-connection.ts'
-import { isPostgresLockTimeout } from './postgres-errors.ts'
+import { isPostgresDeadlock, isPostgresLockTimeout } from './postgres-errors.ts'
 
 const STATEMENT_TIMEOUT_MS = 30 * 60_000
 /** The longest waits for another migration to finish, and for other clients to release a table. */
@@ -30,19 +31,21 @@ export const createPostgresMigrator = (
   withConnection: work =>
     withConnection(database, limits, false, run => work((text, params) => inTransaction(run, () => run(text, params)))),
   withMigrationLock: (report, work) =>
-    withConnection(database, limits, true, run =>
-      // All changes run in one transaction, whose advisory lock is released however it ends.
-      inTransaction(run, async () => {
-        await run(`set local lock_timeout = ${TABLE_LOCK_TIMEOUT_MS}`)
-        const [acquired] = await run(`${PGPOOL_PRIMARY_HINT}select pg_try_advisory_xact_lock(${MIGRATION_LOCK_ID})`)
-        if (acquired?.[0] !== true) {
-          report('waiting for another migration: this one begins when that ends')
-          await run(`set local lock_timeout = ${MIGRATION_LOCK_TIMEOUT_MS}`)
-          await run(`${PGPOOL_PRIMARY_HINT}select pg_advisory_xact_lock(${MIGRATION_LOCK_ID})`)
+    retryOnDeadlock(isPostgresDeadlock, () =>
+      withConnection(database, limits, true, run =>
+        // All changes run in one transaction, whose advisory lock is released however it ends.
+        inTransaction(run, async () => {
           await run(`set local lock_timeout = ${TABLE_LOCK_TIMEOUT_MS}`)
-        }
-        return work(run)
-      })
+          const [acquired] = await run(`${PGPOOL_PRIMARY_HINT}select pg_try_advisory_xact_lock(${MIGRATION_LOCK_ID})`)
+          if (acquired?.[0] !== true) {
+            report('waiting for another migration: this one begins when that ends')
+            await run(`set local lock_timeout = ${MIGRATION_LOCK_TIMEOUT_MS}`)
+            await run(`${PGPOOL_PRIMARY_HINT}select pg_advisory_xact_lock(${MIGRATION_LOCK_ID})`)
+            await run(`set local lock_timeout = ${TABLE_LOCK_TIMEOUT_MS}`)
+          }
+          return work(run)
+        })
+      )
     )
 })
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import fc from 'fast-check'
 import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
 import { getLocaleCurrency } from '../../../src/lists/prices/locale-currency.ts'
 import { centsToJson, computeRowTotal, formatPriceNumber, parsePriceField } from '../../../src/lists/prices/price.ts'
+import { fc } from '../../helper/fast-check.ts'
 
-const SEEDED = { seed: 41, numRuns: 2000 }
+const RUNS = { numRuns: 2000 }
 const anyPrice = fc.integer({ min: 0, max: 100_000_000 })
 const anyQuantity = fc.integer({ min: 1, max: 9_999_000 })
 
@@ -26,7 +26,7 @@ describe('a row’s total', () => {
       const exact = (2n * BigInt(price) * BigInt(thousandths) + BigInt(pricePer)) / (2n * BigInt(pricePer))
       assert.equal(computeRowTotal({ price, pricePer, thousandths, unit: 'kg' }), Number(exact))
     })
-    fc.assert(property, SEEDED)
+    fc.assert(property, RUNS)
   })
 })
 
@@ -47,7 +47,7 @@ describe('a price field', () => {
       for (const raw of [formatPriceNumber(value, 'pt'), formatPriceNumber(value, 'en'), centsToJson(value)])
         assert.deepEqual(parsePriceField(raw), { value })
     })
-    fc.assert(property, SEEDED)
+    fc.assert(property, RUNS)
   })
 })
 
