@@ -61,6 +61,12 @@ if (args[0] === 'aisles') {
   printBenchResults()
   process.exit(areAllBenchTargetsMet() ? 0 : 1)
 }
+if (args[0] === 'recipes') {
+  const { benchmarkRecipeLines } = await import('./recipes.ts')
+  benchmarkRecipeLines()
+  printBenchResults()
+  process.exit(areAllBenchTargetsMet() ? 0 : 1)
+}
 if (args[0] === 'before') {
   const { benchmarkAgainstOlderBuild } = await import('./compare-builds.ts')
   await benchmarkAgainstOlderBuild(args.slice(1))
@@ -70,7 +76,7 @@ if (args[0] === 'before') {
 for (const name of args) {
   if (!BENCHMARKS.some(benchmark => benchmark === name))
     throw new Error(
-      `unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, aisles, before, scale`
+      `unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, aisles, recipes, before, scale`
     )
 }
 const isSelected = (benchmark: (typeof BENCHMARKS)[number]) => args.length === 0 || args.includes(benchmark)
