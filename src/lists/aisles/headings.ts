@@ -55,7 +55,7 @@ export function findAislesByHeading(text: string): Aisle[] {
   const names = foldCaseAndAccents(text).replace(DECORATION, '')
   const keys = names.split(CONJUNCTION).map(toLookupKey).filter(Boolean)
   const aisles = keys.flatMap(key => aislesByName.get(key) ?? [])
-  return aisles.length < keys.length || /[\d@"]/.test(names) ? [] : Array.from(new Set(aisles))
+  return aisles.length < keys.length || /\d/.test(names) || /[@"]/.test(text) ? [] : Array.from(new Set(aisles))
 }
 
 /**

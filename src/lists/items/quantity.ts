@@ -190,17 +190,19 @@ export function parseUnitField(raw: unknown): FieldValidationResult<string> {
   return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : createFieldErrorResult('field.unit')
 }
 
-/** Singular and plural forms of the measures in recipes. */
-export const RECIPE_UNIT_FORMS =
-  'colher/colheres chávena/chávenas xícara/xícaras dente/dentes pitada/pitadas folha/folhas ramo/ramos ' +
-  'raminho/raminhos talo/talos punhado/punhados ' +
-  'cucharada/cucharadas cucharadita/cucharaditas cda/cdas cdta/cdtas taza/tazas diente/dientes pizca/pizcas ' +
-  'hoja/hojas rama/ramas ramita/ramitas puñado/puñados ' +
-  'tablespoon/tablespoons teaspoon/teaspoons clove/cloves pinch/pinches sprig/sprigs stick/sticks stalk/stalks ' +
-  'handful/handfuls knob/knobs dash/dashes'
+/** Singular and plural forms of the measures in recipes. A word alone has its plural in `s`. */
+const RECIPE_UNIT_FORMS =
+  'colher/colheres colherinha taça dose pedacinho chávena xícara cálice caneca concha dente pitada folha ramo raminho galho haste talo punhado ' +
+  'mão-cheia/mãos-cheias rodela tira pedaço gota fio pau molhinho caixinha pacotinho latinha pote vidro sachê cubo cabeça ' +
+  'cucharada cucharadita cuchara cucharilla cucharón/cucharones cda cdta taza tacita vaso vasito copa libra diente pizca ' +
+  'pellizco hoja rama ramita ramillete tallo puñado lonja feta rodaja trozo trocito chorro chorrito palo sobrecito tarrina ' +
+  'brik brick pastilla cubito cabeza lámina atado ' +
+  'tablespoon teaspoon quart gallon clove pinch/pinches sprig stick stalk handful knob dash/dashes rasher splash/splashes ' +
+  'drizzle dollop scoop glug glass/glasses leaf/leaves drop strip sheet rib package pot container envelope sachet punnet ' +
+  'block head bulb ear cube ball'
 
 /** Singular and plural forms of custom units in all three languages, so that `2 caixas` merges with `1 caixa`. */
-const UNIT_FORMS = (
+export const UNIT_FORMS = (
   'caixa/caixas pacote/pacotes lata/latas garrafa/garrafas garrafão/garrafões frasco/frascos boião/boiões saco/sacos ' +
   'embalagem/embalagens pack/packs cuvete/cuvetes grade/grades maço/maços molho/molhos dúzia/dúzias par/pares ' +
   'fatia/fatias barra/barras rolo/rolos tablete/tabletes saqueta/saquetas tubo/tubos copo/copos peça/peças ' +
@@ -211,7 +213,7 @@ const UNIT_FORMS = (
   RECIPE_UNIT_FORMS
 )
   .split(' ')
-  .map(pair => pair.split('/') as [singular: string, plural: string])
+  .map(forms => (forms.includes('/') ? forms.split('/') : [forms, `${forms}s`]) as [singular: string, plural: string])
 
 const pairsByForm = new Map(UNIT_FORMS.flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const)))
 

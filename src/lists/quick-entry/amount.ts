@@ -8,7 +8,8 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
 } from '../items/quantity.ts'
-import { parseRecipeMeasure } from './recipes.ts'
+import { normalizeRecipeAmount } from './recipe-notation.ts'
+import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import {
   AND_WORDS,
   COUNT_BY_MULTIPLIER_WORD,
@@ -127,8 +128,8 @@ function parseTrailingUnit(text: string): NamedAmount | undefined {
 }
 
 /** Parses a text that is only a recipe's measure, such as `2 colheres de sopa`. */
-function parseMeasureOnlyText(text: string): QuantityWithUnit | undefined {
-  const parsed = parseRecipeMeasure(`${text} de produto`)
+export function parseMeasureOnlyText(text: string): QuantityWithUnit | undefined {
+  const parsed = parseRecipeMeasure(normalizeRecipeAmount(`${text} de produto`))
   return parsed?.name === 'produto' ? parsed : undefined
 }
 
@@ -187,7 +188,8 @@ const QUARTERS = /^(um|una?|a|tr[eê]s|three) (?:quartos?|cuartos?|quarters?) (?
  */
 function parseQuarters(text: string): NamedAmount | undefined {
   const [, number = '', rest = ''] = QUARTERS.exec(text) ?? []
-  return rest === '' ? undefined : parseLeadingUnit(`${/^t/i.test(number) ? '0,75' : '0,25'} ${rest}`)
+  const plain = `${/^t/i.test(number) ? '0,75' : '0,25'} ${rest}`
+  return rest === '' ? undefined : (parseLeadingUnit(plain) ?? parseRecipeMeasure(plain))
 }
 
 /** Parses a spelled-out count: `dois pães`, `two lemons`. `Dos Equis` and `quatro queijos` are names. */
@@ -299,8 +301,9 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
   const isNumber = /\d$/.test(last.before) && /^\d/.test(last.after) && /^(?::| ?[-–—,] ?)$/.test(last.separator)
   // In `maçãs +/- 1 kg`, the dash is not a separator.
   const isIncomplete = last.before === '' || /[+/]$/.test(last.before)
-  // After a comma, a measure may be the next item: `6 plates, 6 cups`.
-  const measure = last.separator.includes(',') ? undefined : parseMeasureOnlyText(last.after)
+  // After a comma, a measure may be the next item: `plates, 6 cups`.
+  const found = parseMeasureOnlyText(last.after)
+  const measure = found && last.separator.includes(',') && mayBeTableware(found) ? undefined : found
   const trailing =
     isIncomplete || isNumber || looksLikePrice(last.after) ? undefined : (parseAmountOnlyText(last.after) ?? measure)
   if (trailing) return { ...trailing, name: last.before }
@@ -308,6 +311,24 @@ function parseSeparatedAmount(text: string): NamedAmount | undefined {
   const isTime = /^\d+$/.test(first.before) && /^[:,]/.test(first.separator)
   const leading = first.after === '' || isTime ? undefined : parseAmountOnlyText(first.before)
   return leading && { ...leading, name: first.after }
+}
+
+/** Parses an amount that is in a recipe's notation: `2-3 cebolas`, `⅓ cup milk`, `1 (14 oz) can tomatoes`. */
+function parseRecipeNotation(text: string): NamedAmount | undefined {
+  const plain = normalizeRecipeAmount(text)
+  if (plain === text) return undefined
+  const parsed = parseWithFirstMatch(
+    [parseRecipeMeasure, parseAmountInWords, parseLeadingUnit, parseLeadingCount],
+    plain,
+    ''
+  )
+  return parsed && /^[\p{L}\p{Co}]|^\d+%/u.test(parsed.name) ? parsed : undefined
+}
+
+/** Parses a count whose name ends with a size: `6 iogurtes (125 g)`. In `19 Crimes (2)`, the bracket is the count. */
+function parseCountBeforeSize(text: string, placeholder: string): NamedAmount | undefined {
+  const hasSize = parseBracketedAmount(text, placeholder)?.unit
+  return hasSize ? (parseLeadingCount(text, placeholder) ?? parseCountInWords(text)) : undefined
 }
 
 /**
@@ -325,13 +346,14 @@ const LEADING_PARSERS: readonly AmountParser[] = [
   parseCountInWords
 ]
 const TRAILING_PARSERS: readonly AmountParser[] = [parseTrailingMultiplier, parseTrailingUnit]
-const ALL_PARSERS = [
+const PLAIN_PARSERS = [
   parseRecipeMeasure,
   ...LEADING_PARSERS,
   parseSeparatedAmount,
   ...TRAILING_PARSERS,
   parseTrailingCount
 ]
+const ALL_PARSERS = [parseRecipeNotation, parseCountBeforeSize, ...PLAIN_PARSERS]
 /**
  * The parsers for one side of a separator. `parseSeparatedAmount` is left out, because its recursion would take
  * exponential time. So is `parseRecipeMeasure`, because `6 cups` alone is an item.
@@ -344,6 +366,10 @@ const PARSERS_WITHOUT_SEPARATOR = [...LEADING_PARSERS, ...TRAILING_PARSERS]
  */
 export const parseNameAndAmount: AmountParser = (text, placeholder) =>
   parseWithFirstMatch(ALL_PARSERS, text, placeholder)
+
+/** Splits a text as `parseNameAndAmount` does, but in the notations that all releases have exported. */
+export const parseExportedNameAndAmount: AmountParser = (text, placeholder) =>
+  parseWithFirstMatch(PLAIN_PARSERS, text, placeholder)
 
 function parseWithFirstMatch(
   parsers: readonly AmountParser[],
@@ -361,9 +387,14 @@ function parseWithFirstMatch(
 
 /** Returns whether a text unambiguously starts with an amount. */
 export const startsWithAmount = (text: string): boolean =>
-  [parseRecipeMeasure, parseLeadingMultiplier, parseQuarters, parseAmountInWords, parseLeadingUnit].some(
-    parser => parser(text) !== undefined
-  )
+  [
+    parseRecipeNotation,
+    parseRecipeMeasure,
+    parseLeadingMultiplier,
+    parseQuarters,
+    parseAmountInWords,
+    parseLeadingUnit
+  ].some(parser => parser(text) !== undefined)
 
 /**
  * Returns the interpretations of a text in which a number is part of the name: `19 Crimes`, `2 19 Crimes`, `19 Crimes

@@ -30,7 +30,8 @@ import {
   stripMarkersAndNumbering,
   validateItemNameAndShop
 } from './line.ts'
-import { parseQuickEntryHeading, type QuickEntryHeading, RECIPE_HEADING_LEVEL } from './shops.ts'
+import { findHeadings } from './outline.ts'
+import { type QuickEntryHeading, RECIPE_HEADING_LEVEL } from './shops.ts'
 
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
 export const MAX_QUICK_ENTRY_LINE_LENGTH = 600
@@ -45,7 +46,7 @@ export interface QuickEntryParseOptions {
   maxLines?: number
   /** The account's known shops, which a line may start with. */
   shops?: readonly string[]
-  /** Set to false for text that was written before lines had prices, in which `vale 5€` is a name. */
+  /** @see LineParseOptions */
   readsPrices?: boolean
 }
 
@@ -72,6 +73,9 @@ interface InputLine {
   note: string | undefined
   line: number
 }
+
+/** A heading, and whether lines have followed and used it. */
+type OpenHeading = QuickEntryHeading & { line: number; hasLines: boolean; isUsed: boolean }
 
 export const ITEM_NOTE_LINE_REGEX = /^\s+> ?(.*)$/
 
@@ -101,7 +105,7 @@ function splitInputLines(text: string, maxLines: number, ignored: string[]): Inp
 
 /**
  * Parses typed or pasted text into items. If any line is invalid, returns the errors and no items. A line such as `#
- * Lidl` or `Lidl:` sets the shop for the lines below, and an indented line starting with `>` is a note for the item
+ * Lidl` or `Lidl:` sets the shop for the lines below, `Dairy:` their aisle, and an indented line starting with `>` is a note for the item
  * above. Leading bullets, checkboxes and numbering are stripped, and table cells become an item's fields.
  */
 export function parseQuickEntryText(
@@ -128,9 +132,12 @@ export function parseQuickEntryText(
       }))
     }
   }
-  const headingAt = ({ content, line }: InputLine) =>
-    parseQuickEntryHeading(content, lines.length > 1 && line === lines[0]?.line, knownShops)
-  const itemLines = lines.filter(line => line.note === undefined && !headingAt(line))
+  const headings = findHeadings(
+    text,
+    lines.map(({ content }) => content),
+    knownShops
+  )
+  const itemLines = lines.filter(({ note }, index) => note === undefined && !headings[index])
   const isNumbered = areLinesNumbered(itemLines.map(({ content }) => stripBulletsAndCheckboxes(content).text))
   const isSingleLine = itemLines.length === 1 && lines.every(({ note }) => note === undefined)
   // If every line has a check mark, the marks are bullets.
@@ -142,33 +149,35 @@ export function parseQuickEntryText(
   const texts: string[] = []
   let alternatives: ParsedLine[] = []
   const errors: QuickEntryLineError[] = []
-  let shop = ''
+  /** The latest heading that is not an aisle's. */
+  let shopHeading: OpenHeading | undefined
   let table: PastedTableHeader | undefined
-  /** The latest heading, and whether lines have followed and used it. */
-  let currentHeading: (QuickEntryHeading & { line: number; hasLines: boolean; isUsed: boolean }) | undefined
+  let currentHeading: OpenHeading | undefined
+  const openedHeadings: OpenHeading[] = []
   /** A heading without lines is an error, unless a subheading follows. Any heading may follow a recipe's. */
   const closeHeading = (next?: QuickEntryHeading) => {
     if (!currentHeading) return
-    const isParent = next && (next.level > currentHeading.level || currentHeading.level === RECIPE_HEADING_LEVEL)
-    if (!currentHeading.hasLines && !isParent) {
-      errors.push({ line: currentHeading.line, ...createFieldErrorResult('quick.onlyShop') })
-    } else if (!currentHeading.isUsed) ignored.push(currentHeading.text)
+    const { level, shop, hasLines, line } = currentHeading
+    const isParent = next && (next.level > level || level === RECIPE_HEADING_LEVEL || (shop !== '' && next.aisles))
+    if (!hasLines && !isParent) errors.push({ line, ...createFieldErrorResult('quick.onlyShop') })
   }
-  for (const inputLine of lines) {
-    const { untrimmed, content, note, line } = inputLine
+  for (const [index, { untrimmed, content, note, line }] of lines.entries()) {
     const addError = ({ error }: { error: FieldError }) => errors.push({ line, error })
     const last = entries[entries.length - 1]
     if (note !== undefined && last) {
       last.note = last.note === '' ? note : `${last.note}\n${note}`
       continue
     }
-    const heading = headingAt(inputLine)
+    const heading = headings[index]
     if (heading) {
       const checked = validateItemNameAndShop({ name: heading.shop || content, shop: '' })
       if (checked.error) addError(checked)
       closeHeading(heading)
       currentHeading = { ...heading, line, hasLines: false, isUsed: false }
-      shop = heading.shop
+      openedHeadings.push(currentHeading)
+      if (!heading.aisles) shopHeading = currentHeading
+      // An aisle is in the shop above it, unless it stands beside the shop: at its level, after the shop's own lines.
+      else if (shopHeading?.hasLines && heading.level <= shopHeading.level) shopHeading = undefined
       continue
     }
     const header = parsePastedTableHeader(untrimmed)
@@ -178,6 +187,9 @@ export function parseQuickEntryText(
       continue
     }
     if (currentHeading) currentHeading.hasLines = true
+    const shop = shopHeading?.shop ?? ''
+    // Under `Meat & fish`, each item's aisle is guessed.
+    const aisle = currentHeading?.aisles?.length === 1 ? currentHeading.aisles[0] : undefined
     const stripped = stripMarkersAndNumbering(content, isNumbered)
     const cells = splitPastedRowIntoCells(untrimmed, stripped.text, table)
     const toParsedLine = ({ text: _text, ...value }: ParsedQuickEntryItem & { note?: string }): ParsedLine => ({
@@ -185,6 +197,7 @@ export function parseQuickEntryText(
       ...value,
       done: (value.done || stripped.done) && !isBulleted,
       shop: value.shop || shop,
+      ...(aisle && { aisle }),
       explicit: { ...value.explicit, shop: value.explicit.shop || shop !== '' },
       line
     })
@@ -202,12 +215,14 @@ export function parseQuickEntryText(
       const [chosen, alternative] =
         isCertain || parsed.error ? [items, asSeveral.length > 0 && mayBeOne ? asOne : []] : [asOne, asSeveral]
       texts.push(...chosen.map(({ text }) => text))
-      if (currentHeading && shop !== '' && chosen.some(value => value.shop === '')) currentHeading.isUsed = true
+      if (shopHeading && shop !== '' && chosen.some(value => value.shop === '')) shopHeading.isUsed = true
+      if (currentHeading && aisle) currentHeading.isUsed = true
       entries.push(...chosen.map(toParsedLine))
       alternatives = alternative.map(toParsedLine)
     }
   }
   closeHeading()
+  for (const { text, isUsed } of openedHeadings) if (!isUsed) ignored.push(text)
   for (const entry of entries) {
     entry.note = hasVisibleCharacters(entry.note) ? entry.note.trim() : ''
     if (hasControlCharacters(entry.note.replace(/\n/g, '')))

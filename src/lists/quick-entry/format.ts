@@ -7,7 +7,7 @@ import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
 import { type ParsedLine, parseItemLine } from './line.ts'
 import { containsPrice } from './prices.ts'
-import { parseQuickEntryHeading } from './shops.ts'
+import { formatExplicitShopHeading, parseQuickEntryHeading } from './shops.ts'
 import { isMeasureUnit, isWeightOrVolume } from './units.ts'
 
 export interface ItemToFormatAsText extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer'> {
@@ -76,13 +76,17 @@ export function formatItemAsBulletLine(item: ItemToFormatAsText, language: 'pt' 
   const prefix = item.done ? '- [x] ' : '- '
   const roundTrips = (text: string) => {
     const { value } = parseItemLine(prefix + text)
+    // An export without prices is imported in the other mode.
+    const literal = value?.price === undefined ? parseItemLine(prefix + text, { readsPrices: false }).value : value
     // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
     return (
       value !== undefined &&
       !parseQuickEntryHeading(prefix + text) &&
       !looksLikeNumberedLine(text) &&
       !value.explicit.shop &&
-      isSameItem(value, item)
+      isSameItem(value, item) &&
+      literal !== undefined &&
+      isSameItem(literal, item)
     )
   }
   return prefix + formatNameAndAmount(item, language, roundTrips)
@@ -94,7 +98,8 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   // Each shop gets its own @, because a comma could start another item.
   const shops = splitShopNames(item.shop).map(shop => ` @${shop}`)
   // Before a colon, a shop such as `Tudo a 1€` is not read as a price.
-  const [before, after] = containsPrice(item.shop) ? [`${shops.join('').trim()}: `, ''] : ['', shops.join('')]
+  const [before, after] =
+    containsPrice(item.shop) && !item.shop.includes(':') ? [`${shops.join('').trim()}: `, ''] : ['', shops.join('')]
   const buildLine = (text: string) => (item.done ? '[x] ' : '') + before + text + after
   const roundTrips = (text: string) => {
     const result = parseQuickEntryText(buildLine(text))
@@ -104,9 +109,9 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   return buildLine(formatNameAndAmount(item, language, roundTrips))
 }
 
-/** Formats a shop's heading. A name that would be read as a recipe's heading gets an at sign. */
+/** Formats a shop's heading. A name that would be read as an aisle or a recipe's heading gets an at sign. */
 const formatShopHeading = (shop: string): string =>
-  parseQuickEntryHeading(`# ${shop}`)?.shop === '' ? `@${shop}:` : `# ${shop}`
+  (parseQuickEntryHeading(`# ${shop}`)?.shop === '' ? formatExplicitShopHeading(shop) : undefined) ?? `# ${shop}`
 
 /**
  * Formats a list as plain text for sharing, grouped by shop, in the given order. `parseQuickEntryText` parses it back

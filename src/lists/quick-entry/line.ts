@@ -10,7 +10,7 @@ import {
 import { QUANTITY_SCALE } from '../items/quantity.ts'
 import { getDefaultPricePer } from '../prices/price.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
-import { parseNameAndAmount, type QuantityWithUnit } from './amount.ts'
+import { parseExportedNameAndAmount, parseNameAndAmount, type QuantityWithUnit } from './amount.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
   ONLY_LIST_MARKERS_REGEX,
@@ -58,7 +58,10 @@ export interface LineParseOptions {
   knownShops?: KnownShopNameMap
   /** Whether the line is one of a numbered list. */
   isNumbered?: boolean
-  /** Set to false for text that was written before lines had prices, in which `vale 5€` is a name. */
+  /**
+   * Set to false for an export without prices, which an earlier release may have written. There, `vale 5€` and a
+   * recipe's notation such as `2-3 cebolas` are names.
+   */
   readsPrices?: boolean
 }
 
@@ -126,9 +129,12 @@ function splitPart(
 }
 
 /** Parses one item from a whole line, or from one part of a line with several items. */
-function parseItem({ body, shops, done, quoted, placeholder }: SplitLine): FieldValidationResult<ParsedQuickEntryItem> {
+function parseItem(
+  { body, shops, done, quoted, placeholder }: SplitLine,
+  parseAmount: typeof parseNameAndAmount
+): FieldValidationResult<ParsedQuickEntryItem> {
   const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
-  const parsed = parseNameAndAmount(body, placeholder)
+  const parsed = parseAmount(body, placeholder)
   const { name, thousandths, unit } = parsed ?? { name: body, thousandths: QUANTITY_SCALE, unit: '' }
   return validateItemNameAndShop({
     name: stripInvisible(name === placeholder ? quoted.slice(1, -1).replace(/""/g, '"') : restoreQuoted(name)).trim(),
@@ -167,7 +173,12 @@ function parsePart(
 ): FieldValidationResult<ParsedQuickEntryItem> {
   const parse = (text: string) => {
     const { value, error } = splitPart({ ...line, text }, knownShops)
-    return error ? { error } : parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops })
+    return error
+      ? { error }
+      : parseItem(
+          { ...value, shops: value.shops.length > 0 ? value.shops : sharedShops },
+          readsPrices ? parseNameAndAmount : parseExportedNameAndAmount
+        )
   }
   const extracted = readsPrices ? extractPrice(line.text, knownShops) : undefined
   if (extracted?.error) return extracted

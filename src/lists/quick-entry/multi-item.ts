@@ -1,10 +1,12 @@
 import { foldCaseAndAccents, stripInvisible } from '../../shared/text.ts'
-import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
+import { parseAmountOnlyText, parseMeasureOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
+import { areOnlyDescriptorWords, isDescription } from './descriptions.ts'
 import { containsPrice, stripPrice } from './prices.ts'
+import { mayBeTableware } from './recipes.ts'
 import { type KnownShopNameMap, splitLineIntoItemAndShops } from './shops.ts'
+import { isMeasureUnit, isSpoonOrCup } from './units.ts'
 import {
   AND_WORDS,
-  areOnlyDescriptorWords,
   DESCRIPTORS_AFTER_NUMBER_WORD,
   NAME_WORDS_AFTER_NUMBER,
   PREPOSITIONS,
@@ -15,6 +17,10 @@ import {
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
 const AND_SEPARATOR = new RegExp(` (?:${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
 const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
+/** Matches the start of a list of examples, alternatives or seasonings. */
+const ENUMERATION =
+  /\b(?:such as|e\.g\.|like|por exemplo|por ejemplo|como) |, (?:or|ou) |^\d.*(?:[ai]d[oa]s? co[mn]|ed with) /i
+const JUICE_OF_CITRUS = /^(?:lim[aoe]|lemon)\w*, (?:o |el )?(?:sumo|suco|zumo|jugo|juice)$/i
 const SHOP_MARKER = / @(?=[^\s@])/
 
 const hasShop = (part: string): boolean => SHOP_MARKER.test(part)
@@ -29,6 +35,7 @@ const hasLeadingCount = (part: string): boolean =>
 function isItem(part: string): boolean {
   const itemText = stripPriceAndShops(part)
   if (!/[\p{L}\p{Co}]/u.test(itemText) || parseAmountOnlyText(itemText) !== undefined) return false
+  if (isDescription(foldCaseAndAccents(itemText))) return false
   if (startsWithAmount(itemText)) return true
   const words = foldCaseAndAccents(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
   const [first = '', second = ''] = words
@@ -41,7 +48,7 @@ function isItem(part: string): boolean {
       !DESCRIPTORS_AFTER_NUMBER_WORD.has(second) &&
       !areOnlyDescriptorWords([second])
     )
-  return !PREPOSITIONS.has(first) && !NAME_WORDS_AFTER_NUMBER.has(first) && !areOnlyDescriptorWords(words)
+  return !NAME_WORDS_AFTER_NUMBER.has(first) && !isDescription(words.join(' '))
 }
 
 /** Returns whether a part that follows a shop is also a shop: a known one, or a repeat of an earlier one. */
@@ -65,8 +72,10 @@ function appendDescription(part: string, description: string): string {
 function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShopNameMap): string[] {
   const halves = part.split(AND_SEPARATOR)
   const [first = '', second = ''] = halves
-  if (halves.length !== 2 || !isItem(first)) return [part]
+  if (halves.length !== 2 || !isItem(first) || isDescription(foldCaseAndAccents(part))) return [part]
   if (second.startsWith('@')) return halves
+  // The amount itself may contain the word: `1 xícara e ½ de leite`, `1 cup and 2 tbsp water`.
+  if (startsWithAmount(part) && parseMeasureOnlyText(first)) return [part]
   const shop = first.split(SHOP_MARKER)[1]
   const isCertain =
     hasLeadingCount(second) ||
@@ -87,6 +96,36 @@ const isShort = (part: string): boolean => {
     .split(' ')
     .filter(word => !PREPOSITIONS.has(word) && THOUSANDTHS_BY_NUMBER_WORD[word] === undefined)
   return !/^\d/.test(name) && words.length <= 2
+}
+
+/**
+ * Returns whether a part that could be an item completes the one before it: `1 pound boneless, skinless thighs`, `sal,
+ * uma pitada`, `1 limão, sumo`.
+ */
+function completes(previous: string | undefined, part: string): boolean {
+  if (previous === undefined) return false
+  const name = foldCaseAndAccents(parseNameAndAmount(previous, '')?.name ?? '')
+  const measure = name === '' ? parseMeasureOnlyText(part) : undefined
+  return measure
+    ? !mayBeTableware(measure)
+    : name
+        .split(/,? /)
+        .every(
+          (word, index) => areOnlyDescriptorWords([word]) || (index === 0 && name !== word && isMeasureUnit(word))
+        ) || JUICE_OF_CITRUS.test(`${name}, ${part}`)
+}
+
+/**
+ * Returns whether a part may still belong to a recipe's ingredient before it, whose remarks can contain any word: `1 cup
+ * herbs, such as dill, parsley`.
+ */
+function mayContinue(previous: string, part: string): boolean {
+  if (hasLeadingCount(part) || hasShop(previous) || containsPrice(previous)) return false
+  const amount = hasLeadingCount(previous) ? parseNameAndAmount(previous, '') : undefined
+  return (
+    ENUMERATION.test(`${previous}, ${part}`) ||
+    (amount !== undefined && (isSpoonOrCup(amount.unit) || (ITEM_SEPARATOR.test(previous) && !isShort(part))))
+  )
 }
 
 export interface MultiItemLineSplit {
@@ -112,26 +151,27 @@ export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): 
     .filter(segment => stripInvisible(segment) !== '')
   const pieces = segments.flatMap((segment, index) => splitAtAnd(segment, index === segments.length - 1, knownShops))
   const parts: string[] = []
+  let isAnyUncertain = false
   for (const part of pieces) {
     const previous = parts[parts.length - 1]
     const isShop = part.startsWith('@') && splitLineIntoItemAndShops(part, '', knownShops).item === ''
     if (previous !== undefined && isShop) parts[parts.length - 1] = `${previous} ${part}`
     else if (previous !== undefined && isAnotherShop(part, previous.split(SHOP_MARKER).slice(1), knownShops))
       parts[parts.length - 1] = `${previous} @${part}`
-    else if (!isShop && isItem(part)) parts.push(part)
-    else if (previous !== undefined) parts[parts.length - 1] = appendDescription(previous, part)
+    else if (!isShop && isItem(part) && !completes(previous, part)) {
+      isAnyUncertain ||= previous !== undefined && mayContinue(previous, part)
+      parts.push(part)
+    } else if (previous !== undefined) parts[parts.length - 1] = appendDescription(previous, part)
     else return { parts: [], isCertain: false, mayBeOne: true }
   }
   const [first = '', second = ''] = parts
   const isPair = parts.length === 2
   // A capitalised second part may be a brand or variety: `leite, Mimosa`.
   const areShort = segments.length > 1 && isShort(first) && isShort(second) && !/^\p{Lu}/u.test(second)
+  const areSeveral = parts.length > 2 || (isPair && (areShort || hasLeadingCount(second) || parts.every(containsPrice)))
   return {
     parts,
-    isCertain:
-      parts.length > 2 ||
-      (isPair && (areShort || hasLeadingCount(second) || parts.every(containsPrice))) ||
-      (pieces.length > 1 && hasShop(first)),
+    isCertain: (areSeveral && !isAnyUncertain) || (pieces.length > 1 && hasShop(first)),
     mayBeOne:
       !parts.slice(0, -1).some(hasShop) ||
       (isPair && segments.length === 2 && pieces.length === 2 && !hasLeadingCount(second))

@@ -102,6 +102,13 @@ const LEAD_IN = /(?:(?:^| )(a|at|x|×|por|for))?[ ,;:=@|~→–—-]*$/
 /** Matches the folded words after which an amount of money describes the item: `gift under $20`. */
 const LIMIT_WORD = /^(?:under|over|max|maximo|menos|mais|mas)$/
 
+/** Joins the texts before and after a price, without the brackets and punctuation that belonged to it. */
+function joinAroundPrice(before: string, after: string): string {
+  if (/[([]$/.test(before))
+    return /^[)\]]/.test(after) ? before.slice(0, -1).trimEnd() + after.slice(1) : before + after.replace(/^[,; ]+/, '')
+  return before === '' ? after.replace(/^[ ,;:=|–—-]*(?:(?:de|of) )?/, '') : before + after.replace(/^[.!]$/, '')
+}
+
 /**
  * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
  * or the amount describes the item, as in `vale de 5€`.
@@ -127,11 +134,12 @@ export function extractPrice(
   const { basis = /^(?:por|for)$/.test(leadWord ?? '') ? 'total' : undefined, rest } = parsePriceBasis(
     text.slice(found.end)
   )
-  const joined =
-    before === ''
-      ? rest.replace(/^[ ,;:=|–—-]*(?:(?:de|of) )?/, '')
-      : `${before}${rest.replace(/^[.!]$/, '')}`.replace(/ ?(?:\(\)|\[\])/, '').replace(/\([,;]? /, '(')
-  return { value: { price: { cents: found.cents.value, currency: found.currency, basis }, rest: joined.trim() } }
+  return {
+    value: {
+      price: { cents: found.cents.value, currency: found.currency, basis },
+      rest: joinAroundPrice(before, rest).trim()
+    }
+  }
 }
 
 /** Returns a text without its price, if it has a valid one. */

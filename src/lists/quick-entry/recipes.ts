@@ -1,67 +1,121 @@
+/** Recognises the measures of recipes. */
+
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
-import { RECIPE_UNITS } from './units.ts'
-import { AND_WORDS, areOnlyDescriptorWords, OF_WORDS, PREPOSITIONS, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
+import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
+import { areOnlyDescriptorWords } from './descriptions.ts'
+import { findRecipeUnitKind, toShortUnit } from './units.ts'
+import { AND_WORDS, PREPOSITIONS, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
 
-/** Recognises the measures and headings of pasted recipes. */
+/** Folded words that show that the unit before them is part of the product. */
+const PRODUCT_WORDS = {
+  always: new Set('a o or ou & leao leon'.split(' ')),
+  /** `6 colheres de pau` */
+  afterOf: new Set(
+    'pau madeira madera plastico papel cartao carton cartolina inox metal vidro vidrio cristal porcelana barro aluminio gelo hielo flores avena barbear afeitar'.split(
+      ' '
+    )
+  ),
+  /** `1 can opener`, `12 cup cakes`, `2 t shirts`; in singular or plural. */
+  withoutOf: new Set(
+    (
+      'cake holder opener foil cap lid brush grater cutter blender torch lamp pan mask tray eye roast plug bud clip pump set ' +
+      'note deodorant neck shirt battery batterie bone vitamin vitamina'
+    ).split(' ')
+  )
+}
+/** Matches the folded units that are also tableware, which is bought by the half dozen: `6 copos de vinho`. */
+const TABLEWARE = /^(?:colher|chavena|copo|taca|calice|caneca|taza|vaso|copa|cucharas|cucharilla|glass)/
+/** Words that are a unit only before these products: `1 molho de coentros`, but not `1 molho de tomate`. */
+const PRODUCTS_BY_UNIT: readonly [unit: RegExp, product: RegExp][] = [
+  [
+    /^molh(?:inh)?os?$/,
+    /^(?:coentro|salsa|salsinha|hortela|espinafre|grelo|nabica|agri|espargo|rabanete|brocolo|cebolinh|manjeric)/
+  ],
+  [/^ears?$/, /\bcorn\b/],
+  [/^fios?$/, /^(?:azeite|oleo|mel)\b/],
+  [/^(?:paus?|palos?)$/, /^canela/]
+]
+/** One-letter abbreviations, whose case matters. */
+const UNITS_BY_LETTER: Readonly<Record<string, string>> = { T: 'tbsp', t: 'tsp', c: 'cup', C: 'cup' }
 
-/** Matches the folded units that need no `of` or `de`. The others are also things to buy: `6 tazas blancas`. */
-const UNIT_WITHOUT_OF =
-  /^(?:c\. |cucharad|cd|dente|diente|clove|cup|pinch|sprig|slices|stalk|sticks|handful|t[bs]|\w+spoon)/
-/** Matches folded words that show that the measure is the product: `6 colheres de pau`, `12 cup cakes`. */
-const PRODUCT_WORD = /^(?:a|pau|madeira|madera|plastico|papel|inox|metal|vidro|porcelana|leao|leon|cakes?|holders?)$/
+const NUMBER = `(?:(${QUANTITY_REGEX_SOURCE}) ?|(\\p{L}+)(?: an?)? )`
+const HALF = '( (?:e mei[oa]|y medi[oa]|and a half|[ey] (?:½|1/2)))?'
+const FULLNESS = String.raw`(?: \(?(?:bem |bien )?(?:chei[oa]|ras[oa]|sopera|colmada|copeteada|llena|generosa)s?\)?)*`
+const SIZE = '(sopa|ch[aá]|caf[eé]|sobremesa|postre)'
+/** Spoons and cups have a size: `colher de sopa`, `colher (chá)`, `c. sopa`, `cucharada de postre`. */
+const SIZED_UNIT = String.raw`(c|colh?|colher(?:e?s)?|cuchar\p{L}+|x[ií]c\p{L}*|ch[aá]v\p{L}*|tazas?|copos?)(?:\(e?s\))?\.?${HALF}${FULLNESS}(?: d[ea]s?)?(?: ?\( ?|[ /]|\b)(?:de )?${SIZE}${FULLNESS}(?: ?\))?`
+const PLAIN_UNIT = String.raw`(c[./] ?s\b|m[aã]os?[ -]cheias?|\p{L}+)(?:\(e?s\))?\.?${HALF}()`
+const [SIZED_MEASURE, PLAIN_MEASURE] = [SIZED_UNIT, PLAIN_UNIT].map(
+  unit =>
+    new RegExp(
+      `^${NUMBER}(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?${unit}${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`,
+      'iu'
+    )
+) as [RegExp, RegExp]
 
-const NUMBER = `(?:(${QUANTITY_REGEX_SOURCE}) ?|(\\p{L}+)(?: a)? )`
-/** Portuguese spoons and cups have a size: `colher de sopa`, `colher (chá)`, `c. sopa`. */
-const SIZE = String.raw`(?: de | ?\((?:de )?| )(sopa|ch[aá]|caf[eé]|sobremesa)\)?`
-const MEASURE = new RegExp(
-  `^${NUMBER}(?:(?:heaped|heaping|level) )?` +
-    String.raw`(?:(?:colher(?:es)?|col\.?|c\.?)${SIZE}|(\p{L}+)\.?(?: \(ch[aá]\)| de ch[aá](?= de ))?)` +
-    '(?: (?:cheia|rasa|sopera|colmada)s?)* (.+)$',
-  'iu'
-)
+/** Returns the unit that a word stands for, with the size that follows it. A cup's size is left out. */
+function toUnit(word: string, size: string, ofWord: string): string {
+  if (size !== '' && !/^(?:x|ch|t|cop)/i.test(word))
+    return `c. ${foldCaseAndAccents(size).replace('cha', 'chá').replace('cafe', 'café')}`
+  if (/^c$/i.test(word) && /^d/i.test(ofWord)) return 'colher'
+  return /cheia/i.test(word) ? 'mão-cheia' : (UNITS_BY_LETTER[word] ?? toShortUnit(word.replace(/[./ ]/g, '')))
+}
+
+const KIND_OF_COFFEE = /caf[eé] (?:sol[uú]|instant|em p[oó]|mo[ií]do|forte)/i
+
+/** Matches a measure. In `1 taza de café soluble`, the word for a size is the product. */
+function matchMeasure(text: string): RegExpExecArray | null {
+  const sized = SIZED_MEASURE.exec(text)
+  const [whole = '', , , word = '', , size, , ofWord] = sized ?? []
+  const isSize =
+    ofWord !== undefined || whole.includes(`${size})`) || (/^c(?:ol|$)/i.test(word) && !KIND_OF_COFFEE.test(whole))
+  return isSize ? sized : PLAIN_MEASURE.exec(text)
+}
 
 /**
  * Parses a measure before a name: `2 tbsp olive oil`, `uma pitada de sal`. `colheres de sopa` is too long for a unit,
  * and becomes `c. sopa`.
  */
 export function parseRecipeMeasure(text: string): { name: string; thousandths: number; unit: string } | undefined {
-  const [, digits, spelled = '', size, word = '', rest] =
-    MEASURE.exec(text.replace(/^(?=(?:pinch|handful) of |(?:pitada|pizca) de )/i, '1 ')) ?? []
-  if (rest === undefined || (!size && !RECIPE_UNITS.has(foldCaseAndAccents(word)))) return undefined
-  const unit = size ? `c. ${size.toLowerCase()}` : word
-  const thousandths = digits
+  const match = matchMeasure(text)
+  if (!match) return undefined
+  const [, digits, spelled = '', word = '', half, size = '', lateHalf, ofWord = '', name = ''] = match
+  const unit = toUnit(word, size, ofWord)
+  const count = digits
     ? parseThousandthsWithUnitHint(digits, unit)
     : THOUSANDTHS_BY_NUMBER_WORD[foldCaseAndAccents(spelled)]
-  const words = rest.split(' ')
-  const hasOfWord = OF_WORDS.has(foldCaseAndAccents(words[0] ?? ''))
-  const name = words.slice(hasOfWord ? 1 : 0).join(' ')
-  const folded = foldCaseAndAccents(name).split(' ')
-  const [first = ''] = folded
-  const isProduct =
-    PRODUCT_WORD.test(first) ||
-    PREPOSITIONS.has(first) ||
-    AND_WORDS.has(first) ||
-    folded.every(part => areOnlyDescriptorWords([part])) ||
-    // `6 colheres de sopa` are cutlery.
-    (/^colher/i.test(word) && /^(?:sopa|cha|cafe|sobremesa)$/.test(first)) ||
-    !/\p{L}{2}|\p{Co}/u.test(name.replace(/\([^()]*\)/g, '')) ||
-    !(hasOfWord || UNIT_WITHOUT_OF.test(foldCaseAndAccents(unit)))
-  return typeof thousandths !== 'number' || isProduct ? undefined : { name, thousandths, unit }
+  if (typeof count !== 'number' || !isUnitBefore(name, unit, count, ofWord !== '')) return undefined
+  return { name, thousandths: count + (half || lateHalf ? QUANTITY_SCALE / 2 : 0), unit }
 }
 
-const FOR_THE = '(?:for the|para (?:[oa]s?|el|l[ao]s?)) '
-const RECIPE_PART =
-  '(?:sauce|dressing|filling|topping|icing|frosting|glaze|marinade|dough|batter|crust|garnish|' +
-  'molho|recheio|cobertura|massa|calda|marinada|salsa|relleno|masa|glaseado|alino)'
-const HEADING = new RegExp(
-  `^(?:${FOR_THE}.+|(?:for )?${RECIPE_PART}|(?:\\w+ )?ingrediente?s(?: .+)?|(?:to|for|para) (?:serv|decor|garnish|acompan)\\w*|` +
-    'method|instructions|directions|(?:modo de )?prepar(?:o|acao|acion|ation)|elaboracion)$'
-)
-const UNMARKED_HEADING = new RegExp(`^${FOR_THE}${RECIPE_PART}$`)
+/** Returns whether a word is a unit before this name, and not the start of the product's name. */
+function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord: boolean): boolean {
+  const kind = findRecipeUnitKind(unit)
+  const [foldedUnit, foldedName] = [foldCaseAndAccents(unit), foldCaseAndAccents(name)]
+  if (kind === undefined)
+    return PRODUCTS_BY_UNIT.some(([word, product]) => word.test(foldedUnit) && product.test(foldedName))
+  const words = foldedName.split(' ')
+  const [first = '', second] = words
+  const isTableware = TABLEWARE.test(foldedUnit)
+  const isProduct =
+    [PRODUCT_WORDS.always, PREPOSITIONS, AND_WORDS].some(productWords => productWords.has(first)) ||
+    (hasOfWord
+      ? (kind !== 'measure' || unit.startsWith('c. ')) && PRODUCT_WORDS.afterOf.has(first)
+      : (kind !== 'measure' || second === undefined) && PRODUCT_WORDS.withoutOf.has(first.replace(/s$/, ''))) ||
+    words.every(word => areOnlyDescriptorWords([word])) ||
+    (isTableware && thousandths >= 6 * QUANTITY_SCALE && /^(?:vinho|vino|wine|cava|cha|cafe|te)$/.test(foldedName)) ||
+    // `6 colheres de sopa` are cutlery.
+    (foldedUnit.startsWith('colher') && /^(?:sopa|cha|cafe|sobremesa)$/.test(first) && !KIND_OF_COFFEE.test(name)) ||
+    !/\p{L}{2}|\p{Co}/u.test(name.replace(/\([^()]*\)/g, ''))
+  if (isProduct) return false
+  if (hasOfWord || kind === 'measure') return true
+  // Terse recipes leave out the preposition: `1 taza harina`.
+  if (kind.endsWith('BeforeOf'))
+    return /^(?:colher|chavena|taza)/.test(foldedUnit) && thousandths < 4 * QUANTITY_SCALE && /^\p{Ll}/u.test(name)
+  return thousandths <= QUANTITY_SCALE || foldedUnit.endsWith('s') || foldedUnit === 'package'
+}
 
-/** Returns whether a heading's folded words name a part of a recipe: `for the sauce`, `recheio`. */
-export const isRecipeHeading = (words: string): boolean => HEADING.test(words)
-
-/** Returns whether a line is a recipe's heading even without a colon. `Molho` alone is an item. */
-export const isUnmarkedRecipeHeading = (line: string): boolean => UNMARKED_HEADING.test(foldCaseAndAccents(line))
+/** Returns whether an amount without a name is more likely an item: `6 cups`, but not `2 tbsp` or `1 taza`. */
+export const mayBeTableware = ({ thousandths, unit }: { thousandths: number; unit: string }): boolean =>
+  thousandths >= 4 * QUANTITY_SCALE &&
+  (unit === 'cups' || unit.startsWith('c. ') || TABLEWARE.test(foldCaseAndAccents(unit)))

@@ -1,9 +1,11 @@
 import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import type { Aisle } from '../aisles/aisle.ts'
+import { findAislesByHeading } from '../aisles/headings.ts'
 import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
 import { LEADING_CHECKBOX_REGEX, stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
-import { isRecipeHeading, isUnmarkedRecipeHeading } from './recipes.ts'
+import { isRecipeHeading, isUnmarkedRecipeHeading } from './recipe-headings.ts'
 import { AND_WORDS } from './words.ts'
 
 /** Finds shop names in quick-entry text, within a line and in headings. */
@@ -23,7 +25,7 @@ const SHOP_PREPOSITIONS = new Set('no na nos nas do da dos das em en del from at
  * shops.
  */
 export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
-  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:：(#]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...AND_WORDS].join('|')})\s)`,
+  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:：(#]|\n\s*[-*•]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...AND_WORDS].join('|')})\s)`,
   'i'
 )
 
@@ -113,6 +115,8 @@ export interface QuickEntryHeading {
   text: string
   /** The shop for the lines below; empty for none. */
   shop: string
+  /** Set if the heading names a part of a shop: one aisle, several as in `Meat & fish`, or none as in `Aisle 5`. */
+  aisles?: Aisle[]
   /** The nesting level. A heading that is directly followed by one with a higher level is that one's parent. */
   level: number
 }
@@ -137,21 +141,21 @@ export const RECIPE_HEADING_LEVEL = 8
 /** Returns the folded words of a heading, without symbols, numbers and remarks in brackets. */
 const toHeadingWords = (text: string): string => foldCaseAndAccents(text.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
 
-/** Builds the heading for a shop, unless the text is a recipe's heading that is not also the name of a known shop. */
-function toShopOrRecipeHeading(
-  text: string,
-  shop: string,
-  level: number,
-  knownShops: KnownShopNameMap
-): QuickEntryHeading {
-  return isRecipeHeading(toHeadingWords(text)) && !/["@]|[:：]./.test(text) && !knownShops.has(foldCaseAndAccents(text))
-    ? { text, shop: '', level: RECIPE_HEADING_LEVEL }
-    : { text, shop, level }
+const AISLE_NUMBER = /^(?:aisle|corredor|pasillo) \d+$/i
+
+/** Builds the heading for a known shop, or else an aisle, a part of a recipe, or a new shop. */
+function classifyHeading(text: string, shop: string, level: number, knownShops: KnownShopNameMap): QuickEntryHeading {
+  if (knownShops.has(foldCaseAndAccents(text))) return { text, shop, level }
+  // The recipe's `Molho` and `Massa` come before the aisles `Molhos` and `Massas`, whose stems they share.
+  if (isRecipeHeading(toHeadingWords(text)) && !/["@]|[:：]./.test(text))
+    return { text, shop: '', level: RECIPE_HEADING_LEVEL }
+  const aisles = findAislesByHeading(text)
+  return aisles.length > 0 || AISLE_NUMBER.test(text) ? { text, shop: '', aisles, level } : { text, shop, level }
 }
 
 /**
  * Parses a heading that applies to the lines below it, such as `# Lidl`, `Lidl:` or `@Lidl @Aldi:`. On the first line,
- * a list title needs no colon. Titles and a recipe's headings name no shop. Returns undefined if the line is not a
+ * a list title needs no colon. Titles, aisles and a recipe's headings name no shop. Returns undefined if the line is not a
  * heading.
  */
 export function parseQuickEntryHeading(
@@ -160,9 +164,9 @@ export function parseQuickEntryHeading(
   knownShops: KnownShopNameMap = new Map()
 ): QuickEntryHeading | undefined {
   const [, hashes, bold, label = bold] = MARKDOWN_HEADING.exec(content) ?? []
-  if (hashes !== undefined && label !== undefined) return toShopOrRecipeHeading(label, label, hashes.length, knownShops)
+  if (hashes !== undefined && label !== undefined) return classifyHeading(label, label, hashes.length, knownShops)
   const ruledText = RULED_HEADING.exec(content)?.[2]?.trim()
-  if (ruledText && hasVisibleCharacters(ruledText)) return toShopOrRecipeHeading(ruledText, ruledText, 7, knownShops)
+  if (ruledText && hasVisibleCharacters(ruledText)) return classifyHeading(ruledText, ruledText, 7, knownShops)
   const { text, done } = stripBulletsAndCheckboxes(content)
   const plain = stripMarkdownEmphasis(text)
   const hasColon = /[:：]$/.test(plain)
@@ -180,5 +184,9 @@ export function parseQuickEntryHeading(
   if (shops.length > 0) return before === '' ? { text: name, shop: joinShopNames(shops), level: 7 } : undefined
   return isTitle && !isRecipeHeading(words)
     ? { text: name, shop: '', level: 0 }
-    : toShopOrRecipeHeading(name, name.replace(/\s+/g, ' '), 7, knownShops)
+    : classifyHeading(name, name.replace(/\s+/g, ' '), 7, knownShops)
 }
+
+/** Returns the heading `@Padaria:`, which is always a shop's; undefined if the name would not parse back from it. */
+export const formatExplicitShopHeading = (shop: string): string | undefined =>
+  parseQuickEntryHeading(`@${shop}:`)?.shop === shop ? `@${shop}:` : undefined

@@ -25,7 +25,7 @@ export const NAME_WORDS_AFTER_NUMBER = new Set(
   (
     'em in en por a o ou or up estrela estrelas star stars estrella estrellas ano anos year years dia dias day days ' +
     'mes meses month months hora horas hour hours h min mm cm km mg mcg ui iu va kw kwh mah gb tb mb ghz mhz ' +
-    'volt volts watt watts graus grados degrees euro euros'
+    'by inch inches volt volts watt watts graus grados degrees euro euros'
   ).split(' ')
 )
 /** Prepositions, after which an amount is part of the name: `saco de 5 kg`. */
@@ -45,34 +45,6 @@ export const DESCRIPTORS_AFTER_NUMBER_WORD = new Set(
     'gosto granel vapor fatias lascas postas rodelas cubos'
   ).split(' ')
 )
-const inflect = (stems: string, endings: string): string[] =>
-  stems.split(' ').flatMap(stem => endings.split(' ').map(ending => stem + ending))
-/**
- * Words that describe the item named before them: `queijo, fatiado`. Words that are also products, such as `salada` and
- * `doce`, are left out.
- */
-const DESCRIPTORS = new Set([
-  ...inflect(
-    'fatiad ralad rallad picad moid molid cortad cozid cocid congelad descascad pelad fumad ahumad curad temperad assad asad torrad ' +
-      'laminad lonchead trocead triturad desnatad descremad semidesnatad magr gord fresc madur pequen inteir enter sec branc blanc ' +
-      'vermelh roj amarel amarill pret negr tint gross grues fin biologic organic ecologic caseir casser mist maci greg grieg flameng',
-    'o a os as'
-  ),
-  ...(
-    'integral integrais integrales natural naturais naturales grande grandes verde verdes azul azuis azules suave suaves picante ' +
-    'picantes bio light zero bom boa bons boas bueno buena virgem virgen extra muito muy bem bien mais mas menos ' +
-    'good fresh frozen whole ground plain organic dry raw ripe small medium large big dark white black brown green yellow hard soft ' +
-    'thick thin thinly finely very lean low low-fat half-fat fat-free gluten-free boneless skinless virgin sparkling still'
-  ).split(' ')
-])
-const isDescriptor = (word: string): boolean => DESCRIPTORS.has(word) || /[^e]ed$/.test(word)
-/**
- * Returns whether folded words only describe an item without naming one: `fatiado fino` and `fresco do dia`, but not
- * `white bread`.
- */
-export const areOnlyDescriptorWords = ([first = '', second]: readonly string[]): boolean =>
-  isDescriptor(first) &&
-  (second === undefined || isDescriptor(second) || PREPOSITIONS.has(second) || AND_WORDS.has(second))
 /** Verbs that are dropped before an item's name: `comprar café`. */
 export const SHOPPING_VERBS = new Set(['comprar', 'trazer', 'traer', 'buy'])
 /** Words that form a name with a preceding spelled-out number, such as the pizza `quatro queijos` or a fraction. */

@@ -4,12 +4,14 @@ import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import {
   formatQuantityWithUnit,
   formatRoundTripQuantity,
+  inflectUnit,
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   QUANTITY_SCALE
 } from '../../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
+import { containsPrice } from '../../../../src/lists/quick-entry/prices.ts'
 import { joinShopNames } from '../../../../src/lists/shops/shop-names.ts'
 import {
   countCodePoints,
@@ -22,7 +24,7 @@ import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
 import { assertQuickEntryParsesTo, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 const piece = fc.constantFrom(
-  ...'2 |1,5|½|3x|x3|×| kg |g|L| |de |@|@Lidl|@Lidl: |Lidl:|1.500 |01,500|\u200d|\u200f|"|(|)|(2 kg)|leite|meio |quilo |dúzia |# |- [x] |✓|☐ | ✅|~|~~|( ) |1. |\n|\t|\u00a0|\u200b|\ue000|  > '.split(
+  ...'2 |1,5|½|3x|x3|×| kg |g|L| |de |@|@Lidl|@Lidl: |Lidl:|1.500 |01,500|\u200d|\u200f|"|(|)|(2 kg)|leite|€|$|0,35€ |-|/kg| cada|1/3 |⅔| cup |colher de sopa |2-3 | can |Padaria:|meio |quilo |dúzia |# |- [x] |✓|☐ | ✅|~|~~|( ) |1. |\n|\t|\u00a0|\u200b|\ue000|  > '.split(
     '|'
   )
 )
@@ -55,7 +57,7 @@ test('any text parses to items within the field limits, or to errors', () => {
 test('quick entry loses no word: each is in an item or reported as skipped', () => {
   const word = fc.stringMatching(/^[bcfjnpqrtvz]{4,8}$/)
   const lines =
-    'W|W W|2 W W|W: 2|W: W|W – 2 L|W (2 W)|W 1 ½ x|W 2 W|W, W|W:|W W:|@W @W:|# W|## W W|# **W**|*W* W|- [x] W|☑ W|W ✅|1. W|➤ W|~~W~~|"W W" 2|' +
+    'W|W W|2 W W|W 1€ W|2€ W, W 3€|W 1€/W|W 1€ por W|1 cup (W) W|2 (3 W) W|1 W/2 W W|2-3 W|Dairy:|W: 2|W: W|W – 2 L|W (2 W)|W 1 ½ x|W 2 W|W, W|W:|W W:|@W @W:|# W|## W W|# **W**|*W* W|- [x] W|☑ W|W ✅|1. W|➤ W|~~W~~|"W W" 2|' +
     '@W: W|W @W|@W 2 kg W|W @W, W 2 kg|W @W W|  > W|  > W W|W\tW|W\t2\tW|W\t2\tkg\tW\tW|2\tW\t3\tW|W\tW\tW\tW|\t\tW|Artigo\tQtd|Qtd;Artigo;W|W;W;W|2;W;W|' +
     'Loja,Artigo|W,W|¦ W ¦ W ¦|¦---¦---¦|[10:33, 18/12/2026] W: W|[10:33] W|18/12/2026, 10:33 - W: 2 W|18/12/2026, 10:33 - W W|W, [18/12/2026 10:33]|' +
     '18/12/2026, 10:33 - W: <W W>|Lista:|Compras:|> W|-----|W - W - W|W; 2 W|uma dúzia de W|2 caixas de W|W @|@ W|W "W|(W) W|[W] W'
@@ -83,7 +85,11 @@ test('parsed items survive formatting and parsing again', () => {
     fc.property(arbitraryText, fc.constantFrom(...SUPPORTED_LANGUAGES), (text, language) => {
       const result = parseQuickEntryText(text)
       if (!result.ok) return
-      const items = result.entries.map(({ explicit: _said, line: _line, ...item }) => item)
+      // Shared text has no aisles.
+      const items = result.entries.map(({ explicit: _said, line: _line, aisle: _aisle, ...item }) => ({
+        ...item,
+        unit: inflectUnit(item.thousandths, item.unit)
+      }))
       const shops = [...new Set(['', ...items.map(({ shop }) => shop)])]
       const reparsed = parseQuickEntryText(formatListAsText(items, language), { maxLines: Number.POSITIVE_INFINITY })
       assert.ok(reparsed.ok)
@@ -91,8 +97,10 @@ test('parsed items survive formatting and parsing again', () => {
         reparsed.entries.map(({ explicit: _said, line: _line, ...item }) => item),
         shops.flatMap(shop => items.filter(item => item.shop === shop))
       )
-      // A shop with a check mark or an at sign can only come from a heading, never from a line.
-      for (const item of items.filter(({ shop }) => !/[@☑✅✔✓🗹🗸]/u.test(shop))) {
+      // A shop with a check mark, an at sign, or both a colon and a price can only come from a heading, never from a line.
+      for (const item of items.filter(
+        ({ shop }) => !/[@☑✅✔✓🗹🗸]/u.test(shop) && !(shop.includes(':') && containsPrice(shop))
+      )) {
         const [entry] = parseQuickEntryOrFail(formatItemAsQuickEntry(item, language))
         const { name, thousandths, unit, shop, done } = item
         assert.deepEqual(entry && [entry.name, entry.thousandths, entry.unit, entry.shop, entry.done], [

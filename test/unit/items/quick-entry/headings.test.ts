@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
+import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../../src/lists/quick-entry/shops.ts'
 import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('a shop on the line overrides the heading', () => {
@@ -18,8 +21,8 @@ test('a line ending in a colon sets the shop for the lines below', () => {
   assertQuickEntryParsesTo('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
   assertQuickEntryParsesTo('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
   assertQuickEntryParsesTo('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
-  assertQuickEntryParsesTo('# Lidl\nleite\n## Fruta\nuvas', '|leite|Lidl', '|uvas|Fruta')
-  assertQuickEntryParsesTo('# Sábado\n## Lidl\nleite\nFruta:\nuvas', '|leite|Lidl', '|uvas|Fruta')
+  assertQuickEntryParsesTo('# Lidl\nleite\n## Praça\nuvas', '|leite|Lidl', '|uvas|Praça')
+  assertQuickEntryParsesTo('# Sábado\n## Lidl\nleite\nPraça:\nuvas', '|leite|Lidl', '|uvas|Praça')
   assertQuickEntryParsesTo('"Lidl:"\nleite', '|Lidl:', '|leite')
   assertQuickEntryParsesTo('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
   for (const title of ['Lista:', 'LISTA DE COMPRAS:', '🛒 Compras:', 'Shopping list:', 'Lista de la compra :']) {
@@ -69,4 +72,73 @@ test('a heading with no items below it is an error', () => {
     )
   }
   assert.deepEqual(getQuickEntryErrorsOrFail(`${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
+})
+
+/** Parses a text, and formats its items as `name@shop#aisle`, followed by what was left out. */
+function parsePlaces(text: string, shops: string[] = []): string {
+  const result = parseQuickEntryText(text, { shops })
+  assert.ok(result.ok, text)
+  const items = result.entries.map(({ name, shop, aisle }) => name + (shop && `@${shop}`) + (aisle ? `#${aisle}` : ''))
+  return [...items, ...result.ignored.map(ignored => `(${ignored})`)].join(' ')
+}
+
+test('a heading is a known shop first, then an aisle, then a part of a recipe, and otherwise a new shop', () => {
+  for (const [before, after] of [
+    ['', ':'],
+    ['## ', ''],
+    ['* ', ':'],
+    ['--- ', ' ---'],
+    ['', '：']
+  ]) {
+    const text = ['Padaria', 'Lácteos', 'Molho', 'Frutaria da Esquina']
+      .map(name => `${before}${name}${after}\nx`)
+      .join('\n')
+    assert.equal(parsePlaces(text), 'x#bakery x#dairy x x@Frutaria da Esquina (Molho)')
+    assert.match(parsePlaces(text, ['padaria']), /^x@Padaria x#dairy /)
+    assert.match(text, POSSIBLE_SHOP_MENTION_REGEX)
+  }
+})
+
+test('a heading of several aisles, or of a number alone, leaves the aisle to be guessed', () => {
+  assert.equal(parsePlaces('Meat & Fish:\ncod\nAisle 5:\nsalt'), 'cod salt (Meat & Fish) (Aisle 5)')
+})
+
+test('an aisle under a shop’s heading is in that shop, and one beside it is not', () => {
+  assert.equal(
+    parsePlaces('Lidl:\nFruta:\nuvas\nLaticínios:\nleite\nAldi:\nsal'),
+    'uvas@Lidl#produce leite@Lidl#dairy sal@Aldi'
+  )
+  assert.equal(parsePlaces('# Lidl\nsal\n## Fruta\nuvas'), 'sal@Lidl uvas@Lidl#produce')
+  assert.equal(parsePlaces('# Lidl\n## Fruta\nuvas\n# Aldi\n## Fruta\nperas'), 'uvas@Lidl#produce peras@Aldi#produce')
+  assert.equal(parsePlaces('Lidl:\nsal\nPadaria:\npão'), 'sal@Lidl pão#bakery')
+})
+
+test('a single top heading above aisles is a title, unless it is a known shop', () => {
+  assert.equal(parsePlaces('# Semana\n\n## Frutas\n- kiwis'), 'kiwis#produce (Semana)')
+  assert.equal(parsePlaces('# Lidl\n\n## Frutas\n- kiwis', ['Lidl']), 'kiwis@Lidl#produce')
+})
+
+test('an aisle’s name above bullets needs no colon, unless it may be an item', () => {
+  assert.equal(parsePlaces('Dairy\n• milk\n\nAisle 5 - Frozen\n• peas'), 'milk#dairy peas#frozen')
+  assert.equal(parsePlaces('**Dairy**\n- milk'), 'milk#dairy')
+  assert.equal(parsePlaces('TALHO\n- bife', ['Talho']), 'bife@TALHO')
+  assert.match('TALHO\n- bife', POSSIBLE_SHOP_MENTION_REGEX)
+  assert.equal(parsePlaces('leite\n- pão\n- ovos'), 'leite pão ovos')
+  assert.equal(parsePlaces('FRUTA\nleite'), 'FRUTA leite')
+})
+
+test('shops named like aisles survive being sent as text, on an account that does not know them', () => {
+  const shops = ['', 'Padaria', 'Talho', 'Congelados', 'Talho, Padaria', 'Corredor 1: Frutas']
+  const items = shops.map(shop => ({ name: 'x', thousandths: 1000, unit: '', shop, note: '', done: false }))
+  assert.deepEqual(
+    parseQuickEntryOrFail(formatListAsText(items, 'pt')).map(({ shop }) => shop),
+    shops
+  )
+})
+
+test('the headings of a text that release 1.0 shared are shops', () => {
+  const text = '- sal\n\n# Padaria\n- 2 pão\n  > fresco\n\n# Talho\n- [x] bife\n\n# Congelados\n- ervilhas'
+  for (const lineEnding of ['\n', '\r\n'])
+    assert.equal(parsePlaces(text.replace(/\n/g, lineEnding)), 'sal pão@Padaria bife@Talho ervilhas@Congelados')
+  assert.equal(parsePlaces('# Dairy\n- milk\n\n# Frozen\n- peas'), 'milk#dairy peas#frozen')
 })

@@ -7,9 +7,9 @@ import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrF
 test('parses a list copied from Mealie', () => {
   assertQuickEntryParsesTo(
     '# Fruta\n- [ ] 2 kg laranjas\n- [x] maçãs\n\n# Talho\n- [ ] frango\n- [ ] \n',
-    '2 kg|laranjas|Fruta',
-    '|maçãs|Fruta',
-    '|frango|Talho'
+    '2 kg|laranjas',
+    '|maçãs',
+    '|frango'
   )
   assert.deepEqual(
     parseQuickEntryOrFail('- [ ] a b\n- [x] c d\n☐ e f\n☑ g h\n[X] i j').map(({ done }) => done),
@@ -21,12 +21,7 @@ test('parses plain, bulleted and numbered lines with any line ending', () => {
   assertQuickEntryParsesTo('leite\r\npão\rovos\u2028sal\n', '|leite', '|pão', '|ovos', '|sal')
   assertQuickEntryParsesTo('* leite\n• pão\n– 2 ovos', '|leite', '|pão', '2|ovos')
   assertQuickEntryParsesTo('1. leite\n2. 2 kg arroz\n3) 7up', '|leite', '2 kg|arroz', '|7up')
-  assertQuickEntryParsesTo(
-    '# Lidl\n1. leite\n# Talho\n1. frango\n2. peru',
-    '|leite|Lidl',
-    '|frango|Talho',
-    '|peru|Talho'
-  )
+  assertQuickEntryParsesTo('# Lidl\n1. leite\n# Aldi\n1. frango\n2. peru', '|leite|Lidl', '|frango|Aldi', '|peru|Aldi')
 })
 
 test('keeps leading numbers that do not number the lines', () => {

@@ -3,7 +3,6 @@ import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../../src/lists/items/quantity.ts'
 import { resolveCurrency } from '../../../../src/lists/prices/currency.ts'
-import { CURRENCY_CODES } from '../../../../src/lists/prices/locale-currency.ts'
 import { CENTS_PER_UNIT, computeRowTotal, getPricePer, MAX_PRICE } from '../../../../src/lists/prices/price.ts'
 import { parseQuickEntryText, type QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
@@ -165,7 +164,7 @@ test('an item with any price, unit and currency is formatted so that it parses b
     done: fc.boolean(),
     price: fc.option(fc.integer({ min: 0, max: MAX_PRICE * CENTS_PER_UNIT })),
     pricePer: fc.option(quantity, { freq: 2 }),
-    currency: fc.constantFrom(...CURRENCY_CODES)
+    currency: fc.constantFrom(...Intl.supportedValuesOf('currency'))
   })
   fc.assert(
     fc.property(items, fc.constantFrom(...SUPPORTED_LANGUAGES), (item, language) => {

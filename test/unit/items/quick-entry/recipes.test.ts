@@ -2,9 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   MAX_UNIT_LENGTH,
+  parseQuantityField,
   parseUnitField,
-  RECIPE_UNIT_FORMS,
-  toUnitComparisonKey
+  toUnitComparisonKey,
+  UNIT_FORMS
 } from '../../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
@@ -17,9 +18,9 @@ import {
 
 const MEASURES = {
   '2 tbsp olive oil': '2 tbsp|olive oil',
-  '2 Tbsp. of olive oil': '2 Tbsp|olive oil',
+  '2 Tbsp. of olive oil': '2 tbsp|olive oil',
   '½tsp salt': '0,5 tsp|salt',
-  '2 heaped tablespoons cocoa': '2 tablespoons|cocoa',
+  '2 heaped tablespoons cocoa': '2 tbsp|cocoa',
   '2 cups plain flour': '2 cups|plain flour',
   '1 1/2 cups finely chopped onion': '1,5 cups|finely chopped onion',
   '2 cups flour (250 g)': '2 cups|flour (250 g)',
@@ -47,7 +48,27 @@ const MEASURES = {
   '2 cucharaditas de sal': '2 cucharaditas|sal',
   '1 cda. de miel': '1 cda|miel',
   'dos dientes de ajo': '2 dientes|ajo',
-  'una pizca de sal': '1 pizca|sal'
+  'una pizca de sal': '1 pizca|sal',
+  '8 ounces cheddar': '8 oz|cheddar',
+  '1 c. sugar': '1 cup|sugar',
+  '1 T oil': '1 tbsp|oil',
+  '1 cup cake flour': '1 cup|cake flour',
+  '1 pound beef': '1 pound|beef',
+  '1 can tomatoes': '1 can|tomatoes',
+  '1 colher de café solúvel': '1 colher|café solúvel',
+  '1 colher de sopa e meia de mel': '1,5 c. sopa|mel',
+  '1 xícara e meia de leite': '1,5 xícaras|leite',
+  '1 xícara e 1/2 de leite': '1,5 xícaras|leite',
+  '2 xícaras ( de chá ) do caldo': '2 xícaras|caldo',
+  '1 molho de coentros': '1 molho|coentros',
+  '1 cucharada de café soluble': '1 cucharada|café soluble',
+  '2 cucharadas de postre de sal': '2 c. postre|sal',
+  '2 rebanadas de pan': '2 rebanadas|pan',
+  'un buen chorro de aceite': '1 chorro|aceite',
+  'un cuarto de taza de leche': '0,25 taza|leche',
+  '1 taza harina': '1 taza|harina',
+  'sal, uma pitada': '1 pitada|sal',
+  'butter, 2 tbsp': '2 tbsp|butter'
 }
 
 /** Parses a text, and returns its items and what was left out. */
@@ -60,8 +81,7 @@ function parseWithIgnored(text: string, shops: string[] = []) {
 test('a recipe’s measure becomes the unit', () => assertEachQuickEntryParsesTo(MEASURES))
 
 test('every measure is a valid stored unit, whose singular and plural merge', () => {
-  for (const pair of RECIPE_UNIT_FORMS.split(' ')) {
-    const [singular = '', plural = ''] = pair.split('/')
+  for (const [singular, plural] of UNIT_FORMS) {
     assert.ok(plural.length <= MAX_UNIT_LENGTH, plural)
     assert.equal(toUnitComparisonKey(singular), toUnitComparisonKey(plural))
   }
@@ -82,13 +102,105 @@ test('spoons and cups that are the product stay in the name', () => {
     'colheres de café de plástico',
     'chávenas com pires',
     'folhas A4',
+    'copos de vinho',
     'tazas blancas'
   ])
     assertQuickEntryParsesTo(`6 ${name}`, `6|${name}`)
+  for (const name of ['can opener', 'tin foil', 'pound cake', 'col de Milán', 'vaso de flores'])
+    assertQuickEntryParsesTo(`1 ${name}`, `|${name}`)
+  assertQuickEntryParsesTo('2 t shirts\n4 C batteries', '|2 t shirts', '|4 C batteries')
   assertQuickEntryParsesTo('cafetera 6 tazas', '|cafetera 6 tazas')
   assertQuickEntryParsesTo('pasta dentes sensíveis', '|pasta dentes sensíveis')
   assertQuickEntryParsesTo('6 garfos, 6 colheres, 6 facas', '6|garfos', '6|colheres', '6|facas')
   assertQuickEntryParsesTo('6 cups, 6 plates', '6|cups', '6|plates')
+})
+
+test('mixed numbers, fractions of a unit and approximations are quantities', () => {
+  assertEachQuickEntryParsesTo({
+    '1-1/2 cups flour': '1,5 cups|flour',
+    '2 e 1/2 xícaras de açúcar': '2,5 xícaras|açúcar',
+    '1 y ½ kg de papas': '1,5 kg|papas',
+    "1'5 kg de patatas": '1,5 kg|patatas',
+    '3/4 de litro de leite': '0,75 l|leite',
+    '1/4 de cebolla': '0,25|cebolla',
+    '½ a lemon': '0,5|lemon',
+    'cerca de 200ml de água': '200 ml|água',
+    '200 cc de leche': '200 ml|leche',
+    '02 ovos': '2|ovos'
+  })
+})
+
+test('thirds are rounded in a typed line, but not in the quantity field', () => {
+  assertEachQuickEntryParsesTo({
+    '1/3 cup milk': '0,333 cup|milk',
+    '1 ⅔ cups milk': '1,667 cups|milk',
+    '⅓ de xícara (chá) de óleo': '0,333 xícara|óleo',
+    'azúcar - 2/3 taza': '0,667 taza|azúcar'
+  })
+  assert.ok(parseQuantityField('1/3').error)
+})
+
+test('a range is its upper end', () => {
+  assertEachQuickEntryParsesTo({
+    '2 - 3 cebolas': '3|cebolas',
+    '4 to 6 plums': '6|plums',
+    '1 o 2 dientes de ajo': '2 dientes|ajo',
+    '150g–200g flour': '200 g|flour',
+    '2/3 cucharadas de aceite': '3 cucharadas|aceite',
+    '2 - 500 g massa': '2|500 g massa',
+    '6-12 meses body': '|6-12 meses body'
+  })
+})
+
+test('a size or a second amount follows the name, and never replaces the first amount', () => {
+  assertEachQuickEntryParsesTo({
+    '6 iogurtes (125 g)': '6|iogurtes (125 g)',
+    '4 parsnips (2 cups)': '4|parsnips (2 cups)',
+    'dos pimientos (300 g)': '2|pimientos (300 g)',
+    '19 Crimes (2)': '2|19 Crimes',
+    '1 (14 oz) can tomatoes': '1 can|tomatoes (14 oz)',
+    'Two 15-ounce cans beans': '2 cans|beans (15-ounce)',
+    '2 x 400g tins chickpeas': '2 tins|chickpeas (400g)',
+    '400g tin tomatoes': '400 g|tomatoes (tin)',
+    '1 lata (395 g) de leite condensado': '1 lata|leite condensado (395 g)',
+    '1 lata pequeña de maíz': '1 lata|maíz (pequeña)',
+    'small bunch parsley': '1 bunch|parsley (small)',
+    '2 large eggs': '2|large eggs',
+    '2cm piece of ginger': '1 piece|ginger (2cm)',
+    '1 cup plus 2 tbsp flour': '1 cup|flour (plus 2 tbsp)',
+    '2 lb 4 oz beef': '2 lbs|beef (+ 4 oz)',
+    '200g/7oz flour': '200 g|flour',
+    '150ml/5fl oz cream': '150 ml|cream'
+  })
+})
+
+test('a remark after a comma is no item', () => {
+  for (const line of [
+    '3 leeks, roughly chopped',
+    '1 onion, peeled, halved and cut into wedges',
+    '1 bunch chard, stems removed',
+    '2 tbsp flour, plus extra for dusting',
+    '1 lb chillies, such as Fresno, cayenne, Holland',
+    '1 pound boneless, skinless chicken',
+    'noz-moscada, q.b.',
+    '1 cebola, às rodelas',
+    '1 limão, raspa e sumo',
+    '100 g de manteiga, derretida',
+    'perejil, al gusto',
+    '4 huevos, claras y yemas separadas',
+    '200 g de pollo, finamente troceado'
+  ])
+    assert.equal(parseQuickEntryOrFail(line).length, 1, line)
+  assertQuickEntryParsesTo('2 leeks, chopped tomatoes, rice', '2|leeks', '|chopped tomatoes', '|rice')
+  assertQuickEntryParsesTo('4 fatias de fiambre, pão, leite', '4 fatias|fiambre', '|pão', '|leite')
+  assertQuickEntryParsesTo('1 kg queijo, fatiado, pão', '1 kg|queijo, fatiado', '|pão')
+  assertQuickEntryParsesTo('milk, jelly, split peas', '|milk', '|jelly', '|split peas')
+})
+
+test('in an export without prices, a recipe’s notation stays the name that it was', () => {
+  const result = parseQuickEntryText('- 2-3 cebolas\n- ⅓ cup milk\n- 3 Marias (2 fatias)', { readsPrices: false })
+  assert.ok(result.ok)
+  assert.deepEqual(result.entries.map(formatParsedLineForTest), ['|2-3 cebolas', '|⅓ cup milk', '2 fatias|3 Marias'])
 })
 
 test('a recipe’s heading names no shop, and is reported', () => {
