@@ -174,7 +174,10 @@ const isIsomorphic = (path: string) =>
     'src/lists/items/name-stems.ts',
     'src/lists/items/quantity.ts',
     'src/lists/prices/currency.ts',
+    'src/lists/prices/labels.ts',
     'src/lists/prices/price.ts',
+    'src/lists/prices/sum.ts',
+    'src/lists/prices/unit-change.ts',
     'src/lists/shops/shop-names.ts'
   ].includes(path)
 

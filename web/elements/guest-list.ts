@@ -2,7 +2,7 @@ import { mustFollowOutboxEntry } from '../outbox/dependencies.ts'
 import { createOutboxEntry, isCompletedOutboxEntry } from '../outbox/entry.ts'
 import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/optimistic-row-states.ts'
 import { onOutboxChange, pageOutbox, pageRequestedAt, pruneCompletedOutboxEntries } from '../outbox/page-outbox.ts'
-import { parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
+import { copyAttributes, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
@@ -96,6 +96,7 @@ class GuestList extends HTMLElement {
     const entries = findOutboxEntriesNotYetInPage(pageOutbox.entries, this.copy)
     applyOutboxEntriesToListDom(list, entries)
     markRowsWithUnsentChanges(list, entries)
+    document.querySelector('price-sum')?.update(list, entries)
   }
 
   private schedulePoll(delayMs: number): void {
@@ -128,6 +129,7 @@ class GuestList extends HTMLElement {
 
   private show(fresh: Element): void {
     this.showOutbox(fresh)
+    copyAttributes(this, fresh)
     if (fresh.innerHTML === this.innerHTML) return
     const focused = this.contains(document.activeElement) ? findEnclosingRowElement(document.activeElement) : null
     const before = snapshotDisplayedItems(this)

@@ -1,4 +1,4 @@
-// The editor and the aisle picker, which open in a row's panel.
+// The editors and the aisle picker, which open in a row's panel.
 
 import { AISLES } from '../../src/lists/aisles/aisle.ts'
 import {
@@ -6,11 +6,14 @@ import {
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   parseQuantityField,
-  parseUnitField
+  parseUnitField,
+  toUnitComparisonKey
 } from '../../src/lists/items/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
+import { formatPriceNumber, getDefaultPricePer, MAX_PRICE, parsePriceField } from '../../src/lists/prices/price.ts'
+import { convertPricePer } from '../../src/lists/prices/unit-change.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
-import type { ItemRowTargetState } from '../outbox/entry.ts'
+import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
 import { createElement, createNonSubmitButton } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { downscaleImageBeforeUpload } from '../shared/resize-image.ts'
@@ -22,6 +25,7 @@ export interface ItemEditorHost {
   /** The URL of the item's own page; undefined if it cannot be opened at present. */
   pageUrl: string | undefined
   hasAisles: boolean
+  hasPrices: boolean
   /** Receives the fields of the item's form, and their effect on the row. */
   save(fields: Record<string, string>, effect: ItemRowTargetState): void
   addPicture(content: Blob): void
@@ -30,23 +34,42 @@ export interface ItemEditorHost {
 
 type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
-const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedItem): Record<string, string> => ({
+const toFormFields = ({
+  name,
+  thousandths,
+  unit,
+  shop,
+  note,
+  aisle,
+  price,
+  pricePer
+}: DisplayedItem): Record<string, string> => ({
   product_type: name,
   quantity: formatQuantity(thousandths, getPageLanguage()),
   unit,
   local: shop,
   note,
-  aisle
+  aisle,
+  price: price === null ? '' : formatPriceNumber(price, getPageLanguage()),
+  price_per: pricePer === null ? '' : formatQuantity(pricePer, getPageLanguage())
 })
 
-const toSeenFields = (item: DisplayedItem): Record<string, string> =>
-  Object.fromEntries(Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value]))
+function toSeenFields(item: DisplayedItem): Record<string, string> {
+  // An unsent item without a price may get its last one, which the user has not seen.
+  const isPriceUnknown = isTemporaryItemId(item.id) && item.price === null
+  const seen = Object.entries(toFormFields(item)).filter(([name]) => !(isPriceUnknown && name.startsWith('price')))
+  return Object.fromEntries(seen.map(([name, value]) => [`seen_${name}`, value]))
+}
 
 /** Saves the fields that differ. The others are sent as seen, so the server leaves them alone. */
 function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem): void {
-  const keys = (['name', 'shop', 'note', 'aisle'] as const).filter(key => edited[key] !== item[key])
+  const keys = (['name', 'shop', 'note', 'aisle', 'price', 'pricePer'] as const).filter(
+    key => edited[key] !== item[key]
+  )
   const { thousandths, unit } = edited
   const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
+  // The server converts it likewise.
+  const convertsPricePer = !keys.includes('pricePer') && toUnitComparisonKey(unit) !== toUnitComparisonKey(item.unit)
   close()
   if (keys.length === 0 && !hasNewAmount) return
   save(
@@ -54,7 +77,8 @@ function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedIte
     {
       id: item.id,
       ...Object.fromEntries(keys.map(key => [key, edited[key]])),
-      ...(hasNewAmount && { thousandths, unit })
+      ...(hasNewAmount && { thousandths, unit }),
+      ...(convertsPricePer && { pricePer: convertPricePer(item, edited) })
     }
   )
 }
@@ -89,7 +113,7 @@ function createPictureControl({ pageUrl, addPicture }: ItemEditorHost): HTMLElem
 }
 
 /** Replaces a panel's buttons with the item's fields. The editor has the class `dirty` once something was typed. */
-export function showEditor(panel: Element, host: ItemEditorHost): void {
+function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean): void {
   const input = () => createElement('input')
   const fields = {
     name: createField('file.column.name', input(), { name: 'product_type', maxlength: MAX_TEXT_FIELD_LENGTH }),
@@ -99,6 +123,8 @@ export function showEditor(panel: Element, host: ItemEditorHost): void {
       maxlength: MAX_UNIT_LENGTH,
       autocapitalize: 'none'
     }),
+    price: createField('file.column.price', input(), { name: 'price', inputmode: 'decimal' }),
+    pricePer: createField('price.js.per', input(), { name: 'price_per', inputmode: 'decimal' }),
     note: createField('file.column.note', createElement('textarea'), {
       name: 'note',
       rows: 1,
@@ -109,7 +135,18 @@ export function showEditor(panel: Element, host: ItemEditorHost): void {
   }
   const values = toFormFields(host.item)
   for (const { control } of Object.values(fields)) control.value = values[control.name] ?? ''
-  fields.aisle.field.hidden = !host.hasAisles
+  for (const { field } of Object.values(fields)) field.hidden = isPriceOnly
+  fields.aisle.field.hidden ||= !host.hasAisles
+  fields.price.field.hidden = fields.pricePer.field.hidden = !host.hasPrices
+  /** Shows the unit and the default of the quantity that the price buys. */
+  const describePricePer = () => {
+    const unit = parseUnitField(fields.unit.control.value).value ?? ''
+    const { field, control } = fields.pricePer
+    ;(field.firstChild as Text).data = t(unit ? 'price.js.perUnit' : 'price.js.per', { unit })
+    control.placeholder = formatQuantity(getDefaultPricePer(unit), getPageLanguage())
+  }
+  describePricePer()
+  fields.unit.control.addEventListener('input', describePricePer)
   const error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
 
   const reject = ({ control }: { control: Control }, text: string) => {
@@ -124,11 +161,15 @@ export function showEditor(panel: Element, host: ItemEditorHost): void {
     const read = (key: keyof typeof fields) => fields[key].control.value.trim()
     const { value: thousandths } = parseQuantityField(read('quantity'))
     const { value: unit } = parseUnitField(read('unit'))
+    const { value: price } = parsePriceField(read('price'))
+    const pricePer = read('pricePer') === '' ? null : parseQuantityField(read('pricePer')).value
     if (!hasVisibleCharacters(read('name'))) return reject(fields.name, t('field.required'))
     if (thousandths === undefined) return reject(fields.quantity, t('field.amount', { max: MAX_QUANTITY }))
     if (unit === undefined) return reject(fields.unit, t('field.unit'))
+    if (price === undefined) return reject(fields.price, t('field.price', { max: MAX_PRICE }))
+    if (pricePer === undefined) return reject(fields.pricePer, t('field.amount', { max: MAX_QUANTITY }))
     const texts = { name: read('name'), note: read('note'), shop: read('shop'), aisle: read('aisle') }
-    saveChanges(host, { ...host.item, ...texts, thousandths, unit })
+    saveChanges(host, { ...host.item, ...texts, thousandths, unit, price, pricePer })
   }
 
   const pictureControl = createPictureControl(host)
@@ -158,9 +199,15 @@ export function showEditor(panel: Element, host: ItemEditorHost): void {
     save()
   })
   panel.replaceChildren(editor)
-  fields.name.control.focus({ preventScroll: true })
+  ;(isPriceOnly ? fields.price : fields.name).control.focus({ preventScroll: true })
+  // Typing then replaces the old price.
+  if (isPriceOnly) fields.price.control.select()
   panel.scrollIntoView({ block: 'nearest' })
 }
+
+export const showEditor = (panel: Element, host: ItemEditorHost): void => showFields(panel, host, false)
+
+export const showPriceEditor = (panel: Element, host: ItemEditorHost): void => showFields(panel, host, true)
 
 /** Replaces a panel's buttons with one for each aisle, which saves at once. */
 export function showAislePicker(panel: Element, host: ItemEditorHost): void {

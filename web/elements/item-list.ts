@@ -11,7 +11,7 @@ import {
 } from '../outbox/page-outbox.ts'
 import { readAccountIdFromPage } from '../shared/account.ts'
 import type { ListIdAndVersion } from '../shared/connectivity-check.ts'
-import { createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
+import { copyAttributes, createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
 import { sleep, withJitter } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import { createAuthorFinder, findSeenVersion } from './change-authors.ts'
@@ -212,9 +212,9 @@ export class ItemListElement extends HTMLElement {
     restoreRowFocus(this, focused)
     // The focus does not follow a row into the basket.
     if (nextOpen && document.activeElement?.closest('.done')) restoreRowFocus(this, nextOpen)
-    for (const name of ['list', 'version', 'src', 'data-elsewhere'])
-      this.setAttribute(name, fresh.getAttribute(name) ?? '')
+    copyAttributes(this, fresh)
     copyListHeaderFromFreshPage(page)
+    this.showPrices(entries, page)
     restoreScroll()
     if (hasRemoteChanges && describeVisibleRows(this) !== layout) this.taps.recordMovement()
     if (before) this.reportRemoteChanges(before, page)
@@ -234,6 +234,13 @@ export class ItemListElement extends HTMLElement {
     const open = new Set(rows.flatMap(({ checked, value }) => (checked ? [] : value)))
     const count = open.size + Number(this.dataset.elsewhere ?? 0)
     setElementTextIfChanged(document.getElementById('left'), rows.length > 0 ? t('list.left', { count }) : '')
+  }
+
+  /** Updates the prices. Until the script for that has loaded, shows the sum of the server's `page`. */
+  private showPrices(entries: readonly OutboxEntry[], page?: Document): void {
+    const [sum, serverSum] = [document, page].map(source => source?.querySelector('price-sum'))
+    if (sum?.update) sum.update(this, entries)
+    else if (sum && serverSum) sum.textContent = serverSum.textContent
   }
 
   /** The time until the rows may change. */
@@ -334,6 +341,7 @@ export class ItemListElement extends HTMLElement {
     applyOutboxEntriesToListDom(this, unapplied)
     markRowsWithUnsentChanges(this, entries)
     this.showItemsLeft()
+    this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))
     // A receipt only approximates the server's page, and no live update follows one that changed nothing.
     const hasSettled =

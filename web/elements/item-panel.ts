@@ -15,12 +15,17 @@ interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
   remove(id: string): void
-  /** Opens the editor or the aisle picker in the panel. `pageUrl` is the item's own page. */
-  edit(id: string, panel: Element, tool: 'showEditor' | 'showAislePicker', pageUrl: string): Promise<void>
+  /** Opens an editor or the aisle picker in the panel. `pageUrl` is the item's own page. */
+  edit(
+    id: string,
+    panel: Element,
+    tool: 'showEditor' | 'showPriceEditor' | 'showAislePicker',
+    pageUrl: string
+  ): Promise<void>
 }
 
 /**
- * The panel with an item's actions besides ticking: −, +, edit, aisle and delete. A list has one panel. It opens
+ * The panel with an item's actions besides ticking: −, +, edit, price, aisle and delete. A list has one panel. It opens
  * under the row whose quantity was pressed and covers the next row, so that nothing moves.
  */
 export class ItemActionsPanel {
@@ -59,6 +64,7 @@ export class ItemActionsPanel {
       const button = (target as Element).closest('button')
       if (!button || button.closest('.editor')) return
       if (button.classList.contains('bad')) this.actions.remove(id)
+      else if (button.classList.contains('set-price')) void this.actions.edit(id, panel, 'showPriceEditor', link.href)
       else if (button.classList.contains('pick-aisle')) void this.actions.edit(id, panel, 'showAislePicker', link.href)
       else this.actions.adjustQuantity(id, Number(button.value) * getQuantityStep(readDisplayedQuantity(row).unit))
       this.update()
@@ -132,7 +138,8 @@ export class ItemActionsPanel {
     const isWithin = (element: Element | null | undefined) => element?.contains(target as Node)
     if (isWithin(this.panel) || isWithin(document.querySelector('toast-region'))) return
     if (this.hasUnsavedText) {
-      if (type === 'click' && isWithin(this.list)) this.panel?.querySelector('input')?.focus()
+      if (type === 'click' && isWithin(this.list))
+        this.panel?.querySelector<HTMLElement>('label:not([hidden]) > input')?.focus()
     } else if (!isWithin(findRowQuantityButton(this.row))) this.close()
   }
 

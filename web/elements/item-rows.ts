@@ -7,7 +7,7 @@ import { createElement } from '../shared/dom.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
 
 /** The classes of a row's parts. They cannot change: during an upgrade, scripts of one release get rows from another. */
-export const ITEM_ROW_CSS_CLASSES = { name: 'i', details: 'm', amount: 'n' } as const
+export const ITEM_ROW_CSS_CLASSES = { name: 'i', details: 'm', amount: 'n', price: 'price' } as const
 
 /** Returns all rows of one item. An item with several shops has a row under each. */
 export const findItemRowElements = (list: ParentNode, id: string): Element[] =>
@@ -37,6 +37,11 @@ const showsNote = (row: Element): boolean => !row.hasAttribute('data-note')
 
 const findRowDetails = (row: Element): Element | null => row.querySelector(`label > .${ITEM_ROW_CSS_CLASSES.details}`)
 
+function readNumberAttribute(row: Element, name: string): number | null {
+  const text = row.getAttribute(name)
+  return text === null ? null : Number(text)
+}
+
 export const readDisplayedItem = (row: Element): DisplayedItem => ({
   id: row.getAttribute('data-item') ?? '',
   name: readItemNameFromRow(row),
@@ -44,6 +49,8 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   note: (showsNote(row) ? findRowDetails(row)?.textContent : row.getAttribute('data-note')) ?? '',
   shop: row.getAttribute('data-shops') ?? '',
   aisle: row.getAttribute('data-aisle') ?? '',
+  price: readNumberAttribute(row, 'data-price'),
+  pricePer: readNumberAttribute(row, 'data-price-per'),
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
 

@@ -68,16 +68,23 @@ export class ListUserActionHandler {
     const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}` }
     const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
     const text = t(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
-    void this.sendAndReport({ action: 'marcar', fields, name, before: [{ id, name, isTicked: !checked }] }, () => text)
+    void this.sendAndReport(
+      { action: 'marcar', fields, name, item, before: [{ id, name, isTicked: !checked }] },
+      () => text
+    )
   }
 
   adjustQuantity(id: string, delta: number): void {
-    const { name, thousandths } = this.readRow(id)
+    const item = this.readRow(id)
+    const { name, thousandths } = item
     const next = thousandths + delta
     if (next <= 0 || next > MAX_QUANTITY * QUANTITY_SCALE) return
     const [before, after] = [[{ id, name, thousandths }], [{ id, thousandths: next }]]
     const text = ({ amount }: JsonObject) => t('list.js.counted', { type: name, amount: String(amount ?? '') })
-    void this.sendAndReport({ action: 'quantidade', fields: { step: `${id}:${delta}` }, name, before, after }, text)
+    void this.sendAndReport(
+      { action: 'quantidade', fields: { step: `${id}:${delta}` }, name, item, before, after },
+      text
+    )
   }
 
   remove(id: string): void {
@@ -104,13 +111,14 @@ export class ListUserActionHandler {
     const sendEdit = (change: Pick<EntryDraft, 'action' | 'fields' | 'after' | 'file'>) => {
       const text = () => t('flash.edited', { type: change.fields.product_type ?? name })
       const { isTicked: _, ...before } = item
-      void this.sendAndReport({ ...change, name, before: [before] }, text)
+      void this.sendAndReport({ ...change, name, item, before: [before] }, text)
     }
     show(panel, {
       item,
       // An unsent item has no page yet.
       pageUrl: this.list.isOffline || !navigator.onLine || isTemporaryItemId(id) ? undefined : pageUrl,
       hasAisles: panel.querySelector('.pick-aisle') !== null,
+      hasPrices: Boolean(document.querySelector('price-sum')?.textContent),
       save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields, after: [effect] }),
       addPicture: content => {
         if (!panel.querySelector('.dirty')) this.list.dismissPanel()

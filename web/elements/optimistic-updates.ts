@@ -8,7 +8,7 @@ import {
   type OutboxEntry
 } from '../outbox/entry.ts'
 import { getOptimisticRowUpdates, type OptimisticRowUpdate } from '../outbox/optimistic-row-states.ts'
-import { createElement, setElementTextIfChanged } from '../shared/dom.ts'
+import { createElement, setElementTextIfChanged, updateAttribute } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
 import {
   createItemRowElement,
@@ -46,7 +46,7 @@ function insertRow(list: ParentNode, id: string): Element {
 }
 
 function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
-  const { id, name, thousandths, unit, note, shop, aisle, delta, isTicked, isRemoved } = effect
+  const { id, name, thousandths, unit, note, shop, aisle, price, pricePer, delta, isTicked, isRemoved } = effect
   const found = findItemRowElements(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
@@ -55,8 +55,11 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     if (thousandths !== undefined || name !== undefined)
       setDisplayedQuantity(row, thousandths ?? readDisplayedQuantity(row).thousandths, unit)
     if (note !== undefined) setDisplayedNote(row, note)
-    if (shop !== undefined) row.setAttribute('data-shops', shop)
-    if (aisle !== undefined) row.setAttribute('data-aisle', aisle)
+    updateAttribute(row, 'data-shops', shop)
+    updateAttribute(row, 'data-aisle', aisle)
+    // `<price-sum>` writes the price's text.
+    updateAttribute(row, 'data-price', price)
+    updateAttribute(row, 'data-price-per', pricePer)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {
@@ -65,7 +68,7 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     }
     // Clearing the basket sends each row's version as a precondition, and every change gives the row a new one.
     const version = isPendingOutboxEntry(entry) ? entry.key : getOutboxEntryListVersion(entry)
-    if (version !== undefined) row.setAttribute('data-version', String(version))
+    updateAttribute(row, 'data-version', version)
   }
 }
 

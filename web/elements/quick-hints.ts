@@ -9,6 +9,7 @@ import { readAccountIdFromPage } from '../shared/account.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
+import { findPriceError, formatTotalOfLines, getCurrencyOfLines } from './price-preview.ts'
 
 const DEBOUNCE_MS = 120
 const TIMEOUT_MS = 3_000
@@ -66,10 +67,13 @@ class QuickHints extends HTMLElement {
   get rows(): EnteredNameAndAmount[] | undefined {
     const parsed = this.parse()
     if (!parsed.ok) return undefined
-    return parsed.entries.map(({ name, thousandths, unit, shop, note }) => ({
+    const currency = getCurrencyOfLines(parsed.entries)
+    return parsed.entries.map(({ name, thousandths, unit, shop, note, price, pricePer }) => ({
       type: name,
       shop,
       note,
+      ...(price !== undefined && { price, currency }),
+      ...(pricePer !== undefined && { pricePer }),
       amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage())
     }))
   }
@@ -94,7 +98,11 @@ class QuickHints extends HTMLElement {
   /** Renders how the text was parsed; returns nothing if the text is only a name. */
   private renderPreview(): Element[] {
     const parsed = this.parse()
+    const priceError = findPriceError(parsed)
+    if (priceError) return [createElement('p', 'wrong', priceError)]
     if (!parsed.ok) return []
+    const total = formatTotalOfLines(parsed.entries)
+    const joinParts = (...parts: string[]) => parts.filter(Boolean).join(' · ')
     const skipped =
       parsed.ignored.length > 0
         ? [createElement('p', 'understood', t('list.js.left', { texts: parsed.ignored.join(' · ') }))]
@@ -104,24 +112,23 @@ class QuickHints extends HTMLElement {
         const amount = formatItemQuantityLabel(thousandths, unit, getPageLanguage())
         return [amount, name, shop && `@${shop}`].filter(Boolean).join(' ')
       })
-      const line = createElement('p', 'understood', labels.join(' · '))
+      const line = createElement('p', 'understood', joinParts(...labels, total))
       line.setAttribute('translate', 'no')
       return [line]
     }
     if (parsed.entries.length > 1) {
       const ticked = parsed.entries.filter(({ done }) => done).length
       const lines = t('list.js.lines', { count: parsed.entries.length })
-      return [
-        createElement('p', 'understood', ticked > 0 ? `${lines} · ${t('list.basket')}: ${ticked}` : lines),
-        ...skipped
-      ]
+      const inBasket = ticked > 0 ? `${t('list.basket')}: ${ticked}` : ''
+      return [createElement('p', 'understood', joinParts(lines, inBasket, total)), ...skipped]
     }
     const [entry] = parsed.entries
-    if (!entry || !(entry.explicit.quantity || entry.explicit.shop || entry.done)) return skipped
+    if (!entry || !(entry.explicit.quantity || entry.explicit.shop || entry.done || total)) return skipped
     const line = createElement('p', 'understood')
     line.setAttribute('translate', 'no')
     const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, getPageLanguage())
-    line.append(createElement('b', '', entry.name), ' ', createElement('span', '', amount))
+    line.append(createElement('b', '', entry.name))
+    for (const part of [amount, total]) if (part) line.append(' ', createElement('span', '', part))
     for (const part of [entry.shop, entry.done ? t('list.basket') : '']) {
       if (part) line.append(' ', createElement('span', 'at', part))
     }
@@ -163,7 +170,10 @@ class QuickHints extends HTMLElement {
     { explicit, ...entered }: ParsedLine,
     text: string
   ): HTMLLIElement {
-    const hasOwnQuantity = explicit.quantity && !foldCaseAndAccents(name).startsWith(foldCaseAndAccents(text) || ' ')
+    // A typed price belongs to the typed unit.
+    const hasOwnQuantity =
+      (entered.price !== undefined && unit !== entered.unit) ||
+      (explicit.quantity && !foldCaseAndAccents(name).startsWith(foldCaseAndAccents(text) || ' '))
     const item = { ...entered, name, shop, ...(hasOwnQuantity ? {} : { thousandths: quantity * QUANTITY_SCALE, unit }) }
     const amount = formatItemQuantityLabel(item.thousandths, item.unit, getPageLanguage())
     const button = createNonSubmitButton('chip', name, () =>

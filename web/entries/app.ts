@@ -61,6 +61,11 @@ const quickEntry = document.querySelector<HTMLTextAreaElement>('#quick textarea'
 const loadHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
 ListUserActionHandler.loadEditor = ItemListElement.loadShopFilter = loadHints
 if (list && isPageFromOfflineCache()) void list.resumeCachedPage()
+const loadHintsForPrices = () => {
+  if (document.querySelector('[data-priced], [data-price]')) void loadHints()
+}
+loadHintsForPrices()
+document.addEventListener('items-changed', loadHintsForPrices)
 quickEntry?.addEventListener('focus', loadHints, { once: true })
 const loadHintsIfInUse = () => {
   if (quickEntry && (quickEntry.value || quickEntry === document.activeElement)) void loadHints()

@@ -1,5 +1,7 @@
 // Loaded on the page of a guest link, which also works without it.
 
+// The list uses `<price-sum>` as soon as it is defined.
+import '../elements/price-sum.ts'
 import '../elements/guest-list.ts'
 import '../elements/notices.ts'
 import '../elements/outbox-state.ts'

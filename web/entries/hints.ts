@@ -1,7 +1,8 @@
-// Loads the quick-entry hints, and the editor, and the shop filter for offline use. Fetched when the field gets the focus,
-// or when one of those is needed.
+// Loads the quick-entry hints, the editor, the sum of prices, and the shop filter for offline use. Fetched when the field
+// gets the focus, or when one of those is needed.
 
+import '../elements/price-sum.ts'
 import '../elements/quick-hints.ts'
 
-export { showAislePicker, showEditor } from '../elements/item-editor.ts'
+export { showAislePicker, showEditor, showPriceEditor } from '../elements/item-editor.ts'
 export { filterByShop } from '../elements/shop-filter.ts'

@@ -32,6 +32,8 @@ export interface OutboxEntry {
   rows?: EnteredNameAndAmount[]
   /** The affected rows as the user saw them. Undo shows these again. */
   before?: ItemRowTargetState[]
+  /** The whole row, where `before` has only a part. The sum of prices needs it on the list's other pages. */
+  item?: ItemRowTargetState
   /** The effect on the rows, if it cannot be derived from `fields`. */
   after?: ItemRowTargetState[]
   /** The first attempt failed or was slow, so `<outbox-state>` reports the outcome. */
@@ -53,6 +55,10 @@ export interface EnteredNameAndAmount {
   amount: string
   shop?: string
   note?: string
+  price?: number
+  pricePer?: number
+  /** The ISO 4217 code of `price`. */
+  currency?: string
 }
 
 /** The server's result for one line of an addition. */
@@ -60,6 +66,8 @@ export interface AddedItemResult {
   name: string
   thousandths: number
   unit: string
+  price?: number | null
+  pricePer?: number | null
   isTicked: boolean
   outcome: 'created' | 'merged' | 'present'
 }
@@ -73,6 +81,9 @@ export interface ItemRowTargetState {
   note?: string
   shop?: string
   aisle?: string
+  /** As in `ItemPrice` (src/lists/prices/price.ts). */
+  price?: number | null
+  pricePer?: number | null
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean

@@ -18,6 +18,18 @@ export function setElementTextIfChanged(element: Element | null, text: string): 
   if (element && element.textContent !== text) element.textContent = text
 }
 
+/** Sets an attribute, or removes it for null. Undefined leaves it as it is. */
+export function updateAttribute(element: Element, name: string, value: string | number | null | undefined): void {
+  if (value === null) element.removeAttribute(name)
+  else if (value !== undefined) element.setAttribute(name, String(value))
+}
+
+/** Gives an element exactly the attributes of another. */
+export function copyAttributes(target: Element, source: Element): void {
+  for (const { name } of [...target.attributes, ...source.attributes])
+    updateAttribute(target, name, source.getAttribute(name))
+}
+
 /** Like `querySelector`, but throws if nothing matches. */
 export function querySelectorOrThrow<E extends Element = HTMLElement>(parent: ParentNode, selector: string): E {
   const found = parent.querySelector<E>(selector)

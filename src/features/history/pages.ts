@@ -3,6 +3,7 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
+import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
 import { formatDateTime, formatLongDate } from '../../i18n/index.ts'
 import { GUEST_ACTOR_ID, hasRole } from '../../lists/access.ts'
@@ -14,6 +15,7 @@ import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { getPictureStorageMessageKey } from '../../lists/pictures/storage-errors.ts'
+import { formatItemPriceLabel } from '../../lists/prices/labels.ts'
 import { listActionForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import { groupItemsByShop } from '../../lists/shops/groups.ts'
@@ -153,9 +155,9 @@ export function registerHistoryRoutes(
     const latest = await historyService.getPage(request.db, request.list, { limit: 1 })
     const lang = getRequestLanguage(request)
     // The order of shops has no history, so the old list is shown in today's order.
-    const ordering = wantsJson(request)
-      ? undefined
-      : (await itemService.findListView(request.db, request.list))?.ordering
+    const view = wantsJson(request) ? undefined : await itemService.findListView(request.db, request.list)
+    const format = getPriceFormat(request, view?.list ?? { currency: '' })
+    const priceLabels = new Map(snapshot.items.map(item => [item.id, formatItemPriceLabel(item, format)]))
     const rows = snapshot.items.map(({ id, name, thousandths, unit, shop, note, doneAt }) => ({
       id,
       name,
@@ -188,10 +190,11 @@ export function registerHistoryRoutes(
           base: request.list.base,
           name: loaded.name,
           version: snapshot.version,
+          priceLabels,
           at: entries[0]?.at ?? null,
           groups: groupItemsByShop(
             rows.filter(({ isDone }) => !isDone).map(withPictures),
-            ordering ?? EMPTY_SHOP_ORDERING
+            view?.ordering ?? EMPTY_SHOP_ORDERING
           ),
           done: rows.filter(({ isDone }) => isDone).map(withPictures),
           // Restoring a backup advances the list's version without a change.

@@ -1,13 +1,26 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
+import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { showsAisles, splitByAisle } from '../../lists/aisles/groups.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
-import type { ItemService } from '../../lists/items/service.ts'
+import type { Item, ItemService } from '../../lists/items/service.ts'
+import { formatMoney } from '../../lists/prices/currency.ts'
+import { appendUnpricedCount, formatItemPriceLabel, type PriceFormat } from '../../lists/prices/labels.ts'
+import { sumPrices } from '../../lists/prices/sum.ts'
 import { formatListAsText } from '../../lists/quick-entry/format.ts'
 import { arrangeOpenItems } from '../../lists/shops/sections.ts'
 import { notFoundError } from '../../shared/errors.ts'
+
+/** Formats what the items will cost. Returns an empty string if none has a price. */
+function formatTotal(items: readonly Item[], format: PriceFormat): string {
+  const sum = sumPrices(items, () => false)
+  if (sum.pricedCount === 0n) return ''
+  const total = formatMoney(sum.total, format.currency, format.language)
+  return appendUnpricedCount(getTranslatorForLanguage(format.language)('price.toBuy', { total }), sum, format)
+}
 
 /** Registers the printable and plain-text versions of a list. Both leave out ticked items. */
 export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
@@ -17,24 +30,29 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     if (!view) throw notFoundError()
     const byAisle = showsAisles(view.list, view.items)
     const groups = arrangeOpenItems(view.items, view.ordering, byAisle)
-    return { base: list.base, name: listDisplayName(request, view.list), groups, byAisle }
+    // An item that may be bought in several shops is in each of their groups.
+    const uniqueItems = [...new Set(groups.flatMap(group => group.items))]
+    const format = getPriceFormat(request, view.list)
+    return { base: list.base, name: listDisplayName(request, view.list), groups, uniqueItems, byAisle, format }
   }
 
   scope.get('/imprimir', async (request, reply) => {
-    const { base, name, groups, byAisle } = await loadOpenItems(request)
+    const { base, name, groups, uniqueItems, byAisle, format } = await loadOpenItems(request)
     const lang = getRequestLanguage(request)
     return reply.page('lists/print', {
       base,
       name,
       madeAt: Date.now(),
+      total: formatTotal(uniqueItems, format),
       groups: groups.map(({ shop, items: shopItems }) => ({
         shop,
         aisles: (byAisle ? splitByAisle(shopItems) : [{ aisle: '', items: shopItems }]).map(({ aisle, items }) => ({
           aisle,
-          items: items.map(({ name, thousandths, unit, note }) => ({
-            name,
-            note,
-            amount: formatItemQuantityLabel(thousandths, unit, lang)
+          items: items.map(item => ({
+            name: item.name,
+            note: item.note,
+            amount: formatItemQuantityLabel(item.thousandths, item.unit, lang),
+            priceLabel: formatItemPriceLabel(item, format)
           }))
         }))
       }))
@@ -42,16 +60,17 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   })
 
   scope.get('/texto', async (request, reply) => {
-    const { base, name, groups } = await loadOpenItems(request)
-    // An item that may be bought in several shops is in each of their groups, but appears once in the text.
-    const items = [...new Set(groups.flatMap(group => group.items))]
+    const { base, name, uniqueItems, format } = await loadOpenItems(request)
     const text = formatListAsText(
-      items.map(({ name, thousandths, unit, shop, note }) => ({
+      uniqueItems.map(({ name, thousandths, unit, shop, note, price, pricePer }) => ({
         name,
         thousandths,
         unit,
         shop,
         note,
+        price,
+        pricePer,
+        currency: format.currency,
         done: false
       })),
       getRequestLanguage(request)

@@ -15,6 +15,7 @@ import { mailTexts } from './mail.ts'
 import { openIdTexts } from './openid.ts'
 import { passwordResetTexts } from './password-reset.ts'
 import { pictureTexts } from './pictures.ts'
+import { priceTexts } from './prices.ts'
 import { remoteChangeTexts } from './remote-changes.ts'
 import { searchTexts } from './search.ts'
 import { sharingTexts } from './sharing.ts'
@@ -31,6 +32,7 @@ export const ptCatalogue = {
   ...itemTexts,
   ...itemFieldTexts,
   ...aisleTexts,
+  ...priceTexts,
   ...remoteChangeTexts,
   ...sharingTexts,
   ...shopTexts,

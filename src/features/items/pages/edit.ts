@@ -24,6 +24,7 @@ import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { presentPriceBasis } from '../presenters/price-basis.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 /** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
@@ -98,6 +99,7 @@ export function registerEditItemRoutes(
       fields: itemFieldsForm.fields,
       seen: seen ?? toFormValues(request, item),
       form,
+      priceBasis: presentPriceBasis(form, getRequestLanguage(request)),
       choices: choices.map(choice => ({
         ...choice,
         name: itemFieldsForm.fields[choice.field].name,
@@ -190,8 +192,7 @@ export function registerEditItemRoutes(
       }
       const edits = Object.fromEntries(
         changed.map(name => {
-          // A row that was added offline does not know its aisle.
-          const isSeen = before.ok && (name !== 'aisle' || before.value.aisle !== '')
+          const isSeen = before.ok && hasSeenValue(fields, name)
           return [name, { value: checked.value[name], ...(isSeen && { seen: before.value[name] }) }]
         })
       )
@@ -240,6 +241,13 @@ export function registerEditItemRoutes(
 
 const parseItemIdParam = ({ params }: FastifyRequest): number | undefined =>
   parseNumericId((params as { item: string }).item)
+
+/** Whether the page knew a field's value. A row that was added offline does not know the aisle and price that it gets. */
+function hasSeenValue(fields: RawFormValues, key: ItemFieldKey): boolean {
+  const name = `seen_${itemFieldsForm.fields[key].name}`
+  if (key === 'aisle') return rawValue(fields, name) !== ''
+  return (key !== 'price' && key !== 'pricePer') || fields[name] !== undefined
+}
 
 /** Returns the fields that the user changed and did not discard after a conflict. None if the form is invalid. */
 function findChangedFields(fields: RawFormValues): ItemFieldKey[] {

@@ -2,23 +2,25 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireGuestAccess } from '../../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { getRequestTranslator } from '../../../http/request/language.ts'
 import { registerWriteRateLimit, type WriteRateLimiter } from '../../../http/request/write-limit.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
+import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
-import { translateMessage } from '../../../i18n/index.ts'
+import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../../shared/errors.ts'
+import type { FieldError } from '../../../shared/field-error.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { describeAddItemsResult } from '../presenters/add-response.ts'
-import { buildListPageView, presentListRows } from '../presenters/list-view.ts'
+import { buildListPageView, presentListRows, presentPriceSum } from '../presenters/list-view.ts'
 
 /** The whole guest page is one form: either of its buttons saves the checkboxes and adds the entered text. */
 const guestForm: AnyFormDefinition = {
@@ -47,6 +49,7 @@ export async function registerGuestLinkRoutes(
     const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
     const pageView = buildListPageView(view, { ...filter, shop: undefined })
     const { page, pages } = pageView
+    const format = getPriceFormat(request, view.list)
     return reply.page('items/guest', {
       base: list.base,
       version: view.list.version,
@@ -54,7 +57,8 @@ export async function registerGuestLinkRoutes(
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
       isGuest: true,
-      ...presentListRows(pageView, getRequestLanguage(request)),
+      ...presentListRows(pageView, format),
+      priceSum: presentPriceSum(view, pageView, format),
       pageNumber: page,
       older: page < pages ? buildPageUrl(request, page + 1) : null,
       newer: page > 1 ? buildPageUrl(request, page - 1) : null,
@@ -69,29 +73,33 @@ export async function registerGuestLinkRoutes(
    * Adds the items that a guest entered. The idempotency key includes the text, so another text from the same page is a
    * new addition.
    */
-  const add = async (request: FastifyRequest, reply: FastifyReply, fields: RawFormValues, entry: string) => {
+  const add = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    fields: RawFormValues,
+    entry: string
+  ): Promise<{ rejection?: unknown; message?: MessageDescriptor }> => {
     const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
+    const reject = (error: FieldError) => ({
+      rejection: sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: { entry: error }, page })
+    })
     const parsed = parseQuickEntryText(entry)
-    if (!parsed.ok) {
-      const errors = { entry: quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)) }
-      return { rejection: sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors, page }) }
-    }
+    if (!parsed.ok) return reject(quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)))
     const items = quickEntryToNewItems(parsed)
     const key = formIdempotencyKey(fields, 'add', entry)
     const result = await itemService.addEnteredItems(request.db, request.list, items, {
       key,
       merge: true,
-      isWritten: true
+      isWritten: true,
+      typed: { text: entry }
     })
+    if (result.status === 'otherCurrency')
+      return reject({ key: 'currency.guest', params: { currency: result.currency } })
     if (!('items' in result || 'again' in result)) {
       return { rejection: rejectForm(request, reply, result.status, { page, field: 'entry' }) }
     }
     return {
-      message: describeAddItemsResult(
-        result,
-        { items, isQuick: true, unusedWords: parsed.ignored },
-        getRequestLanguage(request)
-      )
+      message: describeAddItemsResult(request, result, { items, isQuick: true, unusedWords: parsed.ignored })
     }
   }
 

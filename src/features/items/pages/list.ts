@@ -3,6 +3,7 @@ import { getRequestLanguage } from '../../../http/request/language.ts'
 import { NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import type { Language } from '../../../i18n/index.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
+import { toItemFormValue } from '../../../lists/items/fields.ts'
 import { formatQuantity } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
@@ -21,7 +22,7 @@ interface ListPageDeps extends ListPageRendererDeps {
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
 function lineToFormFields(query: RawFormValues, language: Language): RawFormValues {
-  const { name, thousandths, unit, shop, note } = itemFieldsForm.fields
+  const { name, thousandths, unit, shop, note, price, pricePer } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
   const filterShop = parsePageAndShopFilter(query).shop ?? ''
   const parsed = parseQuickEntryText(text)
@@ -32,7 +33,9 @@ function lineToFormFields(query: RawFormValues, language: Language): RawFormValu
     [thousandths.name]: formatQuantity(entry.thousandths, language),
     [unit.name]: entry.unit,
     [shop.name]: entry.shop || filterShop,
-    [note.name]: entry.note
+    [note.name]: entry.note,
+    [price.name]: toItemFormValue('price', entry.price ?? null, language),
+    [pricePer.name]: toItemFormValue('pricePer', entry.pricePer ?? null, language)
   }
 }
 

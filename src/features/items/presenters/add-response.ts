@@ -1,11 +1,13 @@
 import type { FastifyRequest } from 'fastify'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import type { FlashActionButton, FlashMessage } from '../../../http/response/flash.ts'
-import { type Language, type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
+import { getPriceFormat } from '../../../http/response/price-format.ts'
+import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
 import { buildItemsAddedMessage, type QuickEntryParseInfo } from './add-message.ts'
+import { describeAddedPrices } from './add-price-message.ts'
 import {
   buildAddMoreOfItemButton,
   buildAlternativeParseButton,
@@ -22,7 +24,10 @@ export interface AddItemsInput extends QuickEntryParseInfo {
   shop?: string | undefined
 }
 
-type AddResult = ChangeApplied<AddItemsResult> | { status: 'again'; again: readonly DuplicateItem[] }
+type AddResult = (ChangeApplied<AddItemsResult> | { status: 'again'; again: readonly DuplicateItem[] }) & {
+  /** The list's currency after the addition. */
+  currency?: string
+}
 
 /**
  * Returns the additions, and the requested items with the defaults that the service filled in, such as their usual
@@ -55,7 +60,15 @@ const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, r
     const added = items[each[index] ?? -1]
     const row = { name, thousandths, unit, ...(existing ?? added?.after) }
     const outcome = existing ? 'present' : added?.merged === false ? 'created' : 'merged'
-    return { name: row.name, thousandths: row.thousandths, unit: row.unit, isTicked: done, outcome }
+    const { price, pricePer } = added?.after ?? {}
+    return {
+      name: row.name,
+      thousandths: row.thousandths,
+      unit: row.unit,
+      ...(typeof price === 'number' && { price, pricePer }),
+      isTicked: done,
+      outcome
+    }
   })
 
 /** Whether the user wrote a quantity that the item on the list does not have. */
@@ -66,13 +79,15 @@ const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
  * Builds the message that reports what happened to each requested item, or that a retried request was already applied.
  */
 export function describeAddItemsResult(
+  request: FastifyRequest,
   result: AddResult,
-  input: Omit<AddItemsInput, 'alternatives'>,
-  language: Language
+  input: Omit<AddItemsInput, 'alternatives'>
 ): MessageDescriptor {
   if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.name ?? '' } }
   const { added, resolved } = resolveAdditions(result, input)
-  return buildItemsAddedMessage(resolved, added, language, input)
+  const format = getPriceFormat(request, { currency: result.currency ?? '' })
+  const message = buildItemsAddedMessage(resolved, added, format.language, input)
+  return { ...message, also: [...(message.also ?? []), ...describeAddedPrices(resolved, added, format)] }
 }
 
 /**
@@ -87,7 +102,7 @@ export function buildAddItemsResponse(
 ) {
   const { base } = request.list
   const language = getRequestLanguage(request)
-  const message = describeAddItemsResult(result, input, language)
+  const message = describeAddItemsResult(request, result, input)
   const { added, resolved } = resolveAdditions(result, input)
   const isNew = result.status === 'done'
   const action = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)

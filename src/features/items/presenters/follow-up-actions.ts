@@ -2,6 +2,7 @@ import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
+import type { ItemPrice } from '../../../lists/prices/price.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
@@ -10,7 +11,9 @@ export const FOLLOW_UP_BUTTON_TARGET = { page: 'mais', field: 'linhas' }
 /** The maximum size of a follow-up button's value, because its flash message has to fit into a cookie. */
 const MAX_VALUE_BYTES = 1500
 
-type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'>
+type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'> &
+  Partial<ItemPrice> &
+  Pick<NewItem, 'currency'>
 
 /** The base path of the list that a follow-up button posts to, and the language of its text. */
 export interface FollowUpButtonContext {
@@ -25,11 +28,13 @@ export function buildAddAction(
   items: readonly FollowUpItem[],
   replacedIds: readonly number[] = []
 ): FlashActionButton | undefined {
-  const lines = items.map(({ name, thousandths, unit, shop }) => ({
+  const lines = items.map(({ name, thousandths, unit, shop, price = null, pricePer = null, currency }) => ({
     name,
     thousandths,
     unit,
     shop,
+    // Only a typed price has a currency. Any other is the item's own, which it keeps or gets again as its last price.
+    ...(currency && { price, pricePer, currency }),
     note: '',
     done: false
   }))
@@ -91,6 +96,6 @@ export const buildAlternativeParseButton = (
 /** Builds the button that removes the automatically filled-in shop from a new item. */
 export const buildClearAutofilledShopButton = (
   context: FollowUpButtonContext,
-  { name, thousandths, unit }: NewItem,
+  item: NewItem,
   replacedIds: readonly number[]
-) => buildAddAction(context, { key: 'list.anywhere' }, [{ name, thousandths, unit, shop: '' }], replacedIds)
+) => buildAddAction(context, { key: 'list.anywhere' }, [{ ...item, shop: '' }], replacedIds)

@@ -3,6 +3,7 @@ import { isPageViewByUser } from '../../../http/auth/last-list.ts'
 import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
+import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
@@ -16,7 +17,8 @@ import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
-import { buildListPageView, presentListRows } from './list-view.ts'
+import { buildListPageView, presentListRows, presentPriceSum } from './list-view.ts'
+import { presentPriceBasis } from './price-basis.ts'
 import { buildRegularsOffer } from './regulars-offer.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
@@ -53,10 +55,19 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
     const pageView = buildListPageView(view, filter)
     const { groups, done, ticked, page, pages: pageCount, shops } = pageView
-    if (!formState.isQuick)
-      return reply.page('items/new-item', { base, shops, fields: itemFieldsForm.fields, ...formState, ...formErrors })
+    if (!formState.isQuick) {
+      const priceBasis = presentPriceBasis(formState.form, getRequestLanguage(request))
+      return reply.page('items/new-item', {
+        base,
+        shops,
+        fields: itemFieldsForm.fields,
+        priceBasis,
+        ...formState,
+        ...formErrors
+      })
+    }
     if (isPageViewByUser(request)) lastListService.recordView(list.actorId, view)
-    const lang = getRequestLanguage(request)
+    const format = getPriceFormat(request, view.list)
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
     const mayWrite = list.role !== 'reader'
@@ -68,6 +79,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       shop,
       isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? '')
     }))
+    const src = buildFilteredListUrl(list, { ...filter, page })
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),
       invitations: view.viewer.mayHaveInvitations
@@ -87,7 +99,8 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
       hasRows: groups.length > 0 || done.length > 0,
-      ...presentListRows(pageView, lang, tickedBy),
+      ...presentListRows(pageView, format, tickedBy),
+      priceSum: presentPriceSum(view, pageView, format),
       left: pageView.left,
       leftElsewhere: pageView.leftElsewhere,
       ticked,
@@ -96,7 +109,9 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       isOneShop: filter.shop !== undefined,
       shop: filter.shop ?? '',
       pageNumber: page,
-      src: buildFilteredListUrl(list, { ...filter, page }),
+      src,
+      // The footer returns to `path`. Text from the URL would come back with it, even after it was added.
+      ...(formState.entry !== '' && { path: src }),
       older: page < pageCount ? buildFilteredListUrl(list, { ...filter, page: page + 1 }) : null,
       newer: page > 1 ? buildFilteredListUrl(list, { ...filter, page: page - 1 }) : null,
       ...formState,

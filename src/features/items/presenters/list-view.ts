@@ -1,8 +1,10 @@
-import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
+import { getTranslatorForLanguage } from '../../../i18n/index.ts'
 import { showsAisles } from '../../../lists/aisles/groups.ts'
 import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
+import { formatItemPriceLabel, formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
+import { serializePriceSum, subtractPriceSums, sumPrices } from '../../../lists/prices/sum.ts'
 import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
 import { arrangeOpenItems } from '../../../lists/shops/sections.ts'
 import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
@@ -28,6 +30,10 @@ interface ItemView {
   amount: string
   /** The item's name followed by its amount. */
   label: string
+  price: number | null
+  pricePer: number | null
+  /** The row's total and the price behind it; empty without a price. */
+  priceLabel: string
   hasPictures: boolean
   /** The first name of the other user who ticked it (the row has no space for more), or the word for a guest. */
   tickedBy: string | undefined
@@ -56,10 +62,11 @@ interface ListPageView {
 
 function formatItemForListPage(
   { item, row, startsAisle }: ListPageItemRow,
-  lang: Language,
+  format: PriceFormat,
   tickedBy?: ReadonlyMap<number, string | null>
 ): ItemView {
-  const { id, version, doneAt, name, note, shop, aisle, unit, thousandths, pictures } = item
+  const { id, version, doneAt, name, note, shop, aisle, unit, thousandths, price, pricePer, pictures } = item
+  const lang = format.language
   const amount = formatItemQuantityLabel(thousandths, unit, lang)
   const tickerName = tickedBy?.get(id)
   return {
@@ -74,6 +81,9 @@ function formatItemForListPage(
     heading: startsAisle ? formatAisle(aisle, lang) : '',
     amount,
     label: amount ? `${name}, ${amount}` : name,
+    price,
+    pricePer,
+    priceLabel: formatItemPriceLabel(item, format),
     hasPictures: pictures !== null,
     tickedBy: tickerName === null ? getTranslatorForLanguage(lang)('history.guest') : tickerName?.split(' ', 1)[0]
   }
@@ -82,14 +92,34 @@ function formatItemForListPage(
 /** Formats a page's rows for the templates of the list and of its guest page. */
 export function presentListRows(
   { groups, done }: ListPageView,
-  lang: Language,
+  format: PriceFormat,
   tickedBy?: ReadonlyMap<number, string | null>
 ) {
-  const present = (rows: readonly ListPageItemRow[]) => rows.map(row => formatItemForListPage(row, lang, tickedBy))
+  const present = (rows: readonly ListPageItemRow[]) => rows.map(row => formatItemForListPage(row, format, tickedBy))
   return {
     groups: groups.map(({ shop, rows }) => ({ shop, rows: present(rows) })),
     basket: present(done),
     was: done.map(({ item }) => `${item.id}:${item.version}`).join()
+  }
+}
+
+/**
+ * Formats the sum of a whole list for its page. The page's script adds its rows to `elsewhere`, the sum of the items that
+ * have no row there.
+ */
+export function presentPriceSum(
+  { list, items }: { list: Pick<ListInfo, 'currency'>; items: readonly Item[] },
+  { groups, done }: ListPageView,
+  format: PriceFormat
+) {
+  const sumItems = (part: readonly Item[]) => sumPrices(part, ({ doneAt }) => doneAt !== null)
+  const shown = new Set([...groups.flatMap(({ rows }) => rows), ...done].map(({ item }) => item))
+  const sum = sumItems(items)
+  return {
+    text: formatPriceSum(sum, format),
+    elsewhere: serializePriceSum(subtractPriceSums(sum, sumItems([...shown]))),
+    currency: format.currency,
+    isListCurrency: list.currency !== ''
   }
 }
 

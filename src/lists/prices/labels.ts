@@ -1,0 +1,55 @@
+/** Prices as shoppers read them. This module runs on the server and in all supported browsers, including the oldest. */
+
+import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../items/quantity.ts'
+import { formatMoney } from './currency.ts'
+import { computeRowTotal, getDefaultPricePer, getPricePer, type PricedAmount } from './price.ts'
+import type { PriceSum } from './sum.ts'
+
+export interface PriceFormat {
+  currency: string
+  language: 'pt' | 'en' | 'es'
+  t(key: `price.js.${'each' | 'forCount' | 'sum' | 'unpriced'}`, params: Record<string, string | number>): string
+}
+
+/** The names of the quantities that `getDefaultPricePer` gives for small units. */
+const LARGE_UNITS = new Map([
+  ['g', 'kg'],
+  ['ml', 'l']
+])
+
+/** Formats a price with the quantity that it buys: `8,99 €/kg`, `4,50 €/500 g`, `0,35 € cada` or `3 por 2,00 €`. */
+function formatPriceWithBasis(cents: number, item: PricedAmount, { currency, language, t }: PriceFormat): string {
+  const { unit } = item
+  const price = formatMoney(cents, currency, language)
+  const per = getPricePer(item)
+  if (per === getDefaultPricePer(unit))
+    return unit
+      ? `${price}/${LARGE_UNITS.get(unit) ?? inflectUnit(QUANTITY_SCALE, unit)}`
+      : t('price.js.each', { price })
+  return unit
+    ? `${price}/${formatQuantityWithUnit(per, unit, language)}`
+    : t('price.js.forCount', { price, amount: formatQuantity(per, language) })
+}
+
+/**
+ * Formats an item's total, followed by its price if that buys another quantity: `2,25 € · 8,99 €/kg`. Returns an empty
+ * string for an item without a price.
+ */
+export function formatItemPriceLabel(item: PricedAmount, format: PriceFormat): string {
+  const cents = computeRowTotal(item)
+  if (cents === null || item.price === null) return ''
+  const total = formatMoney(cents, format.currency, format.language)
+  return getPricePer(item) === item.thousandths ? total : `${total} · ${formatPriceWithBasis(item.price, item, format)}`
+}
+
+/** Appends the number of items without a price to the text of a sum, if there are any. */
+export const appendUnpricedCount = (text: string, { unpricedCount }: PriceSum, { t }: PriceFormat): string =>
+  unpricedCount > 0n ? t('price.js.unpriced', { sum: text, count: Number(unpricedCount) }) : text
+
+/** Formats the line that sums up a list. Returns an empty string if no item has a price. */
+export function formatPriceSum(sum: PriceSum, format: PriceFormat): string {
+  if (sum.pricedCount === 0n) return ''
+  const toMoney = (cents: bigint) => formatMoney(cents, format.currency, format.language)
+  const text = format.t('price.js.sum', { basket: toMoney(sum.basket), total: toMoney(sum.total) })
+  return appendUnpricedCount(text, sum, format)
+}
