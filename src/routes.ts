@@ -23,6 +23,7 @@ import { registerLegacyLanguageLogoutRoutes } from './features/items/pages/legac
 import { registerLegacyRemoveItemRoute } from './features/items/pages/legacy-remove.ts'
 import { registerListPageRoutes } from './features/items/pages/list.ts'
 import { registerPreLoginTicksPage } from './features/items/pages/pending-ticks.ts'
+import { registerShareTargetRoute } from './features/items/pages/share-target.ts'
 import { registerListApiRoutes } from './features/lists/api.ts'
 import { registerListOverviewRoutes } from './features/lists/lists-page.ts'
 import { registerMoveItemsRoutes } from './features/lists/move-page.ts'
@@ -86,6 +87,7 @@ export async function registerPublicPageRoutes(
   await registerPasswordResetRoutes(scope, services)
   await registerInvitationRoutes(scope, services)
   await registerGuestLinkRoutes(scope, services)
+  registerShareTargetRoute(scope, services)
   registerSetLanguageRoute(scope)
   registerLiveUpdateRoute(scope, services)
   registerApiDocsRoute(scope, services)

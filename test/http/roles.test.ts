@@ -46,6 +46,7 @@ const ROUTES_BY_ACCESS = {
     GET POST /login/openid/join
     GET POST /logout
     GET /metrics
+    GET /receber
     GET POST /recuperar
     GET /sem-ligacao
     GET /servidor

@@ -166,6 +166,7 @@ const isIsomorphic = (path: string) =>
     'src/shared/text.ts',
     'src/shared/field-error.ts',
     'src/shared/normalize-email.ts',
+    'src/shared/share-target.ts',
     'src/i18n/times.ts',
     'src/accounts/email-typos.ts',
     'src/lists/limits.ts',

@@ -10,6 +10,7 @@ import { readFormElementValues } from '../shared/account.ts'
 import { createElement, querySelectorOrThrow } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { t } from '../shared/texts.ts'
+import { discardInitialDraft } from './draft.ts'
 import type { ItemListElement } from './item-list.ts'
 import { isAmidBacklog, type ToastFollowUpButton } from './list-actions.ts'
 import { showToast } from './toast-region.ts'
@@ -86,6 +87,7 @@ class AddItem extends HTMLElement {
       name: splitIntoRows(text)[0]?.type ?? '',
       rows
     })
+    discardInitialDraft(this.field)
     this.setSending(true)
     const slowTimer = setTimeout(() => this.showState(t('list.js.adding')), SLOW_NOTICE_AFTER_MS)
     const finishSending = () => {

@@ -13,8 +13,19 @@ export function reloadPageKeepingDraft(): void {
 
 export function restoreQuickEntryDraft(): void {
   const input = findField()
-  const draft: unknown = history.state?.draft
+  // A page from the offline cache lacks the text of its URL.
+  const draft: unknown = history.state?.draft ?? new URLSearchParams(location.search).get('entry')
   if (!input || typeof draft !== 'string') return
   input.value ||= draft
   history.replaceState(null, '')
+}
+
+/** Keeps a reset of the form, or a reload, from putting back the text that the page was opened with. */
+export function discardInitialDraft(field: HTMLTextAreaElement): void {
+  // The value of a field that nobody has typed in follows its default.
+  Object.assign(field, { defaultValue: '', value: field.value })
+  const url = new URL(location.href)
+  if (!url.searchParams.has('entry')) return
+  url.searchParams.delete('entry')
+  history.replaceState(null, '', url.href)
 }

@@ -1,12 +1,13 @@
 // Caches pages for offline use: the overview of lists, and each list without a shop filter, of the account that signed
 // in last.
 
+import { buildListUrlWithText, getSharedText, SHARE_TARGET_PATH } from '../../src/shared/share-target.ts'
 import { bufferHttpResponse, isOwnAppHtmlResponse } from '../shared/request.ts'
 
 /** The name of a page cache is this prefix and the account's id. */
 const PAGE_CACHE_PREFIX = 'pages-'
-/** The home page and the manifest's `start_url`, which the server redirects to the list that was open last. */
-const START_PATHS = ['/', '/listas/ultima']
+/** The home page, and the manifest's `start_url` and share target. The server redirects them to the list that was open last. */
+const START_PATHS = ['/', '/listas/ultima', SHARE_TARGET_PATH]
 /** How often the later pages of a long list are fetched again. It must be less than the time that receipts are kept. */
 const NEXT_PAGE_MAX_AGE_MS = 24 * 60 * 60_000
 
@@ -30,13 +31,15 @@ const readCached = async (cache: Cache, key: string): Promise<string> =>
 
 export async function findCachedPage(url: string): Promise<Response | undefined> {
   const cache = await findPageCache()
-  if (!START_PATHS.includes(new URL(url).pathname)) {
+  const { pathname, searchParams } = new URL(url)
+  if (!START_PATHS.includes(pathname)) {
     // Release 1.0 cached each URL as it was.
     return (await cache?.match(toCacheKey(url), { ignoreVary: true })) ?? cache?.match(url, { ignoreVary: true })
   }
   // A cache lists its keys in the order in which they were last written.
   const last = ((await cache?.keys()) ?? []).filter(key => /\/(carrinho|listas\/\d+)\/$/.test(key.url)).pop()
-  return last && Response.redirect(last.url)
+  const text = pathname === SHARE_TARGET_PATH && getSharedText(name => searchParams.get(name))
+  return last && Response.redirect(text ? buildListUrlWithText(last.url, text) : last.url)
 }
 
 export async function clearPageCaches(except = ''): Promise<void> {

@@ -18,6 +18,7 @@ import { pictureTexts } from './pictures.ts'
 import { priceTexts } from './prices.ts'
 import { remoteChangeTexts } from './remote-changes.ts'
 import { searchTexts } from './search.ts'
+import { shareTargetTexts } from './share-target.ts'
 import { sharingTexts } from './sharing.ts'
 import { shopTexts } from './shops.ts'
 import { suggestionTexts } from './suggestions.ts'
@@ -33,6 +34,7 @@ export const ptCatalogue = {
   ...itemFieldTexts,
   ...aisleTexts,
   ...priceTexts,
+  ...shareTargetTexts,
   ...remoteChangeTexts,
   ...sharingTexts,
   ...shopTexts,

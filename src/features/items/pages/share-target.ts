@@ -1,0 +1,44 @@
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { checkListAccess, listBasePath } from '../../../http/auth/list-access.ts'
+import type { FlashMessage } from '../../../http/response/flash.ts'
+import { sendRouteOutcome } from '../../../http/response/respond.ts'
+import { hasRole } from '../../../lists/access.ts'
+import type { LastListService } from '../../../lists/last-used/service.ts'
+import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { buildListUrlWithText, getSharedText, isSharedLink, SHARE_TARGET_PATH } from '../../../shared/share-target.ts'
+
+/**
+ * The maximum length of the query that carries the text. A proxy may reject a response whose headers pass 4 KB, and a
+ * login returns only to a URL of up to 4000 characters.
+ */
+const MAX_QUERY_LENGTH = 3800
+
+/**
+ * Registers the page to which the installed app sends shared text. It opens the text in the add field of a list, and adds
+ * nothing. It handles the login itself, because a text that is too long has to be reported before that.
+ */
+export function registerShareTargetRoute(
+  scope: FastifyInstance,
+  { lastListService }: { lastListService: LastListService }
+): void {
+  /** Returns the URL of the list that the account used last, or of its first list if it may only read that one. */
+  const getWritableListUrl = async (request: FastifyRequest, accountId: number): Promise<string> => {
+    const id = await lastListService.getListToOpen(request.db, accountId)
+    const { role } = await checkListAccess(request, id)
+    return `${listBasePath(hasRole(role, 'writer') ? id : 'first')}/`
+  }
+
+  scope.get<{ Querystring: RawFormValues }>(SHARE_TARGET_PATH, async (request, reply) => {
+    const redirect = (redirectTo: string, flash?: FlashMessage) =>
+      sendRouteOutcome(request, reply.header('cache-control', 'no-store'), { redirectTo, ...(flash && { flash }) })
+    const text = getSharedText(name => rawValue(request.query, name))
+    const query = String(new URLSearchParams({ text }))
+    if (text === '') return redirect('/listas/ultima', { kind: 'info', key: 'received.empty' })
+    if (query.length > MAX_QUERY_LENGTH) return redirect('/listas/ultima', { kind: 'error', key: 'received.tooLong' })
+    if (!request.account) return redirect(`/login?next=${encodeURIComponent(`${SHARE_TARGET_PATH}?${query}`)}`)
+    return redirect(buildListUrlWithText(await getWritableListUrl(request, request.account.id), text), {
+      kind: 'info',
+      key: isSharedLink(text) ? 'received.link' : 'received.confirm'
+    })
+  })
+}

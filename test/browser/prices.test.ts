@@ -1,0 +1,134 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { Locator, Page } from 'playwright-core'
+import { eventually } from '../helper.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  clickItemAction,
+  clickRemoveItem,
+  expectAllSavedMessage,
+  findAxeViolations,
+  findOverflowingElements,
+  locateItemCheckbox,
+  locateQuantityButton,
+  locateQuickEntryButton,
+  locateQuickEntryField,
+  openRowEditor,
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
+} from './browser.ts'
+import { goOffline, locateRow, openFamilyList } from './family.ts'
+import {
+  clickButton,
+  dropAllRequests,
+  expectListCached,
+  openCachedPage,
+  openListBehindTestProxy,
+  submitQuickEntry,
+  waitUntilTappable
+} from './outbox.ts'
+
+const PRICED_LIST = ['3 iogurtes 0,35€', '250 g fiambre 8,99 €/kg', 'azeite 6€', 'pão']
+
+const expectText = (element: Locator, text: string) =>
+  eventually(async () => assert.equal((await element.textContent())?.replace(/\s/g, ' '), text))
+const expectSum = (page: Page, text: string) => expectText(page.locator('price-sum'), text)
+
+/** Types a price over the old one, and presses Enter. */
+async function typePrice(page: Page, name: string, price: string): Promise<void> {
+  await locateQuantityButton(page, name).click()
+  await clickButton(page.locator('.panel'), translateToPortuguese('file.column.price'))
+  await page.locator('.editor').waitFor()
+  await page.keyboard.type(price)
+  await page.keyboard.press('Enter')
+}
+
+describe('prices', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSiteWithChromium()
+
+  test('are summed offline after ticks, steps, edits, removals, additions and clearing, as the server then does', async t => {
+    const { page } = await openFamilyList(t, site, PRICED_LIST, { viewport: { width: 320, height: 568 } })
+    await expectSum(page, 'Cesto 0,00 € de 9,30 €, 1 sem preço')
+    await goOffline(page)
+    await locateItemCheckbox(page, 'azeite').check()
+    await expectSum(page, 'Cesto 6,00 € de 9,30 €, 1 sem preço')
+    await typePrice(page, 'azeite', '5,499')
+    await expectText(page.locator('#e-editor'), translateToPortuguese('field.price', { max: 1_000_000 }))
+    assert.deepEqual([...(await findAxeViolations(page)), ...(await findOverflowingElements(page))], [])
+    await page.keyboard.press('Backspace')
+    await page.keyboard.press('Enter')
+    await expectSum(page, 'Cesto 5,49 € de 8,79 €, 1 sem preço')
+    await clickItemAction(page, 'iogurtes', 'list.more')
+    await expectText(locateRow(page, 'iogurtes').locator('.price'), '1,40 € · 0,35 € cada')
+    assert.ok(Number((await page.locator('.panel').boundingBox())?.height) < 60, 'the panel has two lines')
+    await page.keyboard.press('Escape')
+    await clickRemoveItem(page, 'pão')
+    await expectSum(page, 'Cesto 5,49 € de 9,14 €')
+    await submitQuickEntry(page, '2 kg maçãs 1,50 €/kg')
+    await expectSum(page, 'Cesto 5,49 € de 12,14 €')
+    await clickButton(page.locator('#list'), translateToPortuguese('list.clear'))
+    await expectSum(page, 'Cesto 0,00 € de 6,65 €')
+    await page.context().setOffline(false)
+    await expectAllSavedMessage(page)
+    await page.reload()
+    await expectSum(page, 'Cesto 0,00 € de 6,65 €')
+  })
+
+  test('appear with a partner’s first price, and a clash of two prices is settled on a card', async t => {
+    const { page, rui } = await openFamilyList(t, site, ['pão', 'sal'])
+    const editor = await openRowEditor(page, 'pão')
+    assert.doesNotMatch(await page.locator('main').innerText(), /preço|€/i)
+    await clickButton(editor, translateToPortuguese('list.js.cancel'))
+    await rui.edit('pão', { price: '1' })
+    await expectSum(page, 'Cesto 0,00 € de 1,00 €, 1 sem preço')
+    await goOffline(page)
+    await waitUntilTappable(page)
+    await typePrice(page, 'sal', '0.3')
+    await rui.edit('sal', { price: '0,45' })
+    await page.context().setOffline(false)
+    await expectSum(page, 'Cesto 0,00 € de 1,45 €')
+    await clickButton(page.locator('#questions'), translateToPortuguese('list.js.keepYours'))
+    await page.getByText(translateToPortuguese('flash.edited', { type: 'sal' })).waitFor()
+    await expectSum(page, 'Cesto 0,00 € de 1,30 €')
+  })
+
+  test('are previewed under the field with their total or their error', async t => {
+    const { page } = await openFamilyList(t, site, PRICED_LIST)
+    const expectPreview = async (text: string, selector: string, preview: string) => {
+      await locateQuickEntryField(page).fill(text)
+      await expectText(page.locator(`quick-hints ${selector}`), preview)
+    }
+    await expectPreview('500 g queijo 2,01 €/kg', '.understood', 'queijo 500 g 1,01 € · 2,01 €/kg')
+    assert.deepEqual(await findAxeViolations(page), [])
+    await expectPreview('2 leite 0,89€\nsal 0,30€\novos', '.understood', '3 artigos · 2,08 €, 1 sem preço')
+    await expectPreview('sal 1,299€', '.wrong', translateToPortuguese('field.price', { max: 1_000_000 }))
+    await expectPreview('sal $1', '.wrong', translateToPortuguese('currency.otherThan', { currency: 'EUR' }))
+  })
+
+  test('cover the whole list on a cached page of another shop, which also takes shared text once', async t => {
+    const { page, proxy, client } = await openListBehindTestProxy(t, site, { items: [], serviceWorkers: 'allow' })
+    await client.post('/carrinho/', { entry: 'azeite 6€ @Lidl\nsal 0,40€ @Aldi\npão 1€ @Lidl @Aldi' })
+    await page.goto('/receber?text=ovos')
+    await locateQuickEntryButton(page).click()
+    await expectSum(page, 'Cesto 0,00 € de 7,40 €, 1 sem preço')
+    assert.equal(await locateQuickEntryField(page).inputValue(), '')
+    await expectListCached(page)
+    await page.waitForFunction(
+      "caches.match('/carrinho/', { ignoreVary: true }).then(r => r.text()).then(html => html.includes('ovos'))"
+    )
+    dropAllRequests(proxy)
+    await openCachedPage(page, '/carrinho/?loja=Lidl')
+    await locateItemCheckbox(page, 'azeite').check()
+    await page.locator('outbox-state:not(:empty)').waitFor()
+    await openCachedPage(page, '/carrinho/?loja=Aldi')
+    await locateRow(page, 'azeite').waitFor({ state: 'detached' })
+    await expectSum(page, 'Cesto 6,00 € de 7,40 €, 1 sem preço')
+    await openCachedPage(page, '/receber?text=mel+3€')
+    await page.locator('quick-hints .understood').waitFor()
+    await locateQuickEntryButton(page).click()
+    await expectSum(page, 'Cesto 6,00 € de 10,40 €, 1 sem preço')
+    await page.reload()
+    await expectSum(page, 'Cesto 6,00 € de 10,40 €, 1 sem preço')
+    assert.equal(await locateQuickEntryField(page).inputValue(), '')
+  })
+})
