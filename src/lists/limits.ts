@@ -40,7 +40,7 @@ export const MAX_UPLOAD_MB = 32
 export const MAX_IMPORT_MB = 5
 export const MAX_IMPORT_BYTES = MAX_IMPORT_MB * 1024 * 1024
 /**
- * The size limit for importing one of our own exports. A full list takes up to 38 MB, if every character of its names,
+ * The size limit for importing one of our own exports. A full list takes up to 35 MB, if every character of its names,
  * shops and notes has four bytes, or is a line break in Markdown.
  */
 export const MAX_IMPORTED_EXPORT_MB = 40

@@ -145,6 +145,10 @@ describe('JSON of other origins', () => {
     assert.equal(describeImport('{"Talho":["bifes"]}', { shops: ['talho'] }), '«bifes» @Talho')
   })
 
+  test('ignores comments and trailing commas, except within strings', () => {
+    assert.equal(describeImport('// week\n[{"name":"sal","note":"a//b,]",}, /* "x" */]'), '«sal» (a//b,])')
+  })
+
   test('reads JSON Lines', () => {
     assert.equal(describeImport('{"name":"sal"}\n{"name":"mel","qty":2}\n'), '«sal», 2 «mel»')
   })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { normalizeLineEndings } from '../../../src/lists/import-export/parsers/line-endings.ts'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import { detectImportTable } from '../../../src/lists/import-export/parsers/table-detection.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../../src/lists/limits.ts'
@@ -73,6 +74,10 @@ describe('import limits', () => {
     assert.equal(parseImportFileOrFail(exported).lists[0]?.items.length, 2150)
     assert.equal(rejectionKey(`${exported}mel`), 'file.tooLarge')
     assert.equal(rejectionKey(`Artigo;Quantidade;Unidade;Loja;Nota;${';'.repeat(MAX_IMPORT_BYTES)}`), 'file.tooLarge')
+  })
+
+  test('normalises the line endings at the edge of a chunk', () => {
+    assert.equal(normalizeLineEndings(`${'a'.repeat(2 ** 20 - 1)}\r\nb`).slice(-3), 'a\nb')
   })
 
   test('sanitises list names so that the list form accepts them', () => {

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import { MAX_QUEUED_IMPORTS, parseImportTextQueued } from '../../../src/lists/import-export/parsers/queue.ts'
+import { MAX_IMPORTED_EXPORT_BYTES } from '../../../src/lists/limits.ts'
 
 const largeFile = `Artigo;Quantidade\n${'arroz;1.500\n'.repeat(6000)}`
 
@@ -23,4 +24,11 @@ test('a full queue rejects only large files, and failed jobs free their slots', 
   ])
   await Promise.all(failing)
   assert.deepEqual(await parseImportTextQueued(largeFile, {}), parseImportText(largeFile))
+})
+
+test('the queue holds no more text than the largest export', async () => {
+  const half = `# ${'a'.repeat(MAX_IMPORTED_EXPORT_BYTES / 2)}`
+  const first = assert.rejects(parseImportTextQueued(half, { shops: String as never }))
+  assert.equal(await parseImportTextQueued(half, {}), 'busy')
+  await first
 })

@@ -96,6 +96,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
     ]
   ],
   'reads the marks of an export that was edited': [
+    ['# Casa  \n\n## Padaria \n  \n- [ ] chá — *Bebé*  \n- [ ] sal', 'Casa: «chá» @Padaria #baby, «sal» @Padaria'],
     ['# Casa\n\n*Prices in CAD*\n\n- [ ] tea $2 — *Baby*\njam', 'Casa CAD: «tea» #baby 200¢, «jam»']
   ]
 }

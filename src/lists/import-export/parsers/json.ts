@@ -1,4 +1,5 @@
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
+import { MAX_IMPORT_BYTES } from '../../limits.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
 import { centsToDecimal, getDefaultPricePer } from '../../prices/price.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
@@ -15,7 +16,8 @@ import { collectListsFromOtherAppJson } from './json-other-apps.ts'
  * undefined for any other text.
  */
 export function parseJsonImport(source: string, options: ImportParseOptions): ParsedFile | ParseFailure | undefined {
-  const trimmed = source.trimStart()
+  if (!/^\s*(?:[{[]|\/[/*])/.test(source)) return undefined
+  const trimmed = (source.length > MAX_IMPORT_BYTES ? source : stripJsonExtensions(source)).trimStart()
   if (!/^[{[]/.test(trimmed)) return undefined
   // `[Padaria]` and `[ ] leite` are plain text, not broken JSON.
   const looksLikeJson = /^(?:\{|\[\s*[{"])/.test(trimmed)
@@ -33,6 +35,14 @@ export function parseJsonImport(source: string, options: ImportParseOptions): Pa
   if (collector.parsed.lists.length > 0) return collector.result()
   return { why: { key: Array.isArray(object.recipes) ? 'file.products' : 'file.noLists' } }
 }
+
+const STRING = String.raw`("[^"\\\n]*(?:\\.[^"\\\n]*){0,5000}"?)`
+const COMMENT = new RegExp(String.raw`${STRING}|//.*|/\*[^]*?(?:\*/|$)`, 'g')
+const TRAILING_COMMA = new RegExp(String.raw`${STRING}|,(?=\s*[\]}])`, 'g')
+
+/** Removes the comments and trailing commas of JSON that was written by hand. */
+const stripJsonExtensions = (json: string): string =>
+  /^\s*\/[/*]|[,{[]\s*\/[/*]|,\s*[\]}]/.test(json) ? json.replace(COMMENT, '$1').replace(TRAILING_COMMA, '$1') : json
 
 function tryParseJson(text: string): JsonObject | unknown[] | undefined {
   try {

@@ -53,8 +53,9 @@ const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/
 const AISLE_MARK = / — \*([^*]{1,40})\*$/
 
 /** Splits a line into its item and the marks of `formatItemMarks`. Other italics stay in the text. */
-export function splitOffItemMarks(line: string): { text: string; marks: ItemMarks } {
-  if (!line.endsWith('*')) return { text: line, marks: {} }
+export function splitOffItemMarks(untrimmed: string): { text: string; marks: ItemMarks } {
+  const line = untrimmed.trimEnd()
+  if (!line.endsWith('*')) return { text: untrimmed, marks: {} }
   const aisle = AISLES_BY_NAME.get(AISLE_MARK.exec(line)?.[1] ?? '')
   const rest = aisle ? line.replace(AISLE_MARK, '') : line
   const pricePer = parseQuantityToThousandths(PRICE_PER_MARK.exec(rest)?.[1] ?? '')

@@ -34,7 +34,7 @@ export const TOO_LARGE_FAILURE: ParseFailure = { why: { key: 'file.tooLarge', pa
 
 /** Returns the failure for a file or text that is too large, judging by its first 200 characters or more. */
 export function checkImportSize(start: string, size: number): ParseFailure | undefined {
-  const text = start.replace(/^\ufeff/, '')
+  const text = start.slice(0, 200).replace(/^\ufeff/, '')
   if (!JSON_START.test(text) && !MARKDOWN_START.test(text) && !findCsvDelimiter(text))
     return size > MAX_IMPORT_BYTES ? TOO_LARGE_FAILURE : undefined
   return size > MAX_IMPORTED_EXPORT_BYTES

@@ -13,9 +13,10 @@ import { unescapeMarkdownHeading } from './text-headings.ts'
  * list can have millions.
  */
 
-const LIST_HEADING = /\n{0,2}#(?: (\S.{0,400}))?(?:\n\n|$)/y
-const LIST_MARK = /(\*.{1,60}\*)(?:\n\n|$)/y
-const SHOP_HEADING = /\n?##(?: (\S.{0,600}))?\n\n(?=- \[)/y
+// Editors may leave a few spaces at the end of a line.
+const LIST_HEADING = /(?: {0,4}\n){0,2}#(?: (\S.{0,400})| {0,4})(?:\n {0,4}\n|$)/y
+const LIST_MARK = /(\*.{1,60}\*) {0,4}(?:\n {0,4}\n|$)/y
+const SHOP_HEADING = /(?: {0,4}\n)?##(?: (\S.{0,600})| {0,4})\n {0,4}\n(?=- \[)/y
 const ITEM = new RegExp(String.raw`(- \[[ xX]\] \S.{0,${MAX_QUICK_ENTRY_LINE_LENGTH}})(?:\n|$)`, 'y')
 const END_OF_NOTE = /\n(?! {2}>)|$/g
 /** A note of line breaks is five times as long with its markers. */

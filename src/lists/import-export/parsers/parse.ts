@@ -3,6 +3,7 @@ import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../li
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { sanitizeListName, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
 import { parseJsonImport } from './json.ts'
+import { normalizeLineEndings } from './line-endings.ts'
 import { checkImportSize, parseOwnExport, TOO_LARGE_FAILURE } from './own-exports.ts'
 import { parsePlainTextImport } from './plain-text.ts'
 import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
@@ -12,9 +13,9 @@ import { extractFrontMatter, stripCodeFences } from './text-asides.ts'
 
 /** Parses the lists in an imported text, detecting its format from the content. */
 export function parseImportText(text: string, options: ImportParseOptions = {}): ParsedFile | ParseFailure {
-  const tooLarge = checkImportSize(text.slice(0, 200), text.length)
+  const tooLarge = checkImportSize(text, text.length)
   if (tooLarge) return tooLarge
-  const source = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+  const source = normalizeLineEndings(text.replace(/^\ufeff/, ''))
   const parsed = parseOwnExport(source, options) ?? parseOtherText(source, options)
   return 'why' in parsed ? parsed : (findNothingReadFailure(parsed) ?? parsed)
 }

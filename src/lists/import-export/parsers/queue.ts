@@ -1,6 +1,8 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
+import { MAX_IMPORTED_EXPORT_BYTES } from '../../limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import { checkImportSize } from './own-exports.ts'
 import { parseImportText } from './parse.ts'
 
 const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
@@ -13,6 +15,7 @@ const MAX_INLINE_LENGTH = 64_000
 export const MAX_QUEUED_IMPORTS = 6
 
 let queued = 0
+let queuedLength = 0
 let queueTail: Promise<unknown> = Promise.resolve()
 
 /**
@@ -24,11 +27,15 @@ export async function parseImportTextQueued(
   options: ImportParseOptions
 ): Promise<ParsedFile | ParseFailure | 'busy'> {
   if (text.length <= MAX_INLINE_LENGTH) return parseImportText(text, options)
-  if (queued >= MAX_QUEUED_IMPORTS) return 'busy'
+  const tooLarge = checkImportSize(text, text.length)
+  if (tooLarge) return tooLarge
+  if (queued >= MAX_QUEUED_IMPORTS || queuedLength + text.length > MAX_IMPORTED_EXPORT_BYTES) return 'busy'
   queued += 1
+  queuedLength += text.length
   const message = queueTail.then(() => once(new Worker(WORKER_URL, { workerData: [text, options] }), 'message'))
   const release = () => {
     queued -= 1
+    queuedLength -= text.length
   }
   queueTail = message.then(release, release)
   const [result] = await message
