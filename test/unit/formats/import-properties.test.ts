@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import { isValidQuantity, MAX_UNIT_LENGTH } from '../../../src/lists/items/quantity.ts'
-import { MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../../src/lists/limits.ts'
-import { countCodePoints, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
 import { fc } from '../../helper/fast-check.ts'
+import { arbitraryImportText, assertParsesToValidResult } from '../../helper/parser-fuzz.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 
 /** Line templates. Each `W` is replaced with a random word. */
@@ -50,37 +48,10 @@ test('import loses no word: each appears in a list or in a remark', () => {
   )
 })
 
-test('any text is either rejected or imported within the field limits', () => {
-  const piece = fc.constantFrom(
-    ...'a|1,5|2|;|,|\t|\n|"|\'|#|# |## |- [ ] |[|]|{|}|:|"name":|"items":|null|Artigo|Quantidade|Lista|=|\f|\0|x|✓|  > |[abc]'.split(
-      '|'
-    )
-  )
+test('any text is either rejected or parsed to valid items, as a file and as typed lines', () => {
   const arbitraryText = fc.oneof(
-    fc.string({ unit: 'binary', maxLength: 200 }),
-    fc.array(piece, { maxLength: 30 }).map(pieces => pieces.join('')),
-    fc.json().filter(json => json.length < 2000)
+    { arbitrary: arbitraryImportText, weight: 4 },
+    { arbitrary: fc.string({ unit: 'binary', maxLength: 200 }), weight: 1 }
   )
-  fc.assert(
-    fc.property(arbitraryText, text => {
-      const file = parseImportText(text)
-      if ('why' in file) return
-      for (const { name, items } of file.lists) {
-        assert.ok(countCodePoints(name) <= MAX_LIST_NAME_LENGTH)
-        for (const { name, thousandths, unit, shop, note } of items) {
-          assert.ok(
-            hasVisibleCharacters(name) &&
-              countCodePoints(name) <= MAX_TEXT_FIELD_LENGTH &&
-              countCodePoints(shop) <= MAX_TEXT_FIELD_LENGTH
-          )
-          assert.ok(
-            isValidQuantity(thousandths) &&
-              countCodePoints(unit) <= MAX_UNIT_LENGTH &&
-              countCodePoints(note) <= MAX_NOTE_LENGTH
-          )
-        }
-      }
-    }),
-    { numRuns: reduceCaseCountInQuickRun(5000) }
-  )
+  fc.assert(fc.property(arbitraryText, assertParsesToValidResult), { numRuns: reduceCaseCountInQuickRun(5000) })
 })
