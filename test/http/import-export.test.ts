@@ -24,6 +24,7 @@ interface ImportForm {
   name?: string
   do?: string
   to?: string
+  columns?: string
   operation?: string
 }
 
@@ -102,6 +103,47 @@ describe('import and export pages', () => {
       /action="(\/carrinho\/anular)".*?name="version" value="(\d+)"/s.exec(list.text) ?? []
     assert.equal((await client.post(undo, { version, operation: 'undo-the-import' })).status, 303)
     assert.deepEqual(await getQuantities(client), ['6 Ovos'])
+  })
+
+  test('the preview shows what each column is read as, and the user’s choices apply to the import', async t => {
+    const ana = await createSignedInBrowser(t, site.server)
+    const text = 'Ana;sal;2\nRui;mel;3'
+    const choose = (page: TestResponse, column: number, role: string) => {
+      const button = new RegExp(`value="(column:[\\w-]+-${column}:${role})"`).exec(page.text)?.[1] ?? ''
+      return submitImport(ana, { text, do: button, columns: ana.hidden('columns') ?? '' })
+    }
+    const guessed = await submitImport(ana, { text })
+    assert.match(extractVisibleText(guessed.text), /Coluna 1 → Artigo .*Coluna 2 → Loja .*Coluna 3 → Quantidade/)
+    assert.doesNotMatch(guessed.text, /€/)
+    const nameless = await choose(guessed, 0, 'nothing')
+    assert.equal(nameless.status, 400)
+    const chosen = await choose(await choose(nameless, 1, 'name'), 2, 'price')
+    assert.match(
+      extractVisibleText(chosen.text),
+      /Coluna 1 → Fica de fora .*Coluna 2 → Artigo .*Coluna 3 → Preço.* sal 2,00\s€/
+    )
+    await submitImport(ana, {
+      text,
+      do: 'import',
+      columns: ana.hidden('columns') ?? '',
+      to: getTargets(chosen)[0] ?? ''
+    })
+    assert.deepEqual(await getQuantities(ana), ['1 sal', '1 mel'])
+  })
+
+  test('an existing list gets a file’s prices, aisles and currency as one change, and rejects another currency', async t => {
+    const ana = await createSignedInBrowser(t, site.server)
+    const text = 'Item,Qty,Price,Category\ntea,2,£1.20,Frozen\njam,1,,'
+    const [to = ''] = getTargets(await submitImport(ana, { text }))
+    const { version } = (
+      await submitImport(ana, { text, do: 'import', to }, { accept: 'application/json' })
+    ).json() as { version: number }
+    assert.match((await ana.get('/carrinho/ficheiro.csv')).text, /tea;2;.*;Congelados;1,20;;GBP/)
+    const rejected = await submitImport(ana, { text: 'Item,Price\nsal,1 €', do: 'import', to })
+    assert.equal(rejected.status, 409)
+    assert.match(extractVisibleText(rejected.text), /estão em EUR, e os dessa lista noutra moeda/)
+    await ana.post('/carrinho/anular', { operation: 'undo-import', version: String(version) })
+    assert.deepEqual(await getQuantities(ana), [])
   })
 
   test('a file’s aisles yield to the corrections and items of an existing list', async t => {

@@ -3,7 +3,7 @@ import Type from 'typebox'
 import { checkListAccess, listBasePath } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
+import { getRequestCurrency, getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import {
   isNonEmptyUpload,
   registerMultipartUploads,
@@ -12,15 +12,27 @@ import {
 } from '../../http/request/uploads.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import type { Language } from '../../i18n/index.ts'
+import { formatAisle } from '../../lists/aisles/labels.ts'
 import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
-import type { ImportService } from '../../lists/import-export/service.ts'
-import type { DecimalSeparator, ListData, ParsedFile } from '../../lists/import-export/types.ts'
+import { type ColumnSummary, summariseImportTables } from '../../lists/import-export/parsers/table-summary.ts'
+import { type ImportService, toItemsForExistingList } from '../../lists/import-export/service.ts'
+import {
+  COLUMN_ROLES,
+  type DecimalSeparator,
+  type ImportExportItem,
+  type ListData,
+  type ParsedFile
+} from '../../lists/import-export/types.ts'
+import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_MB } from '../../lists/limits.ts'
+import { formatMoney } from '../../lists/prices/currency.ts'
+import { computeRowTotal } from '../../lists/prices/price.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
@@ -29,12 +41,13 @@ import { notFoundError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { stripInvisible } from '../../shared/text.ts'
+import { type ColumnChoices, formatColumnChoices, parseColumnChoices } from './import-columns.ts'
 import { type ImportTarget, loadImportTargets } from './import-targets.ts'
 
 const IMPORT_PATH = '/listas/importar'
 const FILE_FIELD = 'file'
 const importForm = defineForm(Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }), {
-  hidden: ['operation', 'do', 'name', 'decimal', 'to']
+  hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns']
 })
 const TEXT_FIELD = importForm.fields.text.name
 /**
@@ -60,11 +73,27 @@ interface ImportInput {
   name: string
   /** The id of the existing list that receives the items; empty to create lists. */
   to: string
+  choices?: ColumnChoices
+  tables?: ColumnSummary[][]
   parsed?: ParsedFile
   targets?: ImportTarget[]
 }
 
 const EMPTY_INPUT: ImportInput = { text: '', name: '', to: '' }
+
+/** Returns the currency of a price that names none, or only `$`: that of the chosen list, or else of the locale. */
+const getExpectedCurrency = (request: FastifyRequest, targets: readonly ImportTarget[], to: string): string =>
+  targets.find(({ id }) => String(id) === to)?.currency || getRequestCurrency(request)
+
+function presentItem(item: ImportExportItem, currency: string, language: Language) {
+  const total = computeRowTotal(withItemFieldDefaults(item))
+  return {
+    ...item,
+    amount: formatItemQuantityLabel(item.thousandths, item.unit, language),
+    aisle: formatAisle(item.aisle ?? '', language),
+    total: total === null ? '' : formatMoney(total, currency, language)
+  }
+}
 
 const countItems = (lists: readonly ListData[]): number => lists.reduce((sum, { items }) => sum + items.length, 0)
 
@@ -78,11 +107,12 @@ export async function registerImportRoutes(
 ): Promise<void> {
   const renderPage = (
     reply: FastifyReply,
-    { text, name, to, parsed, targets = [] }: ImportInput,
+    { text, name, to, choices, tables = [], parsed, targets = [] }: ImportInput,
     formErrors: FormErrors,
     isLost = false
   ) => {
     const lang = getRequestLanguage(reply.request)
+    const expectedCurrency = getExpectedCurrency(reply.request, targets, to)
     return reply.page('lists/import', {
       text,
       isLost,
@@ -93,6 +123,12 @@ export async function registerImportRoutes(
       fields: listNameForm.fields,
       form: { name, to },
       targets,
+      columns: {
+        tables,
+        roles: COLUMN_ROLES,
+        choices: choices ? formatColumnChoices(choices) : '',
+        changedId: choices?.changedId ?? ''
+      },
       read: parsed && {
         ...parsed,
         shown: MAX_PREVIEW_ROWS,
@@ -102,7 +138,7 @@ export async function registerImportRoutes(
           ...list,
           items: list.items
             .slice(0, MAX_PREVIEW_ROWS)
-            .map(item => ({ ...item, amount: formatItemQuantityLabel(item.thousandths, item.unit, lang) })),
+            .map(item => presentItem(item, list.currency ?? expectedCurrency, lang)),
           more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
         }))
       },
@@ -149,7 +185,15 @@ export async function registerImportRoutes(
       input.name ||= getRequestTranslator(request)('lists.new')
       if (input.text.trim() === '') return rejectField(TEXT_FIELD, { key: 'import.nothing' })
       const knownShops = await shopService.findKnownNames(request.db, getSignedInAccount(request).id)
-      const parsed = await parseImportTextQueued(input.text, { ...getDecimalOption(fields), shops: knownShops })
+      input.targets = await loadImportTargets(request, listService)
+      input.choices = parseColumnChoices(fields)
+      const parseOptions = {
+        ...getDecimalOption(fields),
+        shops: knownShops,
+        columns: input.choices.roles,
+        expectedCurrency: getExpectedCurrency(request, input.targets, input.to)
+      }
+      const parsed = await parseImportTextQueued(input.text, parseOptions)
       request.db.resetDeadline()
       if (parsed === 'busy') {
         return sendRouteOutcome(request, reply, {
@@ -159,9 +203,9 @@ export async function registerImportRoutes(
           page: formErrors => renderPage(reply, input, formErrors)
         })
       }
+      input.tables = summariseImportTables(input.text, parseOptions)
       if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
       input.parsed = parsed
-      input.targets = await loadImportTargets(request, listService)
       if (rawValue(fields, 'do') !== 'import') {
         return sendRouteOutcome(request, reply, {
           json: () => ({ ...parsed, lists: toFrozenImportFormat(parsed.lists) }),
@@ -183,7 +227,8 @@ export async function registerImportRoutes(
         getSignedInAccount(request).id,
         lists,
         formIdempotencyKey(fields, 'import'),
-        getRequestLanguage(request)
+        getRequestLanguage(request),
+        getRequestCurrency(request)
       )
       if (!('lists' in result)) {
         return rejectForm(request, reply, result.status, { page: formErrors => renderPage(reply, input, formErrors) })
@@ -210,13 +255,20 @@ export async function registerImportRoutes(
     page: (formErrors: FormErrors) => Promise<unknown>
   ) {
     const { request } = reply
-    // Lists show the newest item first, so the file's first item is added last.
-    const items = lists.flatMap(list => list.items).toReversed()
+    const rejectTarget = (fieldError: FieldError, error: string) =>
+      sendRouteOutcome(request, reply, { status: 409, error, errors: { to: fieldError }, page })
+    const items = toItemsForExistingList(lists)
+    if (!items) return rejectTarget({ key: 'file.tooLargeToAdd' }, 'too_large')
     const result = await itemService.addItems(request.db, await checkListAccess(request, id), items, {
       key: formIdempotencyKey(getFormBody(request), 'import into', id),
       merge: true,
       isCopy: true
     })
+    if (result.status === 'otherCurrency') {
+      const [currency = '', another] = new Set(items.flatMap(item => item.currency ?? []))
+      const key = another ? 'import.severalCurrencies' : 'import.otherCurrency'
+      return rejectTarget({ key, params: { currency } }, 'other_currency')
+    }
     if (!('items' in result)) return rejectForm(request, reply, result.status, { page })
     const { status, listId, version } = result
     const base = listBasePath(id)

@@ -9,6 +9,8 @@ import type { ListService } from '../../lists/service.ts'
 export interface ImportTarget {
   id: ListId
   name: string
+  /** Empty if the list has none yet. */
+  currency: string
 }
 
 /** Returns the lists that the signed-in user may write to. */
@@ -19,5 +21,5 @@ export async function loadImportTargets(
   const lists = await listService.findAll(request.db, getSignedInAccount(request).id)
   return lists
     .filter(({ role }) => hasRole(role, 'writer'))
-    .map(list => ({ id: toListIdOrFirst(list), name: listDisplayName(request, list) }))
+    .map(list => ({ id: toListIdOrFirst(list), name: listDisplayName(request, list), currency: list.currency }))
 }

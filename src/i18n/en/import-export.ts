@@ -31,6 +31,46 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.again': 'What you sent was not kept. Paste the text again, or choose the file again.',
   'import.nothing': 'Paste the text of a list or choose a file.',
   'import.busy': 'Many files are arriving. Wait a few seconds and try again.',
+  'import.columns': 'Columns',
+  'import.columns.of': 'Columns of table {number}',
+  'import.columns.hint':
+    'To read a column differently, open it and choose. For items side by side, choose “Item” for each of their columns.',
+  'import.result': 'What will be imported',
+  'import.column': 'Column {number}',
+  'import.column.choose': 'Read “{name}” as',
+  'import.role.name': 'Item',
+  'import.role.quantity': 'Quantity',
+  'import.role.unit': 'Unit',
+  'import.role.shop': 'Shop',
+  'import.role.aisle': 'Aisle',
+  'import.role.price': 'Price',
+  'import.role.unitPrice': 'Price per kg, l or piece',
+  'import.role.total': 'Total of the line',
+  'import.role.done': 'Bought',
+  'import.role.note': 'Note',
+  'import.role.list': 'Name of the list',
+  'import.role.nothing': 'Left out',
+  'import.header': 'It was read as the titles of the columns, and not as an item.',
+  'import.quote': 'Quotation marks join several lines into one item. If that is not meant, delete them in the text.',
+  'import.aisle': 'This category is not a known aisle. It goes into the note of each item that has it.',
+  'import.price.unread': 'This price cannot be read. What is written goes into the note.',
+  'import.price.otherUnit': 'The price is for another unit than the item’s, and goes into the note.',
+  'import.price.otherCurrency': 'The price is in another currency than those above it, and goes into the note.',
+  'import.price.ofAmount':
+    'Here and in similar lines, the price was read as that of the whole weight or volume. If it is per kg or litre, change the column.',
+  'import.price.perUnit':
+    'Here and in similar lines, the price was read as that of one kg or litre. If it is for the whole amount, change the column to “Price”.',
+  'import.otherCurrency':
+    'The file’s prices are in {currency}, and that list’s are in another currency. Import into a new list, or change the currency in the list’s options.',
+  'import.severalCurrencies':
+    'The file has prices in several currencies, and a list has only one. Import into new lists.',
+  'import.workbook.tooManySheets':
+    'It has more than {max} sheets. Copy those that you want into a new file, and import that.',
+  'import.workbook.tooLarge':
+    'Unpacked, it is larger than {max} MB. Save the sheet with the list as CSV, and import that file.',
+  'import.workbook.largeSheets':
+    'Unpacked, it has too much data for so many sheets. Copy those that you want into a new file, and import that.',
+  'import.workbook.tooMuchText': 'Its cells have more than {max} MB of text. Split it in two.',
   'flash.imported': { one: 'Imported “{name}”.', other: 'Imported {count} lists.' },
   'flash.importedInto': { one: 'Imported {count} item into “{name}”.', other: 'Imported {count} items into “{name}”.' },
   'flash.importUndone': {
@@ -43,6 +83,7 @@ export const importExportTexts: Translations<typeof pt> = {
   'export.csv': 'CSV for Excel (.csv)',
   'export.json': 'JSON (.json)',
   'export.md': 'Markdown text (.md)',
+  'export.column.currency': 'Currency',
   'export.hint': 'To turn the file back into lists, use “Import a list”.',
   'export.tooMany': 'There are more than {max} items, too many for one file. Save one list at a time, in its options.'
 }

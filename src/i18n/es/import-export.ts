@@ -31,6 +31,46 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.again': 'Lo que has enviado no se ha guardado. Pega el texto otra vez, o elige otra vez el archivo.',
   'import.nothing': 'Pega el texto de una lista o elige un archivo.',
   'import.busy': 'Están llegando muchos archivos. Espera unos segundos e inténtalo otra vez.',
+  'import.columns': 'Columnas',
+  'import.columns.of': 'Columnas de la tabla {number}',
+  'import.columns.hint':
+    'Para leer una columna de otra manera, ábrela y elige. Si hay artículos uno al lado de otro, elige «Artículo» en cada una de sus columnas.',
+  'import.result': 'Lo que se va a importar',
+  'import.column': 'Columna {number}',
+  'import.column.choose': 'Leer «{name}» como',
+  'import.role.name': 'Artículo',
+  'import.role.quantity': 'Cantidad',
+  'import.role.unit': 'Unidad',
+  'import.role.shop': 'Tienda',
+  'import.role.aisle': 'Pasillo',
+  'import.role.price': 'Precio',
+  'import.role.unitPrice': 'Precio por kg, l o unidad',
+  'import.role.total': 'Total de la línea',
+  'import.role.done': 'Comprado',
+  'import.role.note': 'Nota',
+  'import.role.list': 'Nombre de la lista',
+  'import.role.nothing': 'Se deja fuera',
+  'import.header': 'Se ha leído como los títulos de las columnas, y no como un artículo.',
+  'import.quote':
+    'Unas comillas unen varias líneas en un solo artículo. Si no es lo que quieres, bórralas en el texto.',
+  'import.aisle': 'Esta categoría no es un pasillo conocido. Va a la nota de cada artículo que la tiene.',
+  'import.price.unread': 'Este precio no se puede leer. Lo que está escrito va a la nota.',
+  'import.price.otherUnit': 'El precio es de una unidad distinta de la del artículo, y va a la nota.',
+  'import.price.otherCurrency': 'El precio está en una moneda distinta de la de los anteriores, y va a la nota.',
+  'import.price.ofAmount':
+    'Aquí y en las líneas parecidas, el precio se ha leído como el de todo el peso o volumen. Si es por kg o litro, cambia la columna.',
+  'import.price.perUnit':
+    'Aquí y en las líneas parecidas, el precio se ha leído como el de un kg o litro. Si es el de toda la cantidad, cambia la columna a «Precio».',
+  'import.otherCurrency':
+    'Los precios del archivo están en {currency}, y los de esa lista en otra moneda. Importa a una lista nueva, o cambia la moneda en las opciones de la lista.',
+  'import.severalCurrencies':
+    'El archivo tiene precios en varias monedas, y una lista solo tiene una. Importa a listas nuevas.',
+  'import.workbook.tooManySheets': 'Tiene más de {max} hojas. Copia las que quieras a un archivo nuevo e importa ese.',
+  'import.workbook.tooLarge':
+    'Descomprimido, ocupa más de {max} MB. Guarda la hoja de la lista como CSV e importa ese archivo.',
+  'import.workbook.largeSheets':
+    'Descomprimido, tiene demasiados datos para tantas hojas. Copia las que quieras a un archivo nuevo e importa ese.',
+  'import.workbook.tooMuchText': 'Sus celdas tienen más de {max} MB de texto. Divídelo en dos.',
   'flash.imported': { one: 'Lista «{name}» importada.', other: '{count} listas importadas.' },
   'flash.importedInto': {
     one: '{count} artículo importado a «{name}».',
@@ -46,6 +86,7 @@ export const importExportTexts: Translations<typeof pt> = {
   'export.csv': 'CSV para Excel (.csv)',
   'export.json': 'JSON (.json)',
   'export.md': 'Texto Markdown (.md)',
+  'export.column.currency': 'Moneda',
   'export.hint': 'Para recuperar las listas del archivo, usa «Importar una lista».',
   'export.tooMany':
     'Son más de {max} artículos, demasiados para un archivo. Guarda lista a lista, en las opciones de cada una.'

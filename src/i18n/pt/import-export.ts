@@ -28,6 +28,46 @@ export const importExportTexts = {
   'import.again': 'O que enviou não ficou guardado. Cole o texto outra vez, ou escolha outra vez o ficheiro.',
   'import.nothing': 'Cole o texto de uma lista ou escolha um ficheiro.',
   'import.busy': 'Há muitos ficheiros a chegar. Espere uns segundos e tente outra vez.',
+  'import.columns': 'Colunas',
+  'import.columns.of': 'Colunas da tabela {number}',
+  'import.columns.hint':
+    'Para ler uma coluna de outra maneira, abra-a e escolha. Se houver artigos lado a lado, escolha «Artigo» em cada uma das suas colunas.',
+  'import.result': 'O que vai ser importado',
+  'import.column': 'Coluna {number}',
+  'import.column.choose': 'Ler «{name}» como',
+  'import.role.name': 'Artigo',
+  'import.role.quantity': 'Quantidade',
+  'import.role.unit': 'Unidade',
+  'import.role.shop': 'Loja',
+  'import.role.aisle': 'Corredor',
+  'import.role.price': 'Preço',
+  'import.role.unitPrice': 'Preço por kg, l ou unidade',
+  'import.role.total': 'Total da linha',
+  'import.role.done': 'Comprado',
+  'import.role.note': 'Nota',
+  'import.role.list': 'Nome da lista',
+  'import.role.nothing': 'Fica de fora',
+  'import.header': 'Foi lida como os títulos das colunas, e não como um artigo.',
+  'import.quote':
+    'Umas aspas juntam várias linhas num só artigo. Se não era essa a intenção, apague as aspas no texto.',
+  'import.aisle': 'Esta categoria não é um corredor conhecido. Vai para a nota de cada artigo que a tem.',
+  'import.price.unread': 'Este preço não se consegue ler. O que está escrito vai para a nota.',
+  'import.price.otherUnit': 'O preço é de uma unidade diferente da do artigo, e vai para a nota.',
+  'import.price.otherCurrency': 'O preço está numa moeda diferente da dos anteriores, e vai para a nota.',
+  'import.price.ofAmount':
+    'Aqui e nas linhas parecidas, o preço foi lido como o de todo o peso ou volume. Se é por kg ou litro, mude a coluna.',
+  'import.price.perUnit':
+    'Aqui e nas linhas parecidas, o preço foi lido como o de um kg ou litro. Se é o de toda a quantidade, mude a coluna para «Preço».',
+  'import.otherCurrency':
+    'Os preços do ficheiro estão em {currency}, e os dessa lista noutra moeda. Importe para uma lista nova, ou mude a moeda nas opções da lista.',
+  'import.severalCurrencies':
+    'O ficheiro tem preços em várias moedas, e uma lista só tem uma. Importe para listas novas.',
+  'import.workbook.tooManySheets': 'Tem mais de {max} folhas. Copie as que quer para um ficheiro novo e importe esse.',
+  'import.workbook.tooLarge':
+    'Descomprimido, tem mais de {max} MB. Guarde a folha da lista como CSV e importe esse ficheiro.',
+  'import.workbook.largeSheets':
+    'Descomprimido, tem demasiados dados para tantas folhas. Copie as que quer para um ficheiro novo e importe esse.',
+  'import.workbook.tooMuchText': 'As suas células têm mais de {max} MB de texto. Divida-o em dois.',
   'flash.imported': { one: 'Lista «{name}» importada.', other: '{count} listas importadas.' },
   'flash.importedInto': {
     one: '{count} artigo importado para «{name}».',
@@ -43,6 +83,7 @@ export const importExportTexts = {
   'export.csv': 'CSV para Excel (.csv)',
   'export.json': 'JSON (.json)',
   'export.md': 'Texto Markdown (.md)',
+  'export.column.currency': 'Moeda',
   'export.hint': 'Para recuperar as listas do ficheiro, use «Importar uma lista».',
   'export.tooMany':
     'São mais de {max} artigos, demasiados para um ficheiro. Guarde lista a lista, nas opções de cada uma.'

@@ -50,21 +50,8 @@ export const COLUMN_ROLES = [
 ] as const
 export type ColumnRole = (typeof COLUMN_ROLES)[number]
 
-/** How a column of a table was read, for the preview. */
-export interface ColumnSummary {
-  /** Identifies the column in `ImportParseOptions.columns`. Tables with the same header share their ids. */
-  id: string
-  /** The position in its table, from 1. */
-  number: number
-  /** Empty if the table has no header. */
-  title: string
-  /** The first few cells, truncated. */
-  examples: string[]
-  role: ColumnRole
-}
-
 export interface ImportParseOptions {
-  /** The roles that the user chose, by `ColumnSummary.id`. */
+  /** The roles that the user chose, by the ids of `summariseImportTables`. */
   columns?: Readonly<Record<string, ColumnRole>>
   /** The separator that the user chose after being prompted because of `ParsedFile.decimal`. */
   decimal?: DecimalSeparator
@@ -82,8 +69,6 @@ export interface ParsedFile {
   doubts: ImportLineWarning[]
   /** The decimal separator that was assumed. Set only if the other one would give different quantities. */
   decimal?: DecimalSeparator
-  /** The columns of each table, in all sheets. Absent for other formats, and for our own exports. */
-  tables?: ColumnSummary[][]
 }
 
 /**

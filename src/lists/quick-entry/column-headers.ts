@@ -11,7 +11,8 @@ const UNIT_PRICE_NAMES = 'preco unitario|valor unitario|unit price|precio unitar
 const COLUMN_NAMES: Readonly<Record<PastedColumnKind, string>> = {
   name:
     'nome|artigo|artigos|produto|produtos|item|itens|descricao|ingrediente|ingredientes|compras|lista|lista de compras|o que|name|items|' +
-    'product|products|article|description|ingredient|ingredients|shopping list|what|nombre|articulo|articulos|producto|productos|descripcion|food|alimento|comida',
+    'product|products|article|description|ingredient|ingredients|shopping list|what|nombre|articulo|articulos|producto|productos|descripcion|food|alimento|comida|' +
+    'nome do produto|nome do artigo|item name|product name|nombre del producto|nombre del articulo',
   quantity: 'quantidade|quantidades|quant|qtd|qtde|qt|quantity|qty|amount|count|how many|how much|cantidad|cant',
   unit: 'unidade|unidades|un|uni|unid|und|medida|unit|units|uom|measure|unidad|ud|uds',
   shop: 'loja|lojas|local|onde|supermercado|mercado|shop|store|where|market|supermarket|tienda|donde|super',

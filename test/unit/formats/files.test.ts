@@ -9,21 +9,13 @@ import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFile
 const folder = join(REPO_ROOT, 'test/unit/formats/files')
 
 const mealie = [': 2 apples', ': 1.5 kg potatoes', ': 1 milk', ': 1 batteries']
-const tandoor = [': 2 l Milk (Dairy)', ': 1.5 kg Cheese (Dairy)', ': 1 Batteries']
-const koffan = [
-  'Semana: 1 Leite (Lacticínios; meio gordo)',
-  'Semana: 2 kg queijo (Lacticínios) ✓',
-  'Festa: 1 Bolo (Doces; ?)'
-]
+const tandoor = [': 2 l Milk', ': 1.5 kg Cheese', ': 1 Batteries']
+const koffan = ['Semana: 1 Leite (meio gordo)', 'Semana: 2 kg queijo ✓', 'Festa: 1 Bolo (?)']
 
 /** The expected items and remarks for each sample file. */
 const files: Record<string, [items: string[], remarks?: string[]]> = {
   'excel-portugal.csv': [
-    [
-      'Compras de sábado: 2 Pão de forma @Lidl (Preço: 1,29 €) ✓',
-      'Compras de sábado: 1.5 kg Açúcar',
-      'Compras de sábado: 0.75 Maçãs'
-    ],
+    ['Compras de sábado: 2 Pão de forma @Lidl ✓', 'Compras de sábado: 1.5 kg Açúcar', 'Compras de sábado: 0.75 Maçãs'],
     ['2 file.aside']
   ],
   'excel-spain.csv': [[': 6 l Leche @Mercadona (entera, la azul) ✓', ': 1.25 kg Piñones', ': 1500 g Jamón @Mercado']],
@@ -33,18 +25,18 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
   'excel-unicode.txt': [[': 2 Milk @Target', ': 1.5 lb Apples @Trader Joe’s']],
   'workbook.xlsx': [
     [
-      'Compras de sábado: 1.5 kg Laranjas @Mercado (Data: 2026-04-03; Preço: 1.29) ✓',
-      'Compras de sábado: 6 Leite @Lidl (Preço: 0.89)',
+      'Compras de sábado: 1.5 kg Laranjas @Mercado (Data: 2026-04-03) ✓',
+      'Compras de sábado: 6 Leite @Lidl',
       'Compras de sábado: 1 Pão "de forma"; fatiado',
       'Compras de sábado: 0.333 kg Arroz',
       'Compras de sábado: 1 Fórmula',
       'Festa: 20 Balões'
     ],
-    ['8 file.rounded']
+    ['4 import.price.ofAmount', '8 file.rounded']
   ],
   'phone.txt': [['Compras: 1 Leite', 'Compras: 2 kg batatas ✓', 'Compras: 1 Pão de forma']],
   'koffan.csv': [koffan, ['6 file.aside']],
-  'koffan.json': [['Semana: 1 Leite (meio gordo)', 'Semana: 2 kg queijo ✓', 'Festa: 1 Bolo (?)', 'Usuais: 1 Pão']],
+  'koffan.json': [[...koffan, 'Usuais: 1 Pão']],
   'kitchenowl.json': [[], ['file.onlyNames']],
   'mealie.md': [mealie],
   'mealie.txt': [mealie],

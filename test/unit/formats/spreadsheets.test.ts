@@ -19,7 +19,7 @@ describe('spreadsheet import', () => {
       )
     )
     assert.deepEqual(formatImportedItemsForTest(file), [
-      'Compras de sábado: 6 Leite @Lidl (Preço: 0,89) ✓',
+      'Compras de sábado: 6 Leite @Lidl ✓',
       'Compras de sábado: 1.5 kg Laranjas @Mercado',
       'Compras de sábado: 1 Pão "de forma"'
     ])

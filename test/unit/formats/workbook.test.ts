@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { type CellValue, writeXlsx } from 'hucre/xlsx'
+import { type CellValue, writeXlsx, writeXlsxStream } from 'hucre/xlsx'
 import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
 import { MAX_ITEMS_PER_LIST } from '../../../src/lists/limits.ts'
 import { REPO_ROOT } from '../../helper.ts'
@@ -60,7 +60,9 @@ describe('XLSX import', () => {
     }
     const rows = Array.from({ length: MAX_ITEMS_PER_LIST + 200 }, () => ['Sal'])
     const tooMany = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS_PER_LIST } } }
-    assert.deepEqual(await decodeImportFileToText(withDeclaredSize(1_000_000_000)), tooMany)
+    assert.deepEqual(await decodeImportFileToText(withDeclaredSize(1_000_000_000)), {
+      why: { key: 'import.workbook.tooLarge', params: { max: 24 } }
+    })
     assert.deepEqual(await decodeImportFileToText(await writeXlsx({ sheets: [{ name: 'Casa', rows }] })), tooMany)
     assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length / 2)), { why: { key: 'file.zip' } })
     assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
@@ -69,7 +71,27 @@ describe('XLSX import', () => {
   test('rejects a small workbook with too many sheets or a long repeated text', async () => {
     const manySheets = Array.from({ length: 51 }, (_, index) => ({ name: `Casa ${index}`, rows: [['Sal']] }))
     const repeating = [{ name: 'Casa', rows: Array.from({ length: 400 }, () => ['sal '.repeat(4000)]) }]
-    for (const sheets of [manySheets, repeating])
-      assert.ok('why' in (await decodeImportFileToText(await writeXlsx({ sheets }))))
+    const largeSheets = [
+      ...manySheets.slice(2),
+      { name: 'Texto', rows: [...Array(100).keys()].map(n => [`${n}`.repeat(8000)]) }
+    ]
+    for (const [sheets, why] of [
+      [manySheets, { key: 'import.workbook.tooManySheets', params: { max: 50 } }],
+      [largeSheets, { key: 'import.workbook.largeSheets' }],
+      [repeating, { key: 'import.workbook.tooMuchText', params: { max: 5 } }]
+    ] as const)
+      assert.deepEqual(await decodeImportFileToText(await writeXlsx({ sheets })), { why })
+  })
+
+  test('reads a ZIP64 workbook, whose sizes are in an extra field', async () => {
+    const bytes = Buffer.from(
+      await new Response(writeXlsxStream([['Sal']], { name: 'Casa', zip64: true })).arrayBuffer()
+    )
+    assert.deepEqual(await decodeImportFileToText(bytes), { text: '\fCasa\f\nSal' })
+    const entry = bytes.indexOf('PK\x01\x02', 'latin1')
+    bytes.writeBigUInt64LE(2n ** 33n, entry + 46 + bytes.readUInt16LE(entry + 28) + 4)
+    assert.deepEqual(await decodeImportFileToText(bytes), {
+      why: { key: 'import.workbook.tooLarge', params: { max: 24 } }
+    })
   })
 })

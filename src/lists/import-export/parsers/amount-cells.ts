@@ -1,12 +1,21 @@
-import { parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
+import { findStandardUnit, inflectUnit, MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
+import { UNITS_ONLY_BEFORE_NAME } from '../../quick-entry/words.ts'
 import type { ImportExportItem } from '../types.ts'
 import { type DecimalNotation, extractLeadingNumber, parseQuantityCell } from './numbers.ts'
-import type { ImportRowCellGetter } from './table-detection.ts'
+import type { ImportRowCellGetter } from './table-layout.ts'
 
 /** Parses a row's quantity and unit. The unit may be in the quantity cell, and both may be in the name cell. */
+
+/** Returns whether a text is a known unit: `kg`, `oz`, or one with a known plural, such as `lata`. */
+export const isUnitWord = (text: string): boolean =>
+  text !== '' &&
+  text.length <= MAX_UNIT_LENGTH &&
+  (findStandardUnit(text) !== undefined ||
+    UNITS_ONLY_BEFORE_NAME.includes(text.toLowerCase()) ||
+    inflectUnit(QUANTITY_SCALE, text) !== inflectUnit(2 * QUANTITY_SCALE, text))
 
 /** Splits a row's quantity into the number as written and its unit. The unit is undefined if it is invalid. */
 export function splitRowQuantityAndUnit(getCell: ImportRowCellGetter): { number: string; unit: string | undefined } {

@@ -3,22 +3,39 @@ import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkbo
 
 /** Folded words that spreadsheets and their users write for a bought item. */
 const TICKED_WORDS = new Set(
-  'true verdadeiro verdadero v sim s si yes y 1 ok feito comprado bought done hecho'.split(' ')
+  (
+    'true|verdadeiro|verdadero|v|sim|s|si|yes|y|1|ok|feito|comprado|comprada|comprados|compradas|ja comprado|comprei|' +
+    'concluido|tenho|ja tenho|no cesto|no carrinho|bought|done|purchased|complete|completed|checked|got|got it|have|' +
+    'in cart|in basket|hecho|listo|completado|ya comprado|tengo|en la cesta|en el carrito'
+  ).split('|')
 )
-const UNTICKED_WORDS = new Set('false falso f nao n no 0 - ✗ ✘ ❌ ❎ ✖'.split(' '))
+const UNTICKED_WORDS = new Set(
+  (
+    'false|falso|f|nao|n|no|0|-|✗|✘|❌|❎|✖|por comprar|a comprar|comprar|nao comprado|falta|em falta|pendente|por fazer|' +
+    'to buy|buy|need|needed|need to buy|needs action|not bought|not purchased|not yet|pending|open|active|todo|to do|' +
+    'incomplete|unchecked|pendiente|sin comprar|no comprado|por hacer'
+  ).split('|')
+)
 /** Matches a date, which in a column of ticks means that the item was bought. */
 const DATE = /^\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b/
 
 /** Returns whether a cell means ticked or unticked, or undefined if it means neither. */
 export function parseBoughtCell(cell: string): boolean | undefined {
-  const word = foldCaseAndAccents(cell)
+  const word = foldCaseAndAccents(cell.replace(/_|\ufe0f/g, ' '))
   if (word === '' || UNTICKED_WORDS.has(word)) return false
   if (TICKED_WORDS.has(word) || DATE.test(word)) return true
   const { text, done } = stripBulletsAndCheckboxes(cell)
-  return text === '' ? done : undefined
+  if (text === '') return done
+  // `✅ Comprado`, `☐ To buy`.
+  const rest = foldCaseAndAccents(text)
+  return TICKED_WORDS.has(rest) || (UNTICKED_WORDS.has(rest) ? false : undefined)
 }
 
 const isCross = (cell: string): boolean => /^[x×]$/i.test(cell)
+
+/** Returns whether a filled cell is typical of a column of ticks. A date is not: it may be any date. */
+export const isBoughtCell = (cell: string): boolean =>
+  isCross(cell) || (!DATE.test(cell) && parseBoughtCell(cell) !== undefined)
 
 /**
  * Creates a parser for a column of ticks, which returns undefined for an unclear cell. An x is a tick, unless the

@@ -9,7 +9,7 @@ const LEADING_NUMBER = /^\d+(?:[\s'’]\d{3})*(?:[.,]\d+)*/
 export const extractLeadingNumber = (cell: string): string => LEADING_NUMBER.exec(cell)?.[0] ?? ''
 
 /** Returns the decimal separator if the number alone determines it. */
-function detectDecimalSeparator(text: string): DecimalSeparator | undefined {
+export function detectDecimalSeparator(text: string): DecimalSeparator | undefined {
   const separators = text.match(/[.,]/g) ?? []
   const last = separators.at(-1)
   if (last === undefined || hasAmbiguousDecimalSeparator(text)) return undefined

@@ -1,192 +1,110 @@
-import Papa from 'papaparse'
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { getItemFieldSpec, type ItemFieldKey, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { guessPastedColumnKinds } from '../../quick-entry/cells.ts'
-import { findColumnKindByHeader, type PastedColumnKind } from '../../quick-entry/column-headers.ts'
+import { stripMarkdownEmphasis } from '../../quick-entry/bullets-and-checkboxes.ts'
+import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
+import { isMarkdownRule, MAX_CELLS, parseCsvRows, splitMarkdownRow } from './table-cells.ts'
+import { assignColumnKinds, createColumns, isNumberCell, isVagueAmount } from './table-columns.ts'
+import { countFilledCells, findFirstHeader, isOwnHeader, rateTitles, SAMPLE_ROWS } from './table-headers.ts'
+import { createShopPredicate } from './table-headings.ts'
 
-/** Detects whether a text is a table saved by a spreadsheet, and what its columns contain. */
-
-/** The meaning of a column in an imported table: a field of an item or of its list. */
-export type ImportColumnKind =
-  | PastedColumnKind
-  | ItemFieldKey
-  | 'list'
-  | 'template'
-  | 'number'
-  | 'label'
-  | 'unsure'
-  | 'nothing'
-
-/** Returns a row's cell in the given column, or an empty string if it has none. */
-export type ImportRowCellGetter = (column: ImportColumnKind) => string
+/** Detects whether a text is a table, as a spreadsheet saves it or as Markdown, and splits it into cells. */
 
 export interface DetectedImportTable {
   delimiter: string
-  /** All rows, including the header. Index 0 is line 1. */
+  /** All rows, with trimmed cells. Index 0 is line 1. */
   rows: string[][]
-  /** The index of the first item row. */
-  start: number
-  /** The cells of the header. */
-  names: readonly string[]
-  columns: readonly (ImportColumnKind | undefined)[]
+  /** In Markdown, the lines outside the tables by their index. Their rows are empty. */
+  prose: ReadonlyMap<number, string>
+  /** In Markdown, the indexes of the rows above a row of dashes. */
+  ruledRows: ReadonlySet<number>
 }
 
 const DELIMITERS = ['\t', ';', ',', '|']
-/** How many rows are searched for the header, which may follow a title, an author and a date. */
-const MAX_HEADER_SEARCH_ROWS = 20
-/** How many rows are sampled to guess the columns. */
-const SAMPLE_ROWS = 60
-/**
- * The maximum cells per row. The rest is dropped, because no list needs more and millions of cells would block the
- * server.
- */
-const MAX_CELLS = 100
-
-/** Folded header names that occur only in files, including Koffan's. A section is a place within a shop, not a shop. */
-const FILE_COLUMNS = new Map<string, ImportColumnKind>([
-  ...['lista', 'nome da lista', 'list', 'list name', 'nombre de la lista'].map(name => [name, 'list'] as const),
-  ...['modelo', 'template', 'plantilla'].map(name => [name, 'template'] as const),
-  ...['n.o da lista', 'list no', 'n.o de la lista'].map(name => [name, 'number'] as const),
-  ...['categoria', 'seccao', 'secao', 'category', 'section', 'department', 'seccion'].map(
-    name => [name, 'aisle'] as const
-  ),
-  ['section name', 'label'],
-  ['item name', 'name'],
-  ['item description', 'note'],
-  ['item completed', 'done'],
-  ['item uncertain', 'unsure'],
-  ['list icon', 'nothing'],
-  ...POST_V1_ITEM_FIELD_KEYS.flatMap(key =>
-    SUPPORTED_LANGUAGES.map(
-      language =>
-        [foldCaseAndAccents(getTranslatorForLanguage(language)(getItemFieldSpec(key).columnTitle)), key] as const
-    )
-  )
-])
-
-function mapHeaderColumns(names: readonly string[]): (ImportColumnKind | undefined)[] {
-  const folded = names.map(name =>
-    foldCaseAndAccents(name)
-      .replaceAll('_', ' ')
-      .replace(/[.:?]$/, '')
-  )
-  const fileColumns = folded.map(name => FILE_COLUMNS.get(name))
-  const itemColumns = names.map(findColumnKindByHeader)
-  // `Lista` may also be the header of the item names.
-  const hasName =
-    itemColumns.some((column, index) => column === 'name' && fileColumns[index] === undefined) ||
-    fileColumns.includes('name')
-  const hasList = hasName && fileColumns.includes('list')
-  // `Modelo` means a template only next to a list column; otherwise it is a product's model.
-  return names.map(
-    (_, index) =>
-      (hasList || fileColumns[index] !== 'list' ? resolveFileColumn(fileColumns[index], hasList) : undefined) ??
-      itemColumns[index]
-  )
-}
-
-const resolveFileColumn = (column: ImportColumnKind | undefined, hasList: boolean): ImportColumnKind | undefined =>
-  column === 'template' && !hasList ? 'other' : column
-
-/** Marks name columns without letters as row numbers, if there are several name columns. */
-const markRowNumberColumns = (
-  columns: readonly (ImportColumnKind | undefined)[],
-  rows: readonly string[][]
-): (ImportColumnKind | undefined)[] =>
-  columns.map((column, index) =>
-    column === 'name' &&
-    columns.lastIndexOf('name') !== columns.indexOf('name') &&
-    rows.every(row => !/\p{L}/u.test(row[index] ?? ''))
-      ? 'count'
-      : column
-  )
-
-/** Parses CSV. If a quote is never closed, all quotes count as ordinary characters. */
-function parseCsvRows(text: string, delimiter: string): string[][] {
-  const options = { delimiter, newline: '\n' } as const
-  const { data, errors } = Papa.parse<string[]>(text, options)
-  const hasUnclosedQuote = errors.some(({ code }) => code === 'MissingQuotes')
-  const rows = hasUnclosedQuote ? Papa.parse<string[]>(text, { ...options, quoteChar: '\0' }).data : data
-  return rows.map(row => row.slice(0, MAX_CELLS + 1))
-}
-
-/**
- * Returns whether a row is a header. With commas, two known column names are required, because one could be part of a
- * sentence.
- */
-const isHeader = (row: readonly string[], delimiter: string): boolean => {
-  const columns = mapHeaderColumns(row)
-  const candidates = delimiter === ',' ? columns : row.map(cell => cell.trim())
-  return columns.includes('name') && candidates.filter(Boolean).length > 1
-}
-
-/** Returns whether a row is a Markdown heading or list item, which is not a table row even if it contains commas. */
-const isMarkdownLine = ([first = '']: readonly string[]): boolean => /^\s*(?:#{1,6}(?:\s|$)|[-*+>]\s)/.test(first)
-
-/** Guesses each column's meaning by a majority of the rows, for a table without a header. */
-function voteOnColumns(rows: readonly string[][]): (ImportColumnKind | undefined)[] {
-  const votes: Map<ImportColumnKind, number>[] = []
-  for (const row of rows) {
-    for (const [index, column] of guessPastedColumnKinds(row).entries()) {
-      const counts = votes[index] ?? new Map<ImportColumnKind, number>()
-      votes[index] = counts
-      if (column) counts.set(column, (counts.get(column) ?? 0) + 1)
-    }
-  }
-  const taken = new Set<ImportColumnKind>()
-  return votes.map(counts => {
-    const [winner] = [...counts].filter(([column]) => !taken.has(column)).sort(([, a], [, b]) => b - a)
-    if (winner) taken.add(winner[0])
-    return winner?.[0]
-  })
-}
-
-/**
- * Guesses the columns of a table without a header. Returns undefined unless all rows have the same number of cells and
- * hold more than names.
- */
-function guessHeaderlessColumns(
-  sample: readonly string[][],
-  delimiter: string
-): (ImportColumnKind | undefined)[] | undefined {
-  const rows = sample.filter(row => row.some(cell => cell.trim() !== ''))
-  const [first] = rows
-  if (!first || rows.length < 2 || first.length < 2 || first.length > MAX_CELLS) return undefined
-  if (rows.some(row => row.length !== first.length || isMarkdownLine(row))) return undefined
-  const columns = voteOnColumns(rows.map(row => row.map(cell => cell.trim())))
-  const hasAmounts = columns.includes('quantity') || columns.includes('done')
-  // Plain text may also contain commas.
-  return columns.includes('name') && (hasAmounts || delimiter === '\t' || delimiter === ';') ? columns : undefined
-}
 
 /** Matches Excel's optional first line, which declares the delimiter. */
-const SEP_DIRECTIVE = /^sep=(.)\n/i
+const SEP_DIRECTIVE = /^sep=(.)(?=\n)/i
+
+const trimCell = (cell: string): string => cell.slice(0, MAX_IMPORT_VALUE_LENGTH).trim()
+
+function parseCsvTable(text: string, delimiter: string): DetectedImportTable {
+  const rows = parseCsvRows(text, delimiter).map(row => row.map(trimCell))
+  return { delimiter, rows, prose: new Map(), ruledRows: new Set() }
+}
+
+/** Keeps the bold markers of a row's only cell, where they mark a heading. */
+const stripEmphasis = (cells: string[]): string[] =>
+  countFilledCells(cells) === 1 ? cells : cells.map(stripMarkdownEmphasis)
+
+function parseMarkdownTable(text: string): DetectedImportTable {
+  const prose = new Map<number, string>()
+  const ruledRows = new Set<number>()
+  const rows = text.split('\n').map((line, index) => {
+    if (isMarkdownRule(line)) {
+      ruledRows.add(index - 1)
+      return []
+    }
+    const cells = splitMarkdownRow(line)
+    if (!cells && /[^-=*_+\s]/.test(line)) prose.set(index, trimCell(line))
+    return stripEmphasis(cells?.map(trimCell) ?? [])
+  })
+  return { delimiter: '|', rows, prose, ruledRows }
+}
+
+/** Returns whether a line is a Markdown heading or list item, which is not a table row even if it contains commas. */
+const isMarkdownLine = (line: string): boolean => /^\s*(?:#{1,6}(?: |$)|[-*+>] )/.test(line)
+
+/** Returns whether lines without a header are a table. Plain text may also contain commas. */
+function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTable, isSpaced: boolean): boolean {
+  const rows = allRows.filter(row => countFilledCells(row) > 0)
+  const wide = rows.filter(({ length }) => length > 1)
+  if (prose.size > 0 || rows.length < 2 || wide.length === 0) return false
+  if (rows.some(row => row.length > MAX_CELLS || isMarkdownLine(row[0] ?? ''))) return false
+  // `leite 1,5 l` has a decimal comma.
+  const splitsNumber = ([first = '', next = '', third]: string[]) =>
+    /(?:^|\s)\d+$/.test(first) && /^\d/.test(next) && (third === undefined || /\D/.test(first + next))
+  if (delimiter === ',' && wide.every(splitsNumber)) return false
+  const columns = assignColumnKinds(createColumns([], rows), createShopPredicate())
+  const amounts = columns.filter(({ kind }) => ['quantity', 'price', 'done'].includes(kind))
+  if (!columns.some(({ kind }) => kind === 'name')) return false
+  const isValue = (cell = '') => cell === '' || isNumberCell(cell) || isVagueAmount(cell)
+  const isRegular = amounts.some(
+    ({ index, kind }) => 2 * wide.filter(row => kind === 'done' || isValue(row[index])).length > wide.length
+  )
+  if (rows.every(({ length }) => length === rows[0]?.length))
+    return delimiter === '\t' || delimiter === ';' || (isSpaced ? isRegular : amounts.length > 0)
+  const hasHeadings = rows.some(row => row.length === 1 && /[:：]$/.test(row[0] ?? ''))
+  const hasNames = columns.some(({ kind, cells }) => kind === 'name' && 2 * cells.length > rows.length)
+  return isRegular && hasNames && !isSpaced && (!hasHeadings || 2 * wide.length > rows.length)
+}
 
 /** Detects and parses a table in a text with `\n` line endings. Returns undefined if the text is not a table. */
-export function detectImportTable(text: string): DetectedImportTable | undefined {
-  const [, declared] = SEP_DIRECTIVE.exec(text) ?? []
+export function detectImportTable(source: string): DetectedImportTable | undefined {
+  const [, declared] = SEP_DIRECTIVE.exec(source) ?? []
+  const text = source.replace(SEP_DIRECTIVE, '')
   const lines = text.slice(0, 200_000).split('\n', SAMPLE_ROWS)
-  const samples = (declared ? [declared] : DELIMITERS)
+  const isMarkdown = lines.some(line => isMarkdownRule(line) || /^\s*\|.*\|\s*$/.test(line))
+  const parse = (table: string, delimiter: string) =>
+    delimiter === '|' && isMarkdown ? parseMarkdownTable(table) : parseCsvTable(table, delimiter)
+  const isShop = createShopPredicate()
+  const candidates = (declared ? [declared] : DELIMITERS)
     .filter(delimiter => lines.some(line => line.includes(delimiter)))
-    .map(delimiter => ({ delimiter, sample: parseCsvRows(lines.join('\n'), delimiter) }))
-  const headers = samples.flatMap(({ delimiter, sample }) => {
-    const headerIndex = sample
-      .slice(0, MAX_HEADER_SEARCH_ROWS)
-      .findIndex(row => row.length <= MAX_CELLS && !isMarkdownLine(row) && isHeader(row, delimiter))
-    return headerIndex < 0 ? [] : { delimiter, sample, at: headerIndex }
-  })
+    .map(delimiter => {
+      const sample = parse(lines.join('\n'), delimiter)
+      const rows = sample.rows.map(row => (isMarkdownLine(row[0] ?? '') && row[0] !== '#' ? [] : row))
+      const spacedCount = lines.filter(line => /, /.test(line.replace(/"[^"]*"/g, ''))).length
+      const isSpaced = delimiter === ',' && 2 * spacedCount > lines.filter(line => line.includes(',')).length
+      const header = findFirstHeader(rows, isShop)
+      const isCertain = header !== undefined && rateTitles(rows[header.index] ?? []) === 2
+      // A single known word before a comma could be part of a sentence.
+      const isCredible = isCertain || (header !== undefined && header.kind !== 'guess' && !isSpaced)
+      const [ruled] = sample.ruledRows
+      const index = Math.min(isCredible ? header.index : Infinity, ruled !== undefined && ruled < 20 ? ruled : Infinity)
+      return { delimiter, sample, isSpaced, index, isCertain: isCertain || ruled !== undefined }
+    })
   // The earliest header wins, as a cell further down may look like one.
-  const [header] = headers.sort((a, b) => a.at - b.at)
-  if (header) {
-    const { delimiter, sample, at: headerIndex } = header
-    const names = (sample[headerIndex] ?? []).map(name => name.trim())
-    const columns = markRowNumberColumns(mapHeaderColumns(names), sample.slice(headerIndex + 1))
-    return { delimiter, rows: parseCsvRows(text, delimiter), start: headerIndex + 1, names, columns }
-  }
-  for (const { delimiter, sample } of samples) {
-    const columns = guessHeaderlessColumns(declared ? sample.slice(1) : sample, delimiter)
-    if (columns) return { delimiter, rows: parseCsvRows(text, delimiter), start: declared ? 1 : 0, names: [], columns }
-  }
-  return undefined
+  const headed = candidates.filter(({ index }) => index < Infinity).sort((a, b) => a.index - b.index)
+  const found =
+    candidates.find(({ sample }) => isOwnHeader(sample.rows[0] ?? [])) ??
+    headed.find(({ isCertain }) => isCertain) ??
+    headed[0] ??
+    candidates.find(({ sample, isSpaced }) => isHeaderlessTable(sample, isSpaced))
+  return found && parse(text, found.delimiter)
 }

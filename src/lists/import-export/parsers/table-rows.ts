@@ -1,184 +1,154 @@
-import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { findAisleByLabel } from '../../aisles/labels.ts'
-import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { joinShopNames } from '../../shops/shop-names.ts'
+import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import { parseImportRowAmount, splitRowQuantityAndUnit } from './amount-cells.ts'
-import { createBoughtColumnParser, parseBoughtCell } from './bought-column.ts'
+import { parseBoughtCell } from './bought-column.ts'
+import { createImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { createHeadingTracker } from './table-context.ts'
+import type { DetectedImportTable } from './table-detection.ts'
+import { isOwnHeader } from './table-headers.ts'
+import { classifyPlace, createShopPredicate, findHeadingRows, stripHeadingMarks } from './table-headings.ts'
+import { createItemReader, formatRow } from './table-items.ts'
 import {
-  createImportCollector,
-  type ImportCollector,
-  MAX_IMPORT_VALUE_LENGTH,
-  TOO_MANY_ITEMS_FAILURE
-} from './collector.ts'
-import { detectDecimalNotation } from './numbers.ts'
-import type { DetectedImportTable, ImportColumnKind, ImportRowCellGetter } from './table-detection.ts'
-import { importedLabelToNote } from './text-headings.ts'
+  divideIntoSections,
+  type ImportRowCellGetter,
+  MAX_TABLE_ROWS,
+  type OutsideLine,
+  type TableBlock,
+  type TableRow
+} from './table-layout.ts'
+import { findTotalRows, isTotalLabel } from './table-totals.ts'
 
-/** Converts the rows of a table into lists. */
-
-/** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
-const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
-const cleanCell = (cell: string): string => cell.slice(0, MAX_IMPORT_VALUE_LENGTH).trim().replace(FORMULA_ESCAPE, '')
-
-/** Columns that hold no item data. */
-const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing', 'count'])
-/** Columns whose cells go into the note unchanged. A label, such as a Koffan section, names a place within the shop. */
-const NOTE_COLUMNS = new Set<ImportColumnKind | undefined>(['note', 'label'])
-
-/** Matches the name cell of a spreadsheet's total row. */
-const TOTAL_LABEL = /^(?:sub-?)?(?:total|totais|totales|soma|suma|sum)(?: geral| general)?:?$/i
+/** Converts the rows of a table into lists, and decides which rows are items, headings, titles or sums. */
 
 /** Marks the rows that Koffan appends after its lists, one per previously bought item. */
 const KOFFAN_HISTORY_MARKER = '[HISTORY]'
 
-/**
- * Returns the list title from the rows above the header: the first row with a single filled cell. Other rows are
- * reported as skipped.
- */
-function extractTitle(rows: readonly string[][], { reportSkipped }: ImportCollector): string {
-  let title = ''
-  for (const [index, row] of rows.entries()) {
-    const cells = row.map(cell => cell.trim()).filter(hasVisibleCharacters)
-    const text = cells.join(' ')
-    if (text === '' || /^sep=.?$/i.test(text)) continue
-    if (title === '' && cells.length === 1) title = text.replace(/\s*[:：]$/, '')
-    else reportSkipped(text, { key: 'file.aside' }, index + 1)
-  }
-  return title
-}
-
-/** Creates functions that read a row's cells by column. */
-function createCellReaders({ names, columns }: DetectedImportTable) {
-  const columnIndexes = new Map<ImportColumnKind, number>()
-  for (const [index, column] of columns.entries())
-    if (column && !columnIndexes.has(column)) columnIndexes.set(column, index)
-  return {
-    cellGetter:
-      (row: readonly string[]): ImportRowCellGetter =>
-      column =>
-        row[columnIndexes.get(column) ?? -1] ?? '',
-
-    /**
-     * Returns the cells that fit no item field, prefixed with their column's name. `unusedColumns` are item columns
-     * whose content was not used.
-     */
-    getNotes: (row: readonly string[], unusedColumns: readonly ImportColumnKind[]): string[] =>
-      row.flatMap((cell, index) => {
-        const column = columns[index]
-        if (cell === '' || NON_ITEM_COLUMNS.has(column)) return []
-        if (NOTE_COLUMNS.has(column)) return cell
-        if (column === 'unsure') return parseBoughtCell(cell) ? '?' : []
-        const isUsed =
-          column && column !== 'other' && columnIndexes.get(column) === index && !unusedColumns.includes(column)
-        return isUsed ? [] : names[index] ? `${names[index]}: ${cell}` : cell
-      })
-  }
-}
-
-/**
- * Tracks label rows: rows with only a text in the quantity column, which applies to the rows below, such as Tandoor's
- * categories.
- */
-function createLabelTracker({ reportSkipped }: ImportCollector) {
-  let label = { text: '', line: 0, isUsed: true }
-  const close = () => {
-    if (!label.isUsed) reportSkipped(label.text, { key: 'file.onlyHeading' }, label.line)
-  }
-  return {
-    close,
-    begin(text: string, line: number): void {
-      close()
-      label = { text, line, isUsed: false }
-    },
-    use(): string {
-      label.isUsed = true
-      return importedLabelToNote(label.text)
-    }
-  }
-}
+/** Creates the row of an item that stands outside the tables of a Markdown text. */
+const createNameRow = (line: number, name: string): TableRow => ({
+  line,
+  cells: [name],
+  getCell: kind => (kind === 'name' ? name : ''),
+  getColumn: () => undefined,
+  isBare: true,
+  isTooLong: false
+})
+const NAME_COLUMNS = [{ index: 0, title: '', kind: 'name', cells: [] }] as const
 
 export function parseListsFromTable(
   table: DetectedImportTable,
   options: ImportParseOptions
 ): ParsedFile | ParseFailure {
-  const { start, names, columns, delimiter } = table
-  const { cellGetter, getNotes } = createCellReaders(table)
-  const rows = table.rows.slice(start).map(row => row.map(cleanCell))
-  const amounts = rows
-    .map(cellGetter)
-    .flatMap(getCell => (/[.,]/.test(getCell('quantity')) ? splitRowQuantityAndUnit(getCell) : []))
-  const notation = detectDecimalNotation(amounts, delimiter, options)
-  const isTicked = createBoughtColumnParser(rows.map(row => cellGetter(row)('done')))
+  const isShop = createShopPredicate(options.shops)
+  const isOwnExport = isOwnHeader(table.rows[0] ?? [])
+  const sections = divideIntoSections(table, options, isShop)
   const collector = createImportCollector()
-  const { reportSkipped, reportWarning } = collector
-  const title = extractTitle(table.rows.slice(0, Math.max(0, start - 1)), collector)
-  const getList = createListLookup(collector, title)
-  const label = createLabelTracker(collector)
-  let hasAmbiguousNumber = false
-
-  const collectItem = (row: readonly string[], getCell: ImportRowCellGetter, text: string, line: number) => {
-    const { unusedColumns, warning, isAmbiguous, ...item } = parseImportRowAmount(getCell, notation, delimiter)
-    const done = isTicked(getCell('done'))
-    if (isAmbiguous) hasAmbiguousNumber = true
-    if (warning) reportWarning(text, { key: warning }, line)
-    if (done === undefined) reportWarning(text, { key: 'file.tick' }, line)
-    // Extra cells appear when, for example, an unquoted `1,5` is in a comma-separated file.
-    if (names.length > 0 && row.length > names.length) reportWarning(text, { key: 'file.moreCells' }, line)
-    const aisle = findAisleByLabel(getCell('aisle'))
-    const unread: ImportColumnKind[] = [...unusedColumns]
-    if (done === undefined) unread.push('done')
-    if (aisle === undefined) unread.push('aisle')
-    const note = [...getNotes(row, unread), label.use()].filter(Boolean)
-    const shop =
-      item.shop && getCell('shop') ? joinShopNames([item.shop, getCell('shop')]) : item.shop || getCell('shop')
-    const laterFields = Object.fromEntries(
-      POST_V1_ITEM_FIELD_KEYS.map(key => [getItemFieldSpec(key).form.field, getCell(key) || undefined])
-    )
-    collector.addItem(getList(getCell), { ...item, shop, note: note.join('\n'), done: done || item.done }, text, line, {
-      ...laterFields,
-      aisle
-    })
-  }
-
-  for (const [index, row] of rows.entries()) {
-    if (collector.isFull()) return TOO_MANY_ITEMS_FAILURE
-    const line = start + index + 1
-    const getCell = cellGetter(row)
-    const filled = row.filter(Boolean)
-    const text = filled.join(' ')
-    // A Markdown table has a row of dashes below its header.
-    if (!hasVisibleCharacters(text) || (delimiter === '|' && /^[-: ]+$/.test(text))) continue
-    if (getCell('list') === KOFFAN_HISTORY_MARKER && columns.includes('unsure')) {
-      reportSkipped(KOFFAN_HISTORY_MARKER, { key: 'file.aside' }, line)
-      break
-    }
-    if (getCell('name') !== '') {
-      if (TOTAL_LABEL.test(getCell('name')) && getCell('shop') === '' && getCell('list') === '')
-        reportSkipped(text, { key: 'file.aside' }, line)
-      else collectItem(row, getCell, text, line)
-    } else if (row.every((cell, columnIndex) => cell === '' || NON_ITEM_COLUMNS.has(columns[columnIndex])))
-      getList(getCell)
-    else if (filled.length === 1 && /\p{L}/u.test(getCell('quantity'))) label.begin(text, line)
-    else reportSkipped(text, { key: 'file.noName' }, line)
-  }
-  label.close()
-  if (title && !collector.parsed.lists.some(({ name }) => name === title)) reportSkipped(title, { key: 'file.aside' })
-  const result = collector.result()
-  return 'lists' in result && hasAmbiguousNumber ? { ...result, decimal: notation.decimal } : result
-}
-
-/**
- * Creates a function that returns a row's list, by name. Our own exports number the lists if several have the same
- * name.
- */
-function createListLookup({ addList }: ImportCollector, title: string): (getCell: ImportRowCellGetter) => ListData {
+  const { reportSkipped } = collector
+  const allRows = sections.flatMap(({ blocks }) => blocks.flatMap(({ rows }) => rows))
+  if (allRows.length === MAX_TABLE_ROWS) return TOO_MANY_ITEMS_FAILURE
+  const items = createItemReader(allRows, table.delimiter, options, collector)
+  const headings = createHeadingTracker(collector, isShop)
   const listsByKey = new Map<string, ListData>()
-  return getCell => {
+  let title = { text: '', isUsed: true }
+
+  /** Returns a row's list, by name. Our own exports number the lists if several have the same name. */
+  function getList(getCell: ImportRowCellGetter): ListData {
     const isTemplate = parseBoughtCell(getCell('template')) !== false
-    const key = JSON.stringify([getCell('number'), getCell('list'), isTemplate])
-    const found = listsByKey.get(key) ?? addList(getCell('list') || title, isTemplate)
-    listsByKey.set(key, found)
-    return found
+    const name = getCell('list') || title.text
+    const key = JSON.stringify([getCell('number'), name, isTemplate])
+    const list = listsByKey.get(key) ?? collector.addList(name, isTemplate)
+    listsByKey.set(key, list)
+    title.isUsed ||= name === title.text
+    return list
   }
+
+  function setTitle(text: string): void {
+    if (!title.isUsed) reportSkipped(title.text, { key: 'file.aside' })
+    headings.close()
+    title = { text, isUsed: false }
+  }
+
+  const readItem = (row: TableRow, columns: TableBlock['columns']) =>
+    items.read(row, columns, getList(row.getCell), headings.use(row.getCell('shop') !== ''))
+
+  /** Reads the lines between the tables: the list's title, headings and, in Markdown, items with a bullet. */
+  function readOutsideLines(lines: readonly OutsideLine[], isFirst: boolean, isAboveRows: boolean): void {
+    const hasSeveralHeadings = sections.length > 2 && sections[1]?.preamble.length !== 0
+    for (const [index, { line, cells }] of lines.entries()) {
+      if (collector.isFull()) return
+      const text = cells.join(' ')
+      const name = stripHeadingMarks(text)
+      const isProse = table.prose.has(line - 1)
+      const isLast = index === lines.length - 1 && isAboveRows
+      const isPlace = classifyPlace(name, isShop) !== undefined
+      const canBeTitle = isFirst && title.text === '' && listsByKey.size === 0
+      const isHeading = isProse
+        ? name !== text &&
+          (isPlace || (text.startsWith('#') ? !canBeTitle || hasSeveralHeadings : isLast && !canBeTitle))
+        : isLast && (canBeTitle ? hasSeveralHeadings : !isFirst || isPlace || hasSeveralHeadings)
+      if (cells.length > 1 || isTotalLabel(stripBulletsAndCheckboxes(text).text))
+        reportSkipped(text, { key: 'file.aside' }, line)
+      else if (isProse && /^(?:[-*+]|\d{1,3}[.)]) /.test(text))
+        readItem(createNameRow(line, text.replace(/^\S+ +/, '')), NAME_COLUMNS)
+      else if (isProse && /^# /.test(text) && !isPlace) setTitle(name)
+      else if (isHeading) headings.begin({ text, line })
+      else if (canBeTitle) setTitle(name)
+      else reportSkipped(text, { key: 'file.aside' }, line)
+    }
+  }
+
+  /** @param interjections the text between the rows, last line first. Its lines are removed as they are read. */
+  function readBlock({ columns, rows }: TableBlock, interjections: OutsideLine[]): void {
+    // Every row that we export has a quantity, so one without it was added in a spreadsheet.
+    const judged = isOwnExport ? rows.filter(({ getCell }) => getCell('quantity') === '') : rows
+    const totalRows = findTotalRows(judged, isShop)
+    const headingRows = isOwnExport
+      ? new Set()
+      : findHeadingRows(
+          rows.filter(row => !totalRows.has(row)),
+          isShop
+        )
+    for (const row of rows) {
+      if (collector.isFull()) return
+      const { getCell, line } = row
+      const text = formatRow(row)
+      readOutsideLines(
+        interjections.splice(interjections.findLastIndex(other => other.line > line) + 1).reverse(),
+        false,
+        true
+      )
+      const isOnly = (kind: 'quantity' | 'aisle' | 'shop' | 'done') => getCell(kind) === text && /\p{L}{2}/u.test(text)
+      if (getCell('list') === KOFFAN_HISTORY_MARKER && row.getColumn('unsure')) {
+        reportSkipped(KOFFAN_HISTORY_MARKER, { key: 'file.aside' }, line)
+        return
+      }
+      if (totalRows.has(row)) reportSkipped(text, { key: 'file.aside' }, line)
+      else if (headingRows.has(row)) headings.begin({ text: getCell('name'), line })
+      else if (getCell('name') !== '') readItem(row, columns)
+      // Tandoor writes its categories into the first column, which is that of the quantities.
+      else if (isOnly('quantity') || isOnly('aisle') || isOnly('shop')) headings.begin({ text, line }, isOnly('shop'))
+      else if (row.cells[0] === text && classifyPlace(stripHeadingMarks(text), isShop)) headings.begin({ text, line })
+      else if (!row.isBare) reportSkipped(text, { key: 'file.noName' }, line)
+      else if (getCell('list') + getCell('template') + getCell('number') !== '') getList(getCell)
+    }
+  }
+
+  for (const [index, section] of sections.entries()) {
+    const { preamble, blocks, guessedHeader } = section
+    const interjections = section.interjections.toReversed()
+    if (preamble.length > 0 && table.prose.size === 0) headings.close()
+    readOutsideLines(preamble, index === 0, blocks.length > 0)
+    if (guessedHeader) collector.reportWarning(guessedHeader.text, { key: 'import.header' }, guessedHeader.line)
+    for (const block of blocks) {
+      if (block.headings.length > 0 && blocks.length > 1) headings.close()
+      for (const heading of block.headings) headings.begin(heading)
+      readBlock(block, interjections)
+      if (blocks.length > 1) headings.close()
+    }
+    readOutsideLines(interjections.reverse(), false, false)
+    if (collector.isFull()) break
+  }
+  setTitle('')
+  const result = collector.result()
+  if ('why' in result) return result
+  const decimal = items.getAssumedDecimal()
+  return decimal ? { ...result, decimal } : result
 }

@@ -26,14 +26,25 @@ const escapeFormula = (text: string): string => (FORMULA_START.test(text) ? `'${
 function formatCell(key: ItemFieldKey, item: EditableItem, language: Language): string {
   const text = formatItemFieldValue(key, item[key], language)
   // A quantity gets four decimals where three could be mistaken for thousands.
-  return key === 'thousandths' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
+  return key === 'thousandths' || key === 'pricePer' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
 }
+
+const CURRENCY_POSITION = POST_V1_ITEM_FIELD_KEYS.indexOf('pricePer') + 1
 
 /**
  * The columns that a CSV export can have, in order. Fields added after release 1.0 come last, so that the other columns
  * keep their positions.
  */
-const COLUMNS = [...V1_ITEM_FIELD_KEYS, 'done', 'list', 'template', 'number', ...POST_V1_ITEM_FIELD_KEYS] as const
+const COLUMNS = [
+  ...V1_ITEM_FIELD_KEYS,
+  'done',
+  'list',
+  'template',
+  'number',
+  ...POST_V1_ITEM_FIELD_KEYS.slice(0, CURRENCY_POSITION),
+  'currency',
+  ...POST_V1_ITEM_FIELD_KEYS.slice(CURRENCY_POSITION)
+] as const
 type CsvColumn = (typeof COLUMNS)[number]
 type CsvRow = Partial<Record<CsvColumn, string>>
 
@@ -42,7 +53,8 @@ const COLUMN_TITLES = {
   done: 'file.column.done',
   list: 'file.column.list',
   template: 'file.column.template',
-  number: 'file.column.number'
+  number: 'file.column.number',
+  currency: 'export.column.currency'
 } satisfies Record<CsvColumn, MessageKey>
 
 export function formatListsAsCsv(lists: readonly ListData[], language: Language): string {
@@ -56,13 +68,14 @@ export function formatListsAsCsv(lists: readonly ListData[], language: Language)
   const usedColumns = COLUMNS.filter(
     column => (column !== 'template' || hasTemplates) && (column !== 'number' || areNumbered)
   )
-  const rows = lists.flatMap(({ name, isTemplate, items }, index) => {
+  const rows = lists.flatMap(({ name, isTemplate, items, currency = '' }, index) => {
     const listCells: CsvRow = { list: escapeFormula(name), template: isTemplate ? 'x' : '', number: String(index + 1) }
     const itemRows = items.map((item): CsvRow => {
       const fields = withItemFieldDefaults(item)
       return {
         ...buildRecordFromItemFields(key => [key, formatCell(key, fields, language)]),
         done: item.done ? 'x' : '',
+        currency: fields.price === null ? '' : currency,
         ...listCells
       }
     })

@@ -1,0 +1,230 @@
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { looksLikePrice, parseAmountOnlyText } from '../../quick-entry/amount.ts'
+import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
+import { isUnitWord } from './amount-cells.ts'
+import { isBoughtCell } from './bought-column.ts'
+import { classifyPlace, type ShopPredicate } from './table-headings.ts'
+import { splitPriceCell } from './table-prices.ts'
+import { type ColumnTitle, type ImportColumnKind, parseColumnTitle } from './table-titles.ts'
+import { VAGUE_AMOUNTS } from './table-words.ts'
+
+/** Decides what the columns of a table contain, from their titles and their cells. */
+
+export interface TableColumn extends Pick<ColumnTitle, 'unit' | 'currency'> {
+  /** The position in the row. */
+  index: number
+  title: string
+  kind: ImportColumnKind
+  /** The filled cells of the first rows. */
+  cells: readonly string[]
+}
+
+const MAX_EXAMINED_LENGTH = 60
+/** How many cells of all columns together are examined. */
+const MAX_EXAMINED_CELLS = 600
+/** The meanings that a title alone gives a column. They include every new field of an item. */
+const UNCHECKED_KINDS = [
+  'currency',
+  'number',
+  'unsure',
+  'nothing',
+  ...POST_V1_ITEM_FIELD_KEYS.filter(key => !['aisle', 'price', 'pricePer'].includes(key))
+] as const
+
+const isMostly = (cells: readonly string[], matches: (cell: string) => boolean): boolean =>
+  cells.length > 0 && 2 * cells.filter(matches).length >= cells.length
+
+const isPlainNumber = (cell: string): boolean => /^\d[\d.,]*$/.test(cell)
+const hasCurrency = (cell: string): boolean => splitPriceCell(cell)?.currency !== undefined
+const isAmount = (cell: string): boolean => isPlainNumber(cell) || parseAmountOnlyText(cell) !== undefined
+const hasUnit = (cell: string): boolean => !isPlainNumber(cell) && Boolean(parseAmountOnlyText(cell)?.unit)
+export const isVagueAmount = (cell: string): boolean => VAGUE_AMOUNTS.has(foldCaseAndAccents(cell))
+/** Returns whether a cell is a quantity or a price. */
+export const isNumberCell = (cell: string): boolean => /[\d¼-¾]/.test(cell) && (isAmount(cell) || hasCurrency(cell))
+
+/** Returns whether the cells are quantities. A shop is never a number, so a few numbers among words are enough. */
+export function areAmounts(cells: readonly string[]): boolean {
+  const numbers = cells.filter(isAmount).length
+  return cells.length > 0 && 4 * numbers >= cells.length - cells.filter(isVagueAmount).length
+}
+
+const areTicks = (cells: readonly string[]): boolean =>
+  cells.some(cell => /\d/.test(cell))
+    ? cells.includes('0') && cells.every(cell => cell === '0' || cell === '1')
+    : isMostly(cells, isBoughtCell) && !cells.every(cell => cell === '-')
+
+/** Returns whether the cells are prices, rather than quantities such as `0,25` and `1,50`. */
+const arePrices = (cells: readonly string[]): boolean =>
+  isMostly(cells, hasCurrency) ||
+  (cells.filter(cell => /^\d+[.,]\d+$/.test(cell)).length * 2 > cells.length &&
+    cells.some(cell => looksLikePrice(cell) && !/(?:25|50|75)$/.test(cell)))
+
+const areRowNumbers = (cells: readonly string[]): boolean =>
+  cells.length > 1 && cells.every((cell, index) => Number(cell) === Number(cells[0]) + index)
+
+const isText = (cell: string): boolean =>
+  /\p{L}/u.test(cell) &&
+  ![isAmount, isVagueAmount, isUnitWord, hasCurrency, isBoughtCell].some(matches => matches(cell)) &&
+  !/^https?:/.test(cell)
+
+export const areTexts = (cells: readonly string[]): boolean => isMostly(cells, isText) && !areTicks(cells)
+
+/** Returns whether the cells name aisles or shops. `Padaria` and `Talho` alone count as shops. */
+export function findPlaceKind(cells: readonly string[], isShop: ShopPredicate): 'aisle' | 'shop' | undefined {
+  const places = cells.map(cell => classifyPlace(cell, isShop))
+  const isMajority = (...kinds: typeof places) =>
+    2 * places.filter(place => kinds.includes(place)).length > cells.length
+  if (places.includes('aisle') && isMajority('aisle', 'aisleOrShop', 'aisleOrProduct')) return 'aisle'
+  return isMajority('shop', 'aisleOrShop') ? 'shop' : undefined
+}
+
+/** Creates the columns of a table, with no meaning yet. */
+export function createColumns(titles: readonly string[], sample: readonly (readonly string[])[]): TableColumn[] {
+  const length = Math.max(titles.length, ...sample.map(row => row.length))
+  return Array.from({ length }, (_, index) => ({
+    index,
+    title: titles[index] ?? '',
+    kind: 'other',
+    cells: sample.flatMap(row => row[index]?.slice(0, MAX_EXAMINED_LENGTH) || []).slice(0, MAX_EXAMINED_CELLS / length)
+  }))
+}
+
+/** Tracks which columns have been given a meaning. */
+function createAssignment(source: readonly TableColumn[]) {
+  const columns = source.map(column => ({ ...column }))
+  const open = new Set(columns)
+  const find = (kind: ImportColumnKind) => columns.find(column => column.kind === kind)
+  return {
+    columns,
+    open,
+    find,
+    /** Gives `kind` to the first open column that matches, unless a column has it already. */
+    assign(kind: ImportColumnKind, matches: (column: TableColumn) => boolean): void {
+      const column = find(kind) ? undefined : [...open].find(matches)
+      if (!column) return
+      column.kind = kind
+      open.delete(column)
+    }
+  }
+}
+type Assignment = ReturnType<typeof createAssignment>
+
+/** Assigns the columns whose titles are known, and whose cells do not contradict them. */
+function assignByTitles({ columns, open, find, assign }: Assignment, isShop: ShopPredicate): void {
+  const titles = new Map(columns.map(column => [column, parseColumnTitle(column.title)]))
+  const assignTitled = (
+    kind: ImportColumnKind,
+    titleKinds: readonly ColumnTitle['kind'][],
+    matches: (cells: readonly string[], title: ColumnTitle) => boolean = () => true
+  ) => {
+    for (const titleKind of titleKinds) {
+      for (const isCertain of [true, false]) {
+        assign(kind, column => {
+          const title = titles.get(column)
+          return title?.kind === titleKind && title.isCertain === isCertain && matches(column.cells, title)
+        })
+      }
+    }
+  }
+  const areNumbers = (cells: readonly string[]) => isMostly(cells, isNumberCell)
+  const hasLetters = (cells: readonly string[]) => cells.some(cell => /\p{L}/u.test(cell))
+
+  assignTitled('name', ['name', 'description'], hasLetters)
+  assignTitled('name', ['need'], areTexts)
+  assignTitled('name', ['name'], (_, { isCertain }) => isCertain)
+  assignTitled('name', ['list'])
+  assignTitled('list', ['list'])
+  // `Modelo` means a template only next to a list column; otherwise it is a product's model.
+  if (find('list')) assignTitled('template', ['template'])
+  assignTitled('quantity', ['quantity'], (cells, { isCertain }) =>
+    isMostly(cells, hasCurrency) ? false : isCertain || areAmounts(cells)
+  )
+  assignTitled('quantity', ['unit', 'need'], cells => areNumbers(cells) && !isMostly(cells, hasCurrency))
+  const nameIndex = find('name')?.index ?? columns.findIndex(({ cells }) => areTexts(cells))
+  for (const column of open) {
+    const title = titles.get(column)
+    const isBeforeName = column.index < nameIndex && !title?.unit
+    const countsRows = areRowNumbers(column.cells) || find('quantity') || column.cells.length === 1
+    if (title?.kind === 'note') column.kind = 'note'
+    else if (title?.kind === 'name' && !hasLetters(column.cells)) column.kind = 'nothing'
+    else if (title?.kind === 'count' && isBeforeName && countsRows) column.kind = 'nothing'
+    else continue
+    open.delete(column)
+  }
+  assignTitled('quantity', ['count'], areNumbers)
+  assignTitled('unit', ['unit'], cells => !areNumbers(cells))
+  assignTitled('unitPrice', ['unitPrice'], (cells, { unit }) => !unit && cells.length > 0)
+  if (!find('unitPrice')) assignTitled('price', ['price'], cells => cells.length > 0)
+  if (!find('price')) assignTitled('unitPrice', ['unitPrice', 'pricePer'])
+  if (!find('unitPrice')) assignTitled('price', ['price'])
+  if (find('price')) assignTitled('pricePer', ['pricePer'])
+  // A `Total` of whole numbers is a count, if nothing else is counted or priced.
+  if (!find('price') && !find('unitPrice'))
+    assignTitled('quantity', ['total'], (cells, { currency }) => !currency && /^\d+$/.test(cells.join('')))
+  assignTitled('total', ['total'])
+  assignTitled('total', ['quantity'], arePrices)
+  if (find('unitPrice')) assignTitled('total', ['price'])
+  assign('done', ({ title }) => findColumnKindByHeader(title) === 'done')
+  assignTitled('done', ['done'], cells => cells.length === 0 || isMostly(cells, isBoughtCell))
+  assignTitled('aisle', ['aisle'], (cells, { isCertain }) => isCertain || areTexts(cells))
+  assignTitled('aisle', ['group'], cells => findPlaceKind(cells, isShop) === 'aisle')
+  assignTitled('shop', ['shop'], (cells, { isCertain }) => isCertain || areTexts(cells))
+  assignTitled('shop', ['group'], cells => findPlaceKind(cells, isShop) === 'shop')
+  for (const kind of UNCHECKED_KINDS) assignTitled(kind, [kind])
+  for (const [column, title] of titles) {
+    if (!title) continue
+    Object.assign(column, { unit: title.unit, currency: title.currency })
+    // Other titles may still be those of the names: `Bought for the party`, `Tipo`.
+    if (column.kind !== 'other' || (title.isCertain && title.kind !== 'group')) open.delete(column)
+  }
+}
+
+/** Assigns the remaining columns by their cells. Under an unknown title, bare numbers and ticks may mean anything. */
+function assignByCells({ columns, open, find, assign }: Assignment, isShop: ShopPredicate): void {
+  const hasKnownTitle = open.size < columns.length
+  const isUntitled = ({ title }: TableColumn) => title === '' || !hasKnownTitle
+  const texts = [...open].filter(({ cells }) => areTexts(cells))
+  const isPlace = ({ cells }: TableColumn) => findPlaceKind(cells, isShop) !== undefined
+  const name = texts.find(column => !isPlace(column) && !areAmounts(column.cells)) ?? texts[0]
+  assign('name', column => column === name)
+  const nameIndex = find('name')?.index ?? 0
+  const areUnits = ({ cells }: TableColumn) => isMostly(cells, isUnitWord) && !areTicks(cells)
+  const hasUnitBeside = ({ index }: TableColumn) => columns.some(next => next.index === index + 1 && areUnits(next))
+
+  assign('done', column => isUntitled(column) && areTicks(column.cells))
+  const amounts = [...open].filter(
+    column =>
+      (isUntitled(column) ? areAmounts(column.cells) : isMostly(column.cells, hasUnit)) &&
+      (!arePrices(column.cells) || column.index < nameIndex || hasUnitBeside(column))
+  )
+  const [first, second] = amounts
+  const isSecondCount = second !== undefined && isMostly(second.cells, cell => /^\d+$/.test(cell))
+  // A number before the name may be the row's.
+  const isRowNumber =
+    first !== undefined &&
+    first.index < nameIndex &&
+    areRowNumbers(first.cells) &&
+    (find('quantity') !== undefined || isSecondCount || (second && hasUnitBeside(second)) || first.cells.length > 3)
+  if (isRowNumber) assign('nothing', column => column === first)
+  // `leite⇥1 L⇥6` means six one-litre packs.
+  const isPackSize = first !== undefined && first.index > nameIndex && isSecondCount && first.cells.every(hasUnit)
+  assign('quantity', column => column === (isRowNumber || isPackSize ? second : first))
+  assign('unit', column => column.index - 1 === find('quantity')?.index && areUnits(column))
+
+  const isPrice = (column: TableColumn) =>
+    isMostly(column.cells, hasCurrency) ||
+    (isUntitled(column) && isMostly(column.cells, isPlainNumber) && column.cells.some(cell => /[.,]/.test(cell)))
+  if (!find('unitPrice')) assign('price', isPrice)
+  assign('total', column => isUntitled(column) && isPrice(column))
+  for (const kind of ['aisle', 'shop'] as const) assign(kind, ({ cells }) => findPlaceKind(cells, isShop) === kind)
+  if (!hasKnownTitle) assign('shop', column => column.index > nameIndex && texts.includes(column))
+}
+
+/** Returns the columns with their meanings. No two have the same, except for notes. */
+export function assignColumnKinds(columns: readonly TableColumn[], isShop: ShopPredicate): TableColumn[] {
+  const assignment = createAssignment(columns)
+  assignByTitles(assignment, isShop)
+  assignByCells(assignment, isShop)
+  return assignment.columns
+}

@@ -1,0 +1,109 @@
+import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { getItemFieldSpec, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { isBoughtCell } from './bought-column.ts'
+import { MAX_CELLS } from './table-cells.ts'
+import { areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
+import { classifyPlace, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
+import { parseColumnTitle } from './table-titles.ts'
+import { isTotalLabel } from './table-totals.ts'
+import { TITLES_LIKE_CELLS } from './table-words.ts'
+
+/** Finds the rows of a table that are headers. */
+
+export interface TableHeader {
+  /** The row's index. */
+  index: number
+  /**
+   * `titles` has known column titles. `places` has a column of items for each aisle or shop. `guess` has only words,
+   * above a column of numbers.
+   */
+  kind: 'titles' | 'places' | 'guess'
+}
+
+type Rows = readonly (readonly string[])[]
+
+/** How many rows are searched for the first header, which may follow a title, an author and a date. */
+const MAX_HEADER_SEARCH_ROWS = 20
+/** How many rows are sampled to guess the columns. */
+export const SAMPLE_ROWS = 60
+
+export const countFilledCells = (row: readonly string[]): number => row.filter(Boolean).length
+
+const OWN_HEADERS = SUPPORTED_LANGUAGES.map(getTranslatorForLanguage).map(t => [
+  ...V1_ITEM_FIELD_KEYS.map(key => t(getItemFieldSpec(key).columnTitle)),
+  t('file.column.done'),
+  t('file.column.list')
+])
+
+/** Returns whether a row starts as the header of our CSV exports does, in every release. */
+export const isOwnHeader = (row: readonly string[]): boolean =>
+  OWN_HEADERS.some(titles => titles.every((title, index) => row[index] === title))
+
+/** Rates a row of column titles: 2 if it is a header for certain, 1 if it has a single known title, or else 0. */
+export function rateTitles(row: readonly string[]): number {
+  if (row.length < 2 || row.length > MAX_CELLS) return 0
+  const known = row.flatMap(cell => {
+    const title = parseColumnTitle(cell)
+    return title?.isCertain ? { kind: title.kind, isLikeCell: TITLES_LIKE_CELLS.has(foldCaseAndAccents(cell)) } : []
+  })
+  if (known.length === 0) return 0
+  const distinct = known.filter(({ isLikeCell }) => !isLikeCell).length
+  const hasName = known.some(({ kind }) => kind === 'name' || kind === 'description')
+  if (row.some(isNumberCell)) return hasName && distinct > 1 ? 2 : 0
+  if (hasName ? known.length > 1 : distinct > 1) return isTotalLabel(row.find(Boolean) ?? '') && !hasName ? 0 : 2
+  return (hasName || distinct > 0) && (countFilledCells(row) > 1 || (row[0] === '' && !hasName)) ? 1 : 0
+}
+
+/** Returns whether a row names aisles or shops, each above its items. `leite;Laticínios` is an item with its aisle. */
+export function isPlacesHeader(row: readonly string[], below: Rows, isShop: ShopPredicate): boolean {
+  const cells = row.filter(Boolean)
+  if (cells.length < 2 || row.length > MAX_CELLS) return false
+  const places = cells.map(cell => classifyPlace(stripHeadingMarks(cell), isShop))
+  const count = (...kinds: typeof places) => places.filter(place => kinds.includes(place)).length
+  const certain = count('aisle', 'aisleOrShop')
+  const matches = Math.max(count('shop', 'aisleOrShop'), certain > 0 ? certain + count('aisleOrProduct') : 0)
+  if (matches < 2 || 2 * matches < cells.length || cells.some(isNumberCell)) return false
+  const columns = createColumns(row, below).filter(({ title, cells }) => title !== '' && cells.length > 0)
+  return (
+    columns.length > 0 &&
+    columns.every(({ cells }) => areTexts(cells) || cells.some(isNumberCell)) &&
+    2 * columns.filter(({ cells }) => findPlaceKind(cells, isShop)).length < columns.length
+  )
+}
+
+/** Returns whether a row has only words, and one of them stands above nothing but numbers. */
+function isAboveNumbers(row: readonly string[], below: Rows): boolean {
+  const isValue = (cell: string) =>
+    isNumberCell(cell) || isVagueAmount(cell) || (isBoughtCell(cell) && !parseColumnTitle(cell)?.isCertain)
+  if (row.length > MAX_CELLS || row.some(cell => cell !== '' && isValue(cell))) return false
+  return createColumns(row, below).some(
+    ({ title, cells }) =>
+      /\p{L}/u.test(title) &&
+      cells.length >= (parseColumnTitle(title) ? 1 : 2) &&
+      cells.every(isNumberCell) &&
+      // `Tea,loads` is an item. A title is written like the first one.
+      (parseColumnTitle(title) !== undefined || /^\p{Lu}/u.test(title) || cells.length > 4)
+  )
+}
+
+/** Finds the first header of a table whose cells are trimmed. */
+export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader | undefined {
+  let weak: TableHeader | undefined
+  let isFirst = true
+  for (const [index, row] of rows.slice(0, MAX_HEADER_SEARCH_ROWS).entries()) {
+    const rating = rateTitles(row)
+    if (rating === 2) return { index, kind: 'titles' }
+    if (rating === 0 && countFilledCells(row) < 2) continue
+    const below = rows.slice(index + 1, index + SAMPLE_ROWS)
+    const hasNumbers = row.some(isNumberCell)
+    // A weak header yields to a certain one only until its items start.
+    if (weak && hasNumbers) break
+    if (!weak && rating === 1 && (isFirst || row.some(cell => parseColumnTitle(cell)?.kind === 'name')))
+      weak = { index, kind: 'titles' }
+    else if (!weak && isFirst && isPlacesHeader(row, below, isShop)) weak = { index, kind: 'places' }
+    else if (!weak && isFirst && isAboveNumbers(row, below)) weak = { index, kind: 'guess' }
+    isFirst = false
+  }
+  return weak
+}

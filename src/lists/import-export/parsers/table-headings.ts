@@ -1,0 +1,85 @@
+import { SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
+import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import type { Aisle } from '../../aisles/aisle.ts'
+import { guessAisle } from '../../aisles/guess.ts'
+import { findAisleByHeading } from '../../aisles/headings.ts'
+import type { TableRow } from './table-layout.ts'
+import { AISLE_ONLY_WORDS, AISLE_OR_SHOP_WORDS, SHOP_CHAINS } from './table-words.ts'
+import { createKnownShopCheck } from './text-headings.ts'
+
+/** Finds the rows of a table that are headings of the rows below, and not items. */
+
+export type ShopPredicate = (name: string) => boolean
+
+/** Creates a function that returns whether a name is that of one of the account's shops, or of a large chain. */
+export const createShopPredicate = (shops: readonly string[] = []): ShopPredicate =>
+  createKnownShopCheck([...shops, ...SHOP_CHAINS])
+
+/** Returns what a text can name, if a shop or an aisle is among its meanings. */
+export function classifyPlace(
+  text: string,
+  isShop: ShopPredicate
+): 'shop' | 'aisle' | 'aisleOrShop' | 'aisleOrProduct' | undefined {
+  if (text.length > MAX_TEXT_FIELD_LENGTH) return undefined
+  if (isShop(text)) return 'shop'
+  if (!findAisleByHeading(text)) return undefined
+  const words = foldCaseAndAccents(text).split(/\P{L}+/u)
+  if (words.some(word => AISLE_ONLY_WORDS.has(word)) || /[&/]| (?:e|y|and) /i.test(text)) return 'aisle'
+  return words.some(word => AISLE_OR_SHOP_WORDS.has(word)) ? 'aisleOrShop' : 'aisleOrProduct'
+}
+
+/** Strips what marks a text as a heading: `## Lidl`, `**Dairy**`, `--- Frutas ---`, `[Talho]`, `Bebidas:`. */
+export function stripHeadingMarks(text: string): string {
+  if (text.length > MAX_TEXT_FIELD_LENGTH) return text
+  const [, hashed, bold, ruled, bracketed] =
+    /^(?:#{1,6} +(.+)|\*\*([^*]+)\*\*:?|[-=*_—]{2,} *([^-=*_—]+?) *[-=*_—]{2,}|\[([^[\]]{2,})\])$/.exec(text) ?? []
+  return (hashed ?? bold ?? ruled ?? bracketed ?? text).replace(/^\*\*|\*\*$/g, '').replace(/ ?[:：]$/, '')
+}
+
+export const isInCapitals = (text: string): boolean => /\p{Lu}{2}/u.test(text) && !/\p{Ll}/u.test(text)
+
+/**
+ * Returns the rows that are headings. A row with nothing but a name is usually an item without a quantity, so it needs
+ * evidence: marks, capitals, the name of an aisle or shop that is no product, or an item of that aisle below it.
+ */
+export function findHeadingRows(rows: readonly TableRow[], isShop: ShopPredicate): Set<TableRow> {
+  const filledRows = rows.filter(row => !row.isBare && row.getCell('name') !== '')
+  const standsOutInCapitals =
+    2 * rows.filter(row => isInCapitals(row.getCell('name')) && !row.isBare).length < Math.max(1, filledRows.length) &&
+    rows.some(row => /\p{Ll}/u.test(row.getCell('name')))
+  const headings = new Set<TableRow>()
+  const likely: TableRow[] = []
+  const unknown: TableRow[] = []
+  let certainCount = 0
+  let currentAisle: Aisle | undefined
+  for (const [index, row] of rows.entries()) {
+    const cell = row.getCell('name')
+    if (!row.isBare || cell === '') continue
+    const text = stripHeadingMarks(cell)
+    const place = classifyPlace(text, isShop)
+    const isCertain = place !== undefined && place !== 'aisleOrProduct'
+    const isCapitals = standsOutInCapitals && isInCapitals(text)
+    const next = rows[index + 1]
+    const aisle = place && findAisleByHeading(text)
+    const isConfirmed = () =>
+      aisle !== currentAisle &&
+      SUPPORTED_LANGUAGES.some(language => guessAisle(next?.getCell('name') ?? '', language) === aisle)
+    const isBold = cell.startsWith('**')
+    if (text !== cell && (place || (next && !isBold))) headings.add(row)
+    else if (isCapitals && place && (isCertain || isConfirmed())) headings.add(row)
+    else if (next && filledRows.length > 0 && place && (isCertain || isConfirmed())) likely.push(row)
+    else {
+      if (next && (isBold || isCapitals) && (place || !next.isBare)) unknown.push(row)
+      continue
+    }
+    if (isCertain && row === likely.at(-1)) certainCount += 1
+    currentAisle = aisle
+  }
+  // A table that is divided by headings starts with one. Beside marked headings, an unmarked name is an item.
+  const isDivided = likely[0] === rows[0] ? certainCount > 0 || likely.length > 1 : certainCount > 1
+  if (isDivided && headings.size === 0) for (const row of likely) headings.add(row)
+  const [first] = rows
+  if (first && (headings.has(first) || (unknown[0] === first && headings.size + unknown.length > 1)))
+    for (const row of unknown) headings.add(row)
+  return headings
+}

@@ -1,0 +1,248 @@
+import { computeSha256Digest } from '../../../shared/crypto.ts'
+import { hasVisibleCharacters } from '../../../shared/text.ts'
+import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
+import type { ImportParseOptions } from '../types.ts'
+import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
+import { createColumns, isNumberCell, type TableColumn } from './table-columns.ts'
+import type { DetectedImportTable } from './table-detection.ts'
+import {
+  countFilledCells,
+  findFirstHeader,
+  isOwnHeader,
+  isPlacesHeader,
+  rateTitles,
+  SAMPLE_ROWS,
+  type TableHeader
+} from './table-headers.ts'
+import { classifyPlace, isInCapitals, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
+import { type ImportColumnKind, parseColumnTitle } from './table-titles.ts'
+import { convertTodoistRows, isTodoistHeader, toTodoistColumns } from './table-todoist.ts'
+
+/** Divides a sheet into sections, one below each header, and those into blocks of columns that stand side by side. */
+
+/** Returns a row's cell in the given column, or an empty string if it has none. */
+export type ImportRowCellGetter = (column: ImportColumnKind) => string
+
+/** The part of a row that belongs to one block. */
+export interface TableRow {
+  line: number
+  /** The cells, in the order of the block's columns. Any further cells follow. */
+  cells: readonly string[]
+  getCell: ImportRowCellGetter
+  getColumn(kind: ImportColumnKind): TableColumn | undefined
+  /** Set if the row says nothing about an item but its name. */
+  isBare: boolean
+  /** Set if the row has filled cells beyond the header's last. */
+  isTooLong: boolean
+}
+
+/** A text outside the rows of items. */
+export interface TableLine {
+  line: number
+  text: string
+}
+
+export interface TableBlock {
+  columns: readonly TableColumn[]
+  /** The headings that apply to this block alone. */
+  headings: TableLine[]
+  rows: TableRow[]
+}
+
+/** A line that is not in a table, with its filled cells. */
+export interface OutsideLine {
+  line: number
+  cells: string[]
+}
+
+export interface TableSection {
+  /** A digest of the header, or else of the first row. */
+  id: string
+  /** The lines above the header. */
+  preamble: OutsideLine[]
+  /** The Markdown text between the rows. */
+  interjections: OutsideLine[]
+  /** The header, if it is only a guess that this row is one. */
+  guessedHeader?: TableLine
+  blocks: TableBlock[]
+}
+
+/** Columns that hold no item data. */
+export const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing'])
+
+/** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
+const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
+/** Matches what a formula or a checkbox leaves in a row without an item: `0,00 €`, `FALSE`. */
+const PLACEHOLDER = /^(?:[-\p{Sc}\s0.,]*|false|falso|☐)$/iu
+
+/** More rows than this are more than the items of a list, with any headings and sums. */
+export const MAX_TABLE_ROWS = 3 * MAX_ITEMS_PER_LIST
+/** Further headers are read as rows, because guessing the columns below each takes a while. */
+const MAX_HEADERS = 500
+/** How many cells of a row below the first header are searched for titles. */
+const MAX_LATER_TITLES = 12
+
+function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredicate): TableHeader[] {
+  if (isOwnHeader(rows[0] ?? [])) return [{ index: 0, kind: 'titles' }]
+  const first = findFirstHeader(rows, isShop)
+  const firstRow = rows[first?.index ?? -1] ?? []
+  const findKind = (row: readonly string[], index: number): TableHeader['kind'] | undefined => {
+    if (index === first?.index) return first.kind
+    const isRuled = ruledRows.has(index)
+    if (!isRuled && (!first || index < first.index || countFilledCells(row) < 2)) return undefined
+    const cells = row.slice(0, MAX_LATER_TITLES)
+    if ((isRuled || first?.kind === 'places') && isPlacesHeader(cells, rows.slice(index + 1, index + 10), isShop))
+      return 'places'
+    if (row.some(cell => /^\d/.test(cell))) return undefined
+    const rating = rateTitles(cells)
+    // `Limpeza;Qtd` below `Frutas;Qtd`.
+    const repeatsTitle = () =>
+      cells.some((cell, column) => cell === firstRow[column] && parseColumnTitle(cell)?.isCertain)
+    const isRepeated = row.every((cell, column) => cell === (firstRow[column] ?? ''))
+    return isRuled || isRepeated || rating === 2 || (rating === 1 && repeatsTitle()) ? 'titles' : undefined
+  }
+  const headers: TableHeader[] = []
+  for (const [index, row] of rows.slice(0, MAX_TABLE_ROWS).entries()) {
+    const kind = findKind(row, index)
+    if (kind && headers.push({ index, kind }) === MAX_HEADERS) break
+  }
+  return headers
+}
+
+/** Returns the index at which the lines start that introduce a header, and do not belong to the table above it. */
+function findPreambleStart(table: DetectedImportTable, from: number, header: number, isShop: ShopPredicate): number {
+  const { rows } = table
+  const skipEmpty = (end: number) => {
+    let index = end
+    while (index > from && countFilledCells(rows[index - 1] ?? []) === 0) index -= 1
+    return index
+  }
+  const end = skipEmpty(header)
+  const cells = end > from && table.ruledRows.size === 0 ? (rows[end - 1] ?? []).filter(Boolean) : []
+  if (cells.length === 0 || cells.some(isNumberCell)) return end
+  const isHeading = (cell: string) =>
+    stripHeadingMarks(cell) !== cell ||
+    isInCapitals(cell) ||
+    (classifyPlace(cell, isShop) ?? 'aisleOrProduct') !== 'aisleOrProduct'
+  const standsApart = skipEmpty(end - 1) < end - 1 && (cells.length === 1 || end === header)
+  return standsApart || (end === header && cells.every(isHeading)) ? skipEmpty(end - 1) : end
+}
+
+/** Returns the index of the first item in a table without a header, which may have a title. */
+function findFirstItem(rows: readonly (readonly string[])[]): number {
+  const index = rows.findIndex(row => countFilledCells(row) > 0)
+  const [text = '', ...others] = rows[index]?.filter(Boolean) ?? []
+  const isTitle =
+    parseQuickEntryHeading(text, true)?.level === 0 ||
+    (parseColumnTitle(text)?.kind === 'name' && parseColumnTitle(text)?.isCertain && /^\p{Lu}/u.test(text))
+  return others.length === 0 && isTitle ? index + 1 : Math.max(0, index)
+}
+
+function createRows(
+  { rows, prose }: DetectedImportTable,
+  { columns }: ColumnBlock,
+  { start, end, width, isLast, max }: { start: number; end: number; width: number; isLast: boolean; max: number }
+): TableRow[] {
+  const offset = columns[0]?.index ?? 0
+  const columnsByKind = new Map(columns.toReversed().map(column => [column.kind, column]))
+  const getColumn = (kind: ImportColumnKind) => columnsByKind.get(kind)
+  const result: TableRow[] = []
+  for (let index = start; index < end && result.length < max; index += 1) {
+    const row = rows[index] ?? []
+    if (row.length <= offset || prose.has(index)) continue
+    const cells = row
+      .slice(offset, isLast ? undefined : offset + columns.length)
+      .map(cell => cell.replace(FORMULA_ESCAPE, ''))
+    if (!cells.some(hasVisibleCharacters)) continue
+    const isFiller = (cell: string, position: number) => {
+      const kind = columns[position]?.kind
+      return (
+        kind === 'name' || NON_ITEM_COLUMNS.has(kind) || (kind !== 'quantity' ? PLACEHOLDER.test(cell) : cell === '')
+      )
+    }
+    result.push({
+      line: index + 1,
+      cells,
+      getCell: kind => cells[(getColumn(kind)?.index ?? -1) - offset] ?? '',
+      getColumn,
+      isBare: cells.every(isFiller),
+      isTooLong: isLast && width > 0 && row.slice(width).some(Boolean)
+    })
+  }
+  return result
+}
+
+/**
+ * Divides a table into its sections, with at most MAX_TABLE_ROWS rows in all. A last one without blocks holds the
+ * Markdown text below the tables.
+ */
+export function divideIntoSections(
+  source: DetectedImportTable,
+  options: ImportParseOptions,
+  isShop: ShopPredicate
+): TableSection[] {
+  const isTodoist = isTodoistHeader(source.rows[0] ?? [])
+  const table = isTodoist ? { ...source, rows: convertTodoistRows(source.rows) } : source
+  const { rows, prose } = table
+  const headers: (TableHeader | undefined)[] = isTodoist ? [{ index: 0, kind: 'titles' }] : findHeaders(table, isShop)
+  if (headers.length === 0) headers.push(undefined)
+  const listLines = (from: number, to: number) =>
+    rows
+      .slice(from, to)
+      .map((row, position) => {
+        const text = prose.get(from + position)
+        return { line: from + position + 1, cells: text ? [text] : row.filter(hasVisibleCharacters) }
+      })
+      .filter(({ cells }) => cells.length > 0)
+  let from = 0
+  let rowCount = 0
+  const sections = headers.map((header, position): TableSection => {
+    const start = header ? header.index + 1 : findFirstItem(rows)
+    const next = headers[position + 1]
+    let end = next ? findPreambleStart(table, start, next.index, isShop) : rows.length
+    while (end > start && countFilledCells(rows[end - 1] ?? []) === 0) end -= 1
+    const titles = rows[header?.index ?? -1] ?? []
+    const sample = rows.slice(start, Math.min(end, start + SAMPLE_ROWS))
+    const columns = createColumns(titles, sample)
+    const tableId = computeSha256Digest(JSON.stringify(header ? titles : (rows[start] ?? []))).slice(0, 8)
+    const choices = Object.entries(options.columns ?? {})
+      .filter(([id]) => id.startsWith(`${tableId}-`))
+      .map(([id, role]) => [Number(id.slice(tableId.length + 1)), role] as const)
+    const guessed = isTodoist ? [{ columns: toTodoistColumns(columns) }] : divideIntoBlocks(columns, header, isShop)
+    const blocks = applyColumnChoices(guessed, choices)
+    const preamble = listLines(from, header?.index ?? start)
+    // Blocks side by side may each have a heading in the row above the header.
+    const above = blocks.length > 1 && !prose.has((preamble.at(-1)?.line ?? 0) - 1) ? preamble.at(-1) : undefined
+    const cellsAbove = blocks.map(block =>
+      block.columns.flatMap(({ index }) => rows[(above?.line ?? 0) - 1]?.[index] || [])
+    )
+    const hasHeadings =
+      (above?.cells.length ?? 0) > 1 &&
+      cellsAbove.flat().length === above?.cells.length &&
+      cellsAbove.every(({ length }) => length <= 1)
+    if (hasHeadings) preamble.pop()
+    from = end
+    return {
+      preamble,
+      ...(header?.kind === 'guess' && { guessedHeader: { line: start, text: titles.filter(Boolean).join(' ') } }),
+      id: tableId,
+      blocks: blocks.map((block, index) => {
+        const isLast = index === blocks.length - 1
+        const max = MAX_TABLE_ROWS - rowCount
+        const blockRows = createRows(table, block, { start, end, width: titles.length, isLast, max })
+        rowCount += blockRows.length
+        return {
+          columns: block.columns,
+          headings: [
+            ...(hasHeadings ? (cellsAbove[index] ?? []).map(text => ({ line: above.line, text })) : []),
+            ...(block.heading ? [{ line: start, text: block.heading }] : [])
+          ],
+          rows: blockRows
+        }
+      }),
+      interjections: listLines(start, end).filter(({ line }) => prose.has(line - 1))
+    }
+  })
+  return [...sections, { preamble: listLines(from, rows.length), interjections: [], blocks: [], id: '' }]
+}

@@ -1,0 +1,108 @@
+import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { getItemFieldSpec, type ItemFieldKey, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { findStandardUnit } from '../../items/quantity.ts'
+import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
+import type { ColumnRole } from '../types.ts'
+import { isUnitWord } from './amount-cells.ts'
+import { findCurrencyInTitle } from './table-prices.ts'
+import { CURRENCIES_BY_WORD, TITLE_FILLERS, TITLE_WORDS, UNIT_PRICE_WORDS } from './table-words.ts'
+
+/** Reads what a column's title says about its cells. */
+
+/** The meaning of a column in an imported table. The cells of `other` go into the note, with the column's title. */
+export type ImportColumnKind = ColumnRole | ItemFieldKey | 'currency' | 'template' | 'number' | 'unsure' | 'other'
+
+type TitleWordKind = keyof typeof TITLE_WORDS
+
+export interface ColumnTitle {
+  /** `description`, `need`, `count` and `group` depend on the cells and on the other columns. */
+  kind: ImportColumnKind | TitleWordKind
+  /** Set if every word is known, so that the text is unlikely to be an item. */
+  isCertain: boolean
+  /** The unit of the column's quantities, or the one that its prices are for. */
+  unit?: string | undefined
+  /** The sign or code of the column's prices. */
+  currency?: string | undefined
+}
+
+const MAX_TITLE_LENGTH = 60
+const MAX_TITLE_WORDS = 6
+
+/** Splits a title into folded words, without numbers: `unitPrice_2` has `unit` and `price`. */
+export const splitTitleIntoWords = (title: string): string[] =>
+  foldCaseAndAccents(title.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')).match(/\p{L}+/gu) ?? []
+
+/** Titles whose meaning does not follow from their words: those of our exports, and Koffan's. */
+const KINDS_BY_PHRASE = new Map(
+  [
+    ...['nome da lista', 'list name', 'nombre de la lista'].map(title => [title, 'list'] as const),
+    ['buy at', 'shop'] as const,
+    ['item description', 'note'] as const,
+    ['item uncertain', 'unsure'] as const,
+    ['list icon', 'nothing'] as const,
+    ...SUPPORTED_LANGUAGES.map(getTranslatorForLanguage).flatMap(t => [
+      [t('file.column.list'), 'list'] as const,
+      [t('file.column.template'), 'template'] as const,
+      [t('file.column.number'), 'number'] as const,
+      ...POST_V1_ITEM_FIELD_KEYS.map(key => [t(getItemFieldSpec(key).columnTitle), key] as const)
+    ])
+  ].map(([title, kind]): [string, ImportColumnKind] => [splitTitleIntoWords(title).join(' '), kind])
+)
+
+const WORD_KINDS = Object.keys(TITLE_WORDS) as TitleWordKind[]
+const KINDS_BY_WORD = new Map(WORD_KINDS.flatMap(kind => [...TITLE_WORDS[kind]].map(word => [word, kind] as const)))
+
+/** Returns the meaning of a title's words, of which `unit` is the one that names a unit. */
+function combineWords(words: readonly string[], unit?: string, currency?: string): ColumnTitle['kind'] | undefined {
+  const kinds = new Set(words.map(word => KINDS_BY_WORD.get(word)))
+  const kind = WORD_KINDS.find(candidate => kinds.has(candidate))
+  const isMoney = kind === 'price' || (currency !== undefined && [undefined, 'unit', 'total'].includes(kind))
+  if (isMoney) {
+    if (kinds.has('total')) return 'total'
+    return unit || kinds.has('unit') || words.some(word => UNIT_PRICE_WORDS.has(word)) ? 'unitPrice' : 'price'
+  }
+  if (kind === 'quantity' && currency) return 'total'
+  // `N.º de unidades`, `Total units`.
+  if (kinds.has('unit') && (kind === 'total' || (kind === 'unit' && kinds.has('count')))) return 'quantity'
+  // `Item no.`, `Number of items`.
+  if (kinds.has('count') && (kind === 'name' || kind === 'need')) return 'count'
+  if (kind === 'name' && kinds.has('group')) return 'group'
+  return kind ?? (unit ? 'count' : undefined)
+}
+
+/** Returns what a title means, or undefined if none of its words is known. */
+export function parseColumnTitle(title: string): ColumnTitle | undefined {
+  if (title === '' || title.length > MAX_TITLE_LENGTH) return undefined
+  const allWords = splitTitleIntoWords(title)
+  const currency = findCurrencyInTitle(title) ?? allWords.map(word => CURRENCIES_BY_WORD.get(word)).find(Boolean)
+  const words = (currency ? splitTitleIntoWords(title.replace(currency, ' ')) : allWords).filter(
+    word => !CURRENCIES_BY_WORD.has(word)
+  )
+  const phraseKind = KINDS_BY_PHRASE.get(words.join(' '))
+  if (phraseKind) return { kind: phraseKind, isCertain: true, currency }
+  if (words.length > MAX_TITLE_WORDS) return undefined
+  if (words.length === 0 || title.length === 1) {
+    const kind = currency ? 'price' : findColumnKindByHeader(title.replace('\ufe0f', ''))
+    return kind && { kind, isCertain: !/\d/.test(title), currency }
+  }
+  const units = words.filter(word => !KINDS_BY_WORD.has(word) && isUnitWord(word))
+  // `Quantidade (kg/un)` leaves the unit open.
+  const hasOneUnit = units.length === 1 && !(title.includes('/') && words.some(word => TITLE_WORDS.unit.has(word)))
+  const unit = hasOneUnit ? findUnitInTitle(title, units[0] as string) : undefined
+  const kind = combineWords(words, unit, currency)
+  if (!kind) return undefined
+  const remark = new Set(splitTitleIntoWords(/[([].*/.exec(title)?.[0] ?? ''))
+  const isKnown = (word: string) =>
+    KINDS_BY_WORD.has(word) || TITLE_FILLERS.has(word) || units.includes(word) || remark.has(word)
+  const hasOwnWord = words.some(word => KINDS_BY_WORD.has(word) && !remark.has(word))
+  return { kind, isCertain: hasOwnWord && words.every(isKnown) && !/^\d/.test(title), unit, currency }
+}
+
+/** Returns a unit as the title spells it, with the number that a price is for: `100 g` of `Preço/100g`. */
+function findUnitInTitle(title: string, folded: string): string {
+  const [, number, word = folded] =
+    [...title.matchAll(/(\d+)? ?(\p{L}+)/gu)].find(([, , text = '']) => foldCaseAndAccents(text) === folded) ?? []
+  const unit = findStandardUnit(word) ?? word.toLowerCase()
+  return number ? `${number} ${unit}` : unit
+}
