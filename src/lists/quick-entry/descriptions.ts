@@ -28,7 +28,7 @@ const DESCRIPTORS = new Set([
     'good fresh frozen whole ground plain organic dry raw ripe small medium large big dark white black brown green yellow hard soft ' +
     'thick thin very lean low low-fat half-fat fat-free gluten-free boneless skinless virgin sparkling still ' +
     'cut torn beaten broken split shaken sifted cold warm hot lukewarm well just bone-in skin-on fine coarse ' +
-    'cool scant well-beaten store-bought homemade lengthwise lengthways crosswise'
+    'cool clean paper-thin scant well-beaten store-bought homemade lengthwise lengthways crosswise'
   ).split(' ')
 ])
 /** Matches English participles, and adverbs in all three languages, but not `seed`, `jelly` and `semente`. */
@@ -47,9 +47,9 @@ const REMARK_WORDS = new Set(
 /** Matches remarks that their first word does not give away: `stems removed`, `zest only`, `o sumo e a raspa`. */
 const REMARK = new RegExp(
   ' (?:removed|discarded|reserved|separated|separad[oa]s?|trimmed|picked|scraped|only|intact|attached|left (?:on|whole)|is fine|will do)\\b|' +
-    '^(?:batid[oa]s?\\b(?! de )|ready to|only|left |room temp|more (?:to|for|as|if)|(?:um pouco|un poco|a little|a few|raspas?|ralladura)$|(?:one|two|three)-(?:half|third|quarter))|' +
+    '^(?:[\\d/⁄ .]+-?(?:inch|cm)\\b|batid[oa]s?\\b(?! de )|ready to|only|left |room temp|more (?:to|for|as|if)|(?:um pouco|un poco|a little|a few|raspas?|ralladura)$|(?:one|two|three)-(?:half|third|quarter))|' +
     '^as (?:needed|required|necessary|desired|rodelas|tiras|fatias|lascas)|^a (?:temperatura|gusto|gosto|ferver|cubos|dados|tiras|trozos|rodajas|laminas)|' +
-    '^(?:(?:o|a|el|la|the) )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura) (?:(?:and|e|y) (?:\\w+ )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura|casca|piel)|of(?:$| \\d| half))|' +
+    '^(?:(?:o|a|el|la|the) )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura) (?:(?:and|e|y) (?:\\w+ )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura|casca|piel|rind|peel)|of(?:$| \\d| half))|' +
     '^(?:skin|bones?|shells?|tails?|leaves|stems?|stalks?|seeds|rind|peel|flesh|zest|tops|ends|whites?|yolks?|half) ' +
     '(?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b'
 )

@@ -17,9 +17,12 @@ import {
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
 const AND_SEPARATOR = new RegExp(` (?:${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
 const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
-/** Matches the start of a list of examples, alternatives or seasonings. */
-const ENUMERATION =
-  /\b(?:such as|e\.g\.|like|por exemplo|por ejemplo|como) |, (?:or|ou) |^\d.*(?:[ai]d[oa]s? co[mn]|ed with) /i
+/** Matches the start of a list of examples or seasonings. */
+const ENUMERATION = /\b(?:such as|e\.g\.|like|por exemplo|por ejemplo|como) |^\d.*(?:[ai]d[oa]s? co[mn]|ed with) /i
+/** Matches a line that lists alternatives for one item: `2 oz spinach, kale, or chard`. */
+const ALTERNATIVES = /^[\d¼-¾][^@]*, (?:or|ou) /i
+/** Matches what follows an amount that belongs to the previous item: `1 tsp crushed finely`, `2 to 3 pounds each`. */
+const NO_PRODUCT = /^(?:\w+ed \w+ly|(?:(?:pounds?|lbs?|ounces?|oz) ?)?(?:$|\(|each|total$))/
 const JUICE_OF_CITRUS = /^(?:lim[aoe]|lemon)\w*, (?:o |el )?(?:sumo|suco|zumo|jugo|juice)$/i
 const SHOP_MARKER = / @(?=[^\s@])/
 
@@ -36,8 +39,8 @@ function isItem(part: string): boolean {
   const itemText = stripPriceAndShops(part)
   if (!/[\p{L}\p{Co}]/u.test(itemText) || parseAmountOnlyText(itemText) !== undefined) return false
   if (isDescription(foldCaseAndAccents(itemText))) return false
-  if (startsWithAmount(itemText)) return true
   const words = foldCaseAndAccents(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
+  if (startsWithAmount(itemText)) return !NO_PRODUCT.test(words.join(' '))
   const [first = '', second = ''] = words
   // `half a melon`, `a melon` and `o pão` are items; `meio gordo`, `a gosto` and `o azul` are descriptions.
   if ((THOUSANDTHS_BY_NUMBER_WORD[first] ?? 1000) < 1000 || first === 'a' || first === 'o')
@@ -119,11 +122,12 @@ function completes(previous: string | undefined, part: string): boolean {
  * Returns whether a part may still belong to a recipe's ingredient before it, whose remarks can contain any word: `1 cup
  * herbs, such as dill, parsley`.
  */
-function mayContinue(previous: string, part: string): boolean {
+function mayContinue(previous: string, part: string, line: string): boolean {
   if (hasLeadingCount(part) || hasShop(previous) || containsPrice(previous)) return false
   const amount = hasLeadingCount(previous) ? parseNameAndAmount(previous, '') : undefined
   return (
-    ENUMERATION.test(`${previous}, ${part}`) ||
+    ENUMERATION.test(previous) ||
+    ALTERNATIVES.test(line) ||
     (amount !== undefined && (isSpoonOrCup(amount.unit) || (ITEM_SEPARATOR.test(previous) && !isShort(part))))
   )
 }
@@ -159,7 +163,7 @@ export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): 
     else if (previous !== undefined && isAnotherShop(part, previous.split(SHOP_MARKER).slice(1), knownShops))
       parts[parts.length - 1] = `${previous} @${part}`
     else if (!isShop && isItem(part) && !completes(previous, part)) {
-      isAnyUncertain ||= previous !== undefined && mayContinue(previous, part)
+      isAnyUncertain ||= previous !== undefined && mayContinue(previous, part, text)
       parts.push(part)
     } else if (previous !== undefined) parts[parts.length - 1] = appendDescription(previous, part)
     else return { parts: [], isCertain: false, mayBeOne: true }

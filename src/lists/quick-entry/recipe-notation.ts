@@ -1,7 +1,7 @@
 /** Rewrites the many ways in which recipes state an amount to the plain `number unit name (remark)`. */
 
 import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
-import { findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
+import { convertQuantity, findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
 import { THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
 
 const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`
@@ -76,7 +76,7 @@ const REWRITES: readonly Rewrite[] = [
   ['0(1(?= \\p{L})|[2-9](?= \\p{L}+s\\b))', count => count],
   // `2 x 400g cans`, `1 14-oz can`, `8 6-inch tortillas`
   [
-    `([1-9]\\d?)(?: ?[x×] ?| ?[-–] ?(?=\\d+ ?-?\\p{L}+\\.? (?:can|tin|jar|pack))| (?!\\d[/⁄]))(${SIZE})(?: ?/ ?(${SIZE}))? (…)`,
+    `([1-9]\\d?|½(?= ?[x×]))(?: ?[x×] ?| ?[-–] ?(?=\\d+ ?-?\\p{L}+\\.? (?:can|tin|jar|pack))| (?!\\d[/⁄]))(${SIZE})(?: ?/ ?(${SIZE}))? (…)`,
     (count, size, restated, rest) => {
       const isContainer = findRecipeUnitKind(rest.split(' ')[0] ?? '') === 'piece'
       const isMarked = isContainer || restated !== '' || /-\p{L}/u.test(size)
@@ -93,7 +93,7 @@ const REWRITES: readonly Rewrite[] = [
   [
     `(${NUMBER})(?: ?(\\p{L}+))?${RANGE_WORD}(${NUMBER})(?=[ \\p{L}])( ?\\p{L}*)`,
     (from, unit, to, next) => {
-      const end = unit === '' || unit === next.trim() ? pickUpperEnd(from, to) : undefined
+      const end = unit === '' || convertQuantity(1, unit, next.trim()) === 1 ? pickUpperEnd(from, to) : undefined
       return end && end + next
     }
   ],
