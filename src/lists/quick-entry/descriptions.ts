@@ -28,7 +28,7 @@ const DESCRIPTORS = new Set([
     'good fresh frozen whole ground plain organic dry raw ripe small medium large big dark white black brown green yellow hard soft ' +
     'thick thin very lean low low-fat half-fat fat-free gluten-free boneless skinless virgin sparkling still ' +
     'cut torn beaten broken split shaken sifted cold warm hot lukewarm well just bone-in skin-on fine coarse ' +
-    'cool clean paper-thin scant well-beaten store-bought homemade lengthwise lengthways crosswise'
+    'cool smooth crunchy chunky clean paper-thin scant well-beaten store-bought homemade lengthwise lengthways crosswise'
   ).split(' ')
 ])
 /** Matches English participles, and adverbs in all three languages, but not `seed`, `jelly` and `semente`. */
@@ -38,7 +38,7 @@ const DESCRIPTOR_ENDING = /[^e]ed$|(?:[^l]|al|ul)ly$|..[ael]mente$/
 const REMARK_WORDS = new Set(
   (
     'plus or such about approx approximately around at in into on if like from preferably ideally optional each any either ' +
-    'but not no without then see depending enough minus including which you available eg e.g ie weighing both etc zest wedges shavings size ' +
+    'but not no without then see depending enough minus including which you available eg e.g ie weighing according discard keeping kept both etc zest wedges shavings size ' +
     'q.b qb ou em ao aos na so apenas somente se cerca aprox aproximadamente opcional facultativo preferencialmente quanto ' +
     'conforme caso tipo pode tamanho tamano talla su sus ' +
     'en al solo solamente si segun como preferiblemente preferentemente cantidad c/n c.n c.s c/s'
@@ -50,7 +50,8 @@ const REMARK = new RegExp(
     '^(?:[\\d/⁄ .]+-?(?:inch|cm)\\b|batid[oa]s?\\b(?! de )|ready to|only|left |room temp|more (?:to|for|as|if)|(?:um pouco|un poco|a little|a few|raspas?|ralladura)$|(?:one|two|three)-(?:half|third|quarter))|' +
     '^as (?:needed|required|necessary|desired|rodelas|tiras|fatias|lascas)|^a (?:temperatura|gusto|gosto|ferver|cubos|dados|tiras|trozos|rodajas|laminas)|' +
     '^(?:(?:o|a|el|la|the) )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura) (?:(?:and|e|y) (?:\\w+ )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura|casca|piel|rind|peel)|of(?:$| \\d| half))|' +
-    '^(?:skin|bones?|shells?|tails?|leaves|stems?|stalks?|seeds|rind|peel|flesh|zest|tops|ends|whites?|yolks?|half) ' +
+    '^(?:one|two|the (?:other|rest)) (?:\\w+ly \\w+$|\\w+ed$|cut in)|^(?:full fat|leaves|pinch of)$|' +
+    '^(?:skins?|bones?|shells?|tails?|leaves|stems?|stalks?|seeds|rind|peel|flesh|zest|tops|ends|whites?|yolks?|half) ' +
     '(?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b'
 )
 

@@ -26,6 +26,7 @@ import {
   type ParsedLine,
   type ParsedQuickEntryItem,
   parseItemLine,
+  parseLineWithLongRemark,
   parseMultiItemLine,
   stripMarkersAndNumbering,
   validateItemNameAndShop
@@ -206,7 +207,9 @@ export function parseQuickEntryText(
       isSingleLine && !cells && stripped.text === content
         ? parseMultiItemLine(content, lineOptions)
         : EMPTY_MULTI_ITEM_RESULT
-    const parsed = cells ? parsePastedTableRow(cells, table, readsPrices) : parseItemLine(content, lineOptions)
+    const whole = cells ? parsePastedTableRow(cells, table, readsPrices) : parseItemLine(content, lineOptions)
+    const isTooLong = !cells && !isCertain && whole?.error?.key === 'field.tooLong'
+    const parsed = (isTooLong ? parseLineWithLongRemark(content, lineOptions) : undefined) ?? whole
     if (!parsed) ignored.push((cells ?? []).filter(Boolean).join(' '))
     else if (parsed.error && !isCertain && items.length < 2) addError(parsed)
     else {

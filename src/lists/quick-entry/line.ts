@@ -20,7 +20,7 @@ import {
 } from './bullets-and-checkboxes.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
 import { findPricePer } from './price-basis.ts'
-import { extractPrice, type WrittenPrice } from './prices.ts'
+import { containsPrice, extractPrice, type WrittenPrice } from './prices.ts'
 import {
   extractLeadingShops,
   type KnownShopNameMap,
@@ -219,6 +219,20 @@ export function parseItemLine(
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
   const parsed = parsePart(normalizeLine(text), options)
   return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
+}
+
+/**
+ * Parses an ingredient whose remarks make it too long for a name, and returns them as its note. Returns undefined for a
+ * line without an amount, or with a shop or price among the remarks.
+ */
+export function parseLineWithLongRemark(
+  content: string,
+  options: LineParseOptions
+): FieldValidationResult<ParsedQuickEntryItem & { note: string }> | undefined {
+  // A bracket directly after the amount belongs to it: `1 can (15 oz) beans`.
+  const [, item = '', note = ''] = /^((?:[^,(]|,\d|\(\d[^()]*\))+?)(?:, | (?=\(\D))([^@]+)$/.exec(content) ?? []
+  const { value } = parseItemLine(item, options)
+  return value?.explicit.quantity && !containsPrice(note) ? { value: { ...value, note } } : undefined
 }
 
 type MultiItemLine = Omit<MultiItemLineSplit, 'parts'> & { items: ParsedQuickEntryItem[] }

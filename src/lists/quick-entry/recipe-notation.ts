@@ -57,7 +57,7 @@ const REWRITES: readonly Rewrite[] = [
     () => ''
   ],
   [
-    '(one|two|three|four|six) (?=\\(?\\d)',
+    '(one|two|three|four|six) (?=\\(?\\d|\\p{L}+ \\(\\d[^()]*\\) )',
     word => `${(THOUSANDTHS_BY_NUMBER_WORD[word.toLowerCase()] ?? 0) / QUANTITY_SCALE} `
   ],
   [`(?:an? )?(?=${SIZE_WORD} (?:pinch|handful|knob|bunch|sprig|splash|dash) )`, () => '1 '],

@@ -201,6 +201,19 @@ test('a remark after a comma is no item', () => {
   assertQuickEntryParsesTo('milk, jelly, split peas', '|milk', '|jelly', '|split peas')
 })
 
+test('remarks that make an ingredient too long for a name become its note', () => {
+  const remark = `or ${'any other cheese '.repeat(9)}that melts`
+  const entries = parseQuickEntryOrFail(`1 ball (8 oz) mozzarella, ${remark}\n2 eggs (${remark})`)
+  assert.deepEqual(
+    entries.map(entry => [formatParsedLineForTest(entry), entry.note]),
+    [
+      ['1 ball|mozzarella (8 oz)', remark],
+      ['2|eggs', `(${remark})`]
+    ]
+  )
+  assert.ok(!parseQuickEntryText(`mozzarella, ${remark}`).ok)
+})
+
 test('in an export without prices, a recipe’s notation stays the name that it was', () => {
   const result = parseQuickEntryText('- 2-3 cebolas\n- ⅓ cup milk\n- 3 Marias (2 fatias)', { readsPrices: false })
   assert.ok(result.ok)
