@@ -3,7 +3,7 @@ import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { looksLikePrice, parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
 import { isUnitWord } from './amount-cells.ts'
-import { isBoughtCell } from './bought-column.ts'
+import { isBoughtCell, parseBoughtCell } from './bought-column.ts'
 import { classifyPlace, type ShopPredicate } from './table-headings.ts'
 import { splitPriceCell } from './table-prices.ts'
 import { type ColumnTitle, type ImportColumnKind, parseColumnTitle } from './table-titles.ts'
@@ -156,9 +156,9 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   assignTitled('unit', ['unit'], cells => !areNumbers(cells))
   assignTitled('unitPrice', ['unitPrice'], (cells, { unit }) => !unit && cells.length > 0)
   if (!find('unitPrice')) assignTitled('price', ['price'], cells => cells.length > 0)
-  if (!find('price')) assignTitled('unitPrice', ['unitPrice', 'pricePer'])
+  if (!find('price')) assignTitled('unitPrice', ['unitPrice'])
   if (!find('unitPrice')) assignTitled('price', ['price'])
-  if (find('price')) assignTitled('pricePer', ['pricePer'])
+  assignTitled(find('price') || find('unitPrice') ? 'pricePer' : 'unitPrice', ['pricePer'])
   // A `Total` of whole numbers is a count, if nothing else is counted or priced.
   if (!find('price') && !find('unitPrice'))
     assignTitled('quantity', ['total'], (cells, { currency }) => !currency && /^\d+$/.test(cells.join('')))
@@ -166,7 +166,11 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   assignTitled('total', ['quantity'], arePrices)
   if (find('unitPrice')) assignTitled('total', ['price'])
   assign('done', ({ title }) => findColumnKindByHeader(title) === 'done')
-  assignTitled('done', ['done'], cells => cells.length === 0 || isMostly(cells, isBoughtCell))
+  assignTitled(
+    'done',
+    ['done'],
+    cells => cells.length === 0 || isMostly(cells, cell => isBoughtCell(cell) || parseBoughtCell(cell) === true)
+  )
   assignTitled('aisle', ['aisle'], (cells, { isCertain }) => isCertain || areTexts(cells))
   assignTitled('aisle', ['group'], cells => findPlaceKind(cells, isShop) === 'aisle')
   assignTitled('shop', ['shop'], (cells, { isCertain }) => isCertain || areTexts(cells))
