@@ -93,7 +93,19 @@ describe('our CSV export', () => {
   })
 
   test('is read literally, with prices, aisles and currencies', () => {
-    const names = ['FRUTAS', 'maçã', 'Total', 'Total a pagar', 'Subtotal', 'Artigo', 'Lidl:', '```', '``` a', '"a" b']
+    const names = [
+      'FRUTAS',
+      'maçã',
+      'Total',
+      'Total a pagar',
+      'Subtotal',
+      'Artigo',
+      'Lidl:',
+      '```',
+      '``` a',
+      '"a" b',
+      '[x] a'
+    ]
     const lists: ListData[] = [
       { name: '', isTemplate: false, items: names.map(name => item(name)) },
       {

@@ -85,6 +85,7 @@ describe('table columns', () => {
       ['Item,Number,Status\nrice,2,✅ Bought\nsalt,1,needs_action', '2 rice ✓; 1 salt'],
       ['No.,Item,Qty\n1,rice,2\n2,salt,5', '2 rice; 5 salt'],
       [',Item,\nx,rice,2\n,salt,5', '2 rice ✓; 5 salt'],
+      ['| Item | Qty |\n|-|-|\n| ~~milk~~ | 2 |\n| [ ] eggs | 6 |', '2 milk ✓; 6 eggs'],
       ['Produto;Total\nleite;6', '6 leite']
     ]))
 
@@ -139,6 +140,7 @@ describe('items side by side', () => {
       ['✓;Producto 1;✓;Producto 2\nx;sal;;miel', '1 sal ✓; 1 miel'],
       ['Lidl;;;Limpeza;\nProduto;Qtd;;Produto;Qtd\nsal;2;;sabão;1', '2 sal @Lidl; 1 sabão #household'],
       ['Frutas;Qtd;Limpeza;Qtd\nmaçã;2;sabão;1', '2 maçã #produce; 1 sabão #household'],
+      ['Item,Qty,,Product,Amount\nrice,2,,soap,1', '2 rice; 1 soap'],
       ['rice,2,,soap,1\nsalt,3,,foil,2', '2 rice; 3 salt; 1 soap; 2 foil'],
       ['milk,2,Corner,1.29\nrice,1,Bob,0.99', '2 milk @Corner; 1 rice @Bob'],
       ['Item,Price,Price\nrice,1.20,1.30', '1 rice (Price: 1.30)']
@@ -151,6 +153,7 @@ describe('items side by side', () => {
         '1 maçã #produce; 1 pera #produce; 1 sabão #household; 1 sumo #drinks'
       ],
       ['Weekly shop,,\nMeat,Dairy,Party\nham,2 l milk,hats', '1 ham #meat; 2 l milk #dairy; 1 hats (Party)'],
+      ['Bread,Meat,Fish\nbagels,beef,cod', '1 bagels #bakery; 1 beef #meat; 1 cod #fish'],
       ['Lidl\tMercadona\nsal\tmiel', '1 sal @Lidl; 1 miel @Mercadona'],
       [
         'Frutas;Limpieza\npera;lejía\n;\nBebidas;Congelados\nzumo;pizza',
@@ -163,7 +166,7 @@ describe('items side by side', () => {
 describe('rows of totals', () => {
   test('are skipped and reported', () => {
     const labels =
-      'Total a pagar|TOTAL ESTIMADO:|Valor total|Grand total|Total (€)|Importe total|Subtotal Lidl|Total Frutas|A pagar|IVA 23%|Orçamento|Total da Ana'
+      'Total a pagar|TOTAL ESTIMADO:|Valor total|Grand total|Total (€)|Importe total|Subtotal Lidl|Total Frutas|A pagar|Number of items|IVA 23%|Orçamento|Total da Ana'
     for (const label of labels.split('|'))
       assert.equal(
         read(`Produto;Qtd;Preço\narroz;2;1,20\nsal;1;0,50\n${label};3;1,70`),
@@ -194,6 +197,8 @@ describe('rows of headings', () => {
       ['Producto;Cantidad\nLácteos;\nyogur;4\nleche;\nqueso;1', '4 yogur #dairy; 1 leche #dairy; 1 queso #dairy'],
       ['Item,Qty,Done\nPRODUCE,,FALSE\nkale,1,TRUE\nPARTY,,FALSE\nhats,6,FALSE', '1 kale #produce ✓; 6 hats (PARTY)'],
       ['Produto;Qtd\nLIDL;\nBebidas:;\nsumo;2\nALDI;\nsal;1', '2 sumo @LIDL #drinks; 1 sal @ALDI'],
+      ['Produto;Qtd\n🥛 Laticínios;\nleite;1\n2. Bebidas;\nsumo;2', '1 leite #dairy; 2 sumo #drinks'],
+      ['Produto;Qtd\nFrutas;\nmaçã;\nLimpeza;\nlixívia;', '1 maçã #produce; 1 lixívia #household'],
       ['Categoria;Produto;Qtd\nBebidas;;\n;sumo;2', '2 sumo #drinks'],
       ['FRUTAS\nmaçã;2\nLIMPEZA\nsabão;1', '2 maçã #produce; 1 sabão #household'],
       ['Produto;Qtd\nFRUTAS;\nBEBIDAS;\nSUMO;2\nÁGUA;1', '2 SUMO #drinks; 1 ÁGUA #drinks ! 2 file.onlyHeading'],
@@ -217,6 +222,7 @@ describe('several tables in a text', () => {
         '2 sal | fino @Zé; 1 sumo #drinks; 2 águas #drinks ✓ ! 17 file.aside'
       ],
       ['Lidl;\nProducto;Cantidad\nsal;2\n;\nLimpieza;\nProducto;Cantidad\nlejía;1', '2 sal @Lidl; 1 lejía #household'],
+      ['With name, quantity, price\n\n| Item | Qty |\n|-|-|\n| milk | 2 |', '2 milk'],
       ['Frutas;Qtd\nmaçã;2\n\nLimpeza;Qtd\nsabão;1', '2 maçã #produce; 1 sabão #household'],
       ['Item,Qty\nrice,2\nsalt,\nItem,Qty\nsoap,1', '2 rice; 1 salt; 1 soap']
     ]))

@@ -35,7 +35,13 @@ function findRepeatedTitles(columns: readonly TableColumn[]): TableColumn[] {
     const key = splitTitleIntoWords(column.title).join(' ')
     groups.set(key, [...(groups.get(key) ?? []), column])
   }
-  return [...groups.values()].find(({ length }) => length > 1) ?? []
+  const repeated = [...groups.values()].find(({ length }) => length > 1)
+  // `Item,Qty,Product,Amount`.
+  const [names = [], quantities = []] = (['name', 'quantity'] as const).map(kind =>
+    columns.filter(({ title }) => parseColumnTitle(title)?.kind === kind && parseColumnTitle(title)?.isCertain)
+  )
+  const alternate = names.every(({ index }, at) => at === 0 || index > (quantities[at - 1]?.index ?? index))
+  return repeated ?? (names.length === quantities.length && alternate ? names : [])
 }
 
 /** Returns the columns of names in a table without a header, such as `rice,2,,soap,1`. */

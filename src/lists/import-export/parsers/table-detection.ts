@@ -2,7 +2,14 @@ import { stripMarkdownEmphasis } from '../../quick-entry/bullets-and-checkboxes.
 import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 import { isMarkdownRule, MAX_CELLS, parseCsvRows, splitMarkdownRow } from './table-cells.ts'
 import { assignColumnKinds, createColumns, isNumberCell, isVagueAmount } from './table-columns.ts'
-import { countFilledCells, findFirstHeader, isOwnHeader, rateTitles, SAMPLE_ROWS } from './table-headers.ts'
+import {
+  countFilledCells,
+  findFirstHeader,
+  isOwnHeader,
+  MAX_HEADER_SEARCH_ROWS,
+  rateTitles,
+  SAMPLE_ROWS
+} from './table-headers.ts'
 import { createShopPredicate } from './table-headings.ts'
 
 /** Detects whether a text is a table, as a spreadsheet saves it or as Markdown, and splits it into cells. */
@@ -96,13 +103,17 @@ export function detectImportTable(source: string): DetectedImportTable | undefin
       // A single known word before a comma could be part of a sentence.
       const isCredible = isCertain || (header !== undefined && header.kind !== 'guess' && !isSpaced)
       const [ruled] = sample.ruledRows
-      const index = Math.min(isCredible ? header.index : Infinity, ruled !== undefined && ruled < 20 ? ruled : Infinity)
-      return { delimiter, sample, isSpaced, index, isCertain: isCertain || ruled !== undefined }
+      const index = Math.min(
+        isCredible ? header.index : Infinity,
+        ruled !== undefined && ruled < MAX_HEADER_SEARCH_ROWS ? ruled : Infinity
+      )
+      return { delimiter, sample, isSpaced, index, isCertain }
     })
   // The earliest header wins, as a cell further down may look like one.
   const headed = candidates.filter(({ index }) => index < Infinity).sort((a, b) => a.index - b.index)
   const found =
     candidates.find(({ sample }) => isOwnHeader(sample.rows[0] ?? [])) ??
+    headed.find(({ sample }) => sample.ruledRows.size > 0) ??
     headed.find(({ isCertain }) => isCertain) ??
     headed[0] ??
     candidates.find(({ sample, isSpaced }) => isHeaderlessTable(sample, isSpaced))

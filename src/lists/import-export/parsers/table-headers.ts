@@ -1,10 +1,11 @@
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getItemFieldSpec, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
-import { classifyPlace, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
+import { classifyPlace, isInAisle, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
 import { isTotalLabel } from './table-totals.ts'
 import { TITLES_LIKE_CELLS } from './table-words.ts'
@@ -24,7 +25,7 @@ export interface TableHeader {
 type Rows = readonly (readonly string[])[]
 
 /** How many rows are searched for the first header, which may follow a title, an author and a date. */
-const MAX_HEADER_SEARCH_ROWS = 20
+export const MAX_HEADER_SEARCH_ROWS = 20
 /** How many rows are sampled to guess the columns. */
 export const SAMPLE_ROWS = 60
 
@@ -63,10 +64,14 @@ export function isPlacesHeader(row: readonly string[], below: Rows, isShop: Shop
   const count = (...kinds: typeof places) => places.filter(place => kinds.includes(place)).length
   const certain = count('aisle', 'aisleOrShop')
   const matches = Math.max(count('shop', 'aisleOrShop'), certain > 0 ? certain + count('aisleOrProduct') : 0)
-  if (matches < 2 || 2 * matches < cells.length || cells.some(isNumberCell)) return false
+  if (2 * count(undefined) > cells.length || cells.some(isNumberCell)) return false
   const columns = createColumns(row, below).filter(({ title, cells }) => title !== '' && cells.length > 0)
+  // `Bread;Meat;Fish` may be products, but not above items of those aisles.
+  const countConfirmed = () =>
+    columns.filter(({ title, cells: [first = ''] }) => isInAisle(first, findAisleByHeading(title))).length
   return (
     columns.length > 0 &&
+    ((matches > 1 && 2 * matches >= cells.length) || countConfirmed() > 1) &&
     columns.every(({ cells }) => areTexts(cells) || cells.some(isNumberCell)) &&
     2 * columns.filter(({ cells }) => findPlaceKind(cells, isShop)).length < columns.length
   )

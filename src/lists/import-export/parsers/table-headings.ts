@@ -36,6 +36,10 @@ export function stripHeadingMarks(text: string): string {
   return (hashed ?? bold ?? ruled ?? bracketed ?? text).replace(/^\*\*|\*\*$/g, '').replace(/ ?[:：]$/, '')
 }
 
+/** Returns whether an item's name is guessed to be in an aisle, in any language. */
+export const isInAisle = (name: string, aisle: Aisle | undefined): boolean =>
+  aisle !== undefined && aisle !== 'other' && SUPPORTED_LANGUAGES.some(language => guessAisle(name, language) === aisle)
+
 export const isInCapitals = (text: string): boolean => /\p{Lu}{2}/u.test(text) && !/\p{Ll}/u.test(text)
 
 /**
@@ -61,13 +65,16 @@ export function findHeadingRows(rows: readonly TableRow[], isShop: ShopPredicate
     const isCapitals = standsOutInCapitals && isInCapitals(text)
     const next = rows[index + 1]
     const aisle = place && findAisleByHeading(text)
-    const isConfirmed = () =>
-      aisle !== currentAisle &&
-      SUPPORTED_LANGUAGES.some(language => guessAisle(next?.getCell('name') ?? '', language) === aisle)
+    const nextName = next?.getCell('name') ?? ''
+    const standsOut = /^\p{Lu}/u.test(text) && /^\p{Ll}/u.test(nextName)
+    const isConfirmed = () => (aisle !== currentAisle || standsOut) && isInAisle(nextName, aisle)
+    const isLikely = () => (filledRows.length > 0 ? isCertain || isConfirmed() : isCertain && isConfirmed())
     const isBold = cell.startsWith('**')
-    if (text !== cell && (place || (next && !isBold))) headings.add(row)
+    // `2. Bebidas`, `🥛 Dairy`.
+    const isDecorated = isCertain && /^(?:\d+ ?[.)-]|\p{Extended_Pictographic})/u.test(text)
+    if (isDecorated || (text !== cell && (place || (next && !isBold)))) headings.add(row)
     else if (isCapitals && place && (isCertain || isConfirmed())) headings.add(row)
-    else if (next && filledRows.length > 0 && place && (isCertain || isConfirmed())) likely.push(row)
+    else if (next && place && isLikely()) likely.push(row)
     else {
       if (next && (isBold || isCapitals) && (place || !next.isBare)) unknown.push(row)
       continue

@@ -2,6 +2,7 @@ import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getItemFieldSpec, ITEM_FIELDS, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { formatQuantity } from '../../items/quantity.ts'
 import { centsToDecimal } from '../../prices/price.ts'
+import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
 import { joinShopNames } from '../../shops/shop-names.ts'
 import type { ImportParseOptions, ListData } from '../types.ts'
 import { parseImportRowAmount, splitRowQuantityAndUnit } from './amount-cells.ts'
@@ -16,6 +17,9 @@ import type { ImportColumnKind } from './table-titles.ts'
 import { importedLabelToNote } from './text-headings.ts'
 
 /** Converts a table's rows into items. */
+
+/** Matches a name with a checkbox before it, or one that is crossed out. */
+const TICK_MARKS = /^(?:- )?\[[ xX]\] |^[☐☑✅] ?\S|^~~.*~~$/
 
 export const formatRow = ({ cells }: TableRow): string => cells.filter(Boolean).join(' ')
 
@@ -41,10 +45,11 @@ const withTitleUnit =
 /**
  * Creates a reader for the items of a table.
  * @param rows all rows, which show the notation of numbers and ticks
+ * `isLiteral` is set for our own exports, whose names have no markup
  */
 export function createItemReader(
   rows: readonly TableRow[],
-  delimiter: string,
+  { delimiter, isLiteral }: { delimiter: string; isLiteral: boolean },
   options: ImportParseOptions,
   { addItem, reportWarning }: ImportCollector
 ) {
@@ -70,6 +75,10 @@ export function createItemReader(
       notation,
       delimiter
     )
+    if (!isLiteral && TICK_MARKS.test(item.name)) {
+      const { text: name, done } = stripBulletsAndCheckboxes(item.name)
+      if (name !== '') Object.assign(item, { name, done })
+    }
     const unused: ImportColumnKind[] = [...unusedColumns]
     if (isAmbiguous) hasAmbiguousNumber = true
     if (warning) warn(warning)

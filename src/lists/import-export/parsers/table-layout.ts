@@ -74,7 +74,7 @@ export const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', '
 /** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
 const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
 /** Matches what a formula or a checkbox leaves in a row without an item: `0,00 €`, `FALSE`. */
-const PLACEHOLDER = /^(?:[-\p{Sc}\s0.,]*|false|falso|☐)$/iu
+const PLACEHOLDER = /^(?:(?:R\$)?[-\p{Sc}\s0.,]*|false|falso|☐)$/iu
 
 /** More rows than this are more than the items of a list, with any headings and sums. */
 export const MAX_TABLE_ROWS = 3 * MAX_ITEMS_PER_LIST

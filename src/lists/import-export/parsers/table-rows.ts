@@ -44,7 +44,7 @@ export function parseListsFromTable(
   const { reportSkipped } = collector
   const allRows = sections.flatMap(({ blocks }) => blocks.flatMap(({ rows }) => rows))
   if (allRows.length === MAX_TABLE_ROWS) return TOO_MANY_ITEMS_FAILURE
-  const items = createItemReader(allRows, table.delimiter, options, collector)
+  const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral: isOwnExport }, options, collector)
   const headings = createHeadingTracker(collector, isShop)
   const listsByKey = new Map<string, ListData>()
   let title = { text: '', isUsed: true }

@@ -9,18 +9,12 @@ import { TOTAL_QUALIFIERS, TOTAL_WORDS } from './table-words.ts'
 const toWords = (text: string): string[] =>
   text.length > MAX_TEXT_FIELD_LENGTH ? [] : (foldCaseAndAccents(text).match(/\p{L}+|\d+ ?%?/gu) ?? [])
 
-/** Words that name a sum without any of TOTAL_WORDS: `A pagar`, `Amount due`. */
-const PAYMENT_WORD = /^(?:pagar|pay|due|gasto|gastado|spent|custo|coste|cost|restante|remaining)$/
-
 /** Returns whether a text can only be the label of a sum: `Total a pagar`, `**Grand total:**`, `IVA 23%`. */
 export function isTotalLabel(text: string): boolean {
   const words = toWords(text)
   const isQualifier = (word: string) =>
     TOTAL_QUALIFIERS.has(word) || /^\d+ ?$/.test(word) || (word.endsWith('%') && words[0] !== 'total')
-  return (
-    words.some(word => TOTAL_WORDS.has(word) || PAYMENT_WORD.test(word)) &&
-    words.every(word => TOTAL_WORDS.has(word) || isQualifier(word))
-  )
+  return words.some(word => TOTAL_WORDS.has(word)) && words.every(word => TOTAL_WORDS.has(word) || isQualifier(word))
 }
 
 const SUMMED_COLUMNS = ['quantity', 'price', 'unitPrice', 'total'] as const
