@@ -119,6 +119,9 @@ describe('tables without a header', () => {
       ['rice,2\nsalt\nmilk,3', '2 rice; 1 salt; 3 milk'],
       ['sal\npimenta\narroz;2;Lidl\nmel', '1 sal; 1 pimenta; 2 arroz @Lidl; 1 mel'],
       ['Lista de compras\narroz\t2 kg\nsal', '2 kg arroz; 1 sal'],
+      ['rice,N/A\nsalt\nmilk,3', '1 rice (N/A); 1 salt; 3 milk ! 1 file.quantity'],
+      ['Next week\n\nrice,2\nsalt', '2 rice; 1 salt'],
+      ['# Week\nrice,2\nsalt,3', '2 rice; 3 salt'],
       ['1,rice,2\n2,salt,5', '2 rice; 5 salt'],
       ['Bebidas;sumo;2\nLimpeza;sabão;1', '2 sumo #drinks; 1 sabão #household'],
       ['leite;Laticínios\nmaçã;Frutas', '1 leite #dairy; 1 maçã #produce'],
@@ -153,6 +156,7 @@ describe('items side by side', () => {
         '1 maçã #produce; 1 pera #produce; 1 sabão #household; 1 sumo #drinks'
       ],
       ['Weekly shop,,\nMeat,Dairy,Party\nham,2 l milk,hats', '1 ham #meat; 2 l milk #dairy; 1 hats (Party)'],
+      ['Frutas;Limpeza;Notas\nmaçã;sabão;azul', '1 maçã #produce; 1 sabão #household (azul)'],
       ['Bread,Meat,Fish\nbagels,beef,cod', '1 bagels #bakery; 1 beef #meat; 1 cod #fish'],
       ['Lidl\tMercadona\nsal\tmiel', '1 sal @Lidl; 1 miel @Mercadona'],
       [
@@ -235,7 +239,7 @@ test('Todoist’s tasks are items, with its sections and comments', () =>
         'task,2 kg lentils,red,4,1,Ana (1),,,en,UTC\nnote,not split,,,,Ana (1),,,,\n,,,,,,,,,\nsection,Drinks,,,,,,,,\ntask,Juice,,1,1,,,,en,UTC',
       '2 kg lentils (red\nnot split); 1 Juice #drinks'
     ],
-    ['TYPE;CONTENT;PRIORITY;INDENT\ntask;Velas;4;1\nnote;azuis;;', '1 Velas (azuis)']
+    ['sep=;\nTYPE;CONTENT;PRIORITY;INDENT\ntask;Velas;4;1\nnote;azuis;;', '1 Velas (azuis)']
   ]))
 
 test('a misplaced quote affects only its own cell', () => {

@@ -65,7 +65,9 @@ export function divideIntoBlocks(
   isShop: ShopPredicate
 ): ColumnBlock[] {
   if (header?.kind === 'places') {
-    const names = columns.filter(({ title, cells }) => title !== '' && !areAmounts(cells))
+    const names = columns.filter(
+      ({ title, cells }) => title !== '' && !areAmounts(cells) && !parseColumnTitle(title)?.isCertain
+    )
     return splitAt(columns, names).map((part, index) => ({
       heading: names[index]?.title ?? '',
       columns: assignColumnKinds(

@@ -5,7 +5,8 @@ import { assignColumnKinds, createColumns, isNumberCell, isVagueAmount } from '.
 import {
   countFilledCells,
   findFirstHeader,
-  isOwnHeader,
+  findFirstItem,
+  isOwnExport,
   MAX_HEADER_SEARCH_ROWS,
   rateTitles,
   SAMPLE_ROWS
@@ -60,7 +61,8 @@ const isMarkdownLine = (line: string): boolean => /^\s*(?:#{1,6}(?: |$)|[-*+>] )
 
 /** Returns whether lines without a header are a table. Plain text may also contain commas. */
 function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTable, isSpaced: boolean): boolean {
-  const rows = allRows.filter(row => countFilledCells(row) > 0)
+  const isShop = createShopPredicate()
+  const rows = allRows.slice(findFirstItem(allRows, isShop)).filter(row => countFilledCells(row) > 0)
   const wide = rows.filter(({ length }) => length > 1)
   if (prose.size > 0 || rows.length < 2 || wide.length === 0) return false
   if (rows.some(row => row.length > MAX_CELLS || isMarkdownLine(row[0] ?? ''))) return false
@@ -68,7 +70,7 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
   const splitsNumber = ([first = '', next = '', third]: string[]) =>
     /(?:^|\s)\d+$/.test(first) && /^\d/.test(next) && (third === undefined || /\D/.test(first + next))
   if (delimiter === ',' && wide.every(splitsNumber)) return false
-  const columns = assignColumnKinds(createColumns([], rows), createShopPredicate())
+  const columns = assignColumnKinds(createColumns([], rows), isShop)
   const amounts = columns.filter(({ kind }) => ['quantity', 'price', 'done'].includes(kind))
   if (!columns.some(({ kind }) => kind === 'name')) return false
   const isValue = (cell = '') => cell === '' || isNumberCell(cell) || isVagueAmount(cell)
@@ -112,7 +114,7 @@ export function detectImportTable(source: string): DetectedImportTable | undefin
   // The earliest header wins, as a cell further down may look like one.
   const headed = candidates.filter(({ index }) => index < Infinity).sort((a, b) => a.index - b.index)
   const found =
-    candidates.find(({ sample }) => isOwnHeader(sample.rows[0] ?? [])) ??
+    candidates.find(({ sample }) => isOwnExport(sample.rows)) ??
     headed.find(({ sample }) => sample.ruledRows.size > 0) ??
     headed.find(({ isCertain }) => isCertain) ??
     headed[0] ??

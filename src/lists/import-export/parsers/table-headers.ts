@@ -2,6 +2,7 @@ import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/ind
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getItemFieldSpec, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
@@ -37,23 +38,31 @@ const OWN_HEADERS = SUPPORTED_LANGUAGES.map(getTranslatorForLanguage).map(t => [
   t('file.column.list')
 ])
 
-/** Returns whether a row starts as the header of our CSV exports does, in every release. */
-export const isOwnHeader = (row: readonly string[]): boolean =>
-  OWN_HEADERS.some(titles => titles.every((title, index) => row[index] === title))
+/** Returns whether a table's first row starts as the header of our CSV exports does, in every release. */
+export function isOwnExport(rows: Rows): boolean {
+  const header = rows.find(row => countFilledCells(row) > 0) ?? []
+  return OWN_HEADERS.some(titles => titles.every((title, index) => header[index] === title))
+}
+
+/** The titles that make a header without any other known title. */
+const SUFFICIENT_KINDS = new Set(['quantity', 'price', 'unitPrice', 'total', 'aisle', 'shop', 'note'])
 
 /** Rates a row of column titles: 2 if it is a header for certain, 1 if it has a single known title, or else 0. */
 export function rateTitles(row: readonly string[]): number {
   if (row.length < 2 || row.length > MAX_CELLS) return 0
   const known = row.flatMap(cell => {
     const title = parseColumnTitle(cell)
-    return title?.isCertain ? { kind: title.kind, isLikeCell: TITLES_LIKE_CELLS.has(foldCaseAndAccents(cell)) } : []
+    return title?.isCertain && !isVagueAmount(cell)
+      ? { kind: title.kind, isLikeCell: TITLES_LIKE_CELLS.has(foldCaseAndAccents(cell)) }
+      : []
   })
   if (known.length === 0) return 0
   const distinct = known.filter(({ isLikeCell }) => !isLikeCell).length
   const hasName = known.some(({ kind }) => kind === 'name' || kind === 'description')
   if (row.some(isNumberCell)) return hasName && distinct > 1 ? 2 : 0
   if (hasName ? known.length > 1 : distinct > 1) return isTotalLabel(row.find(Boolean) ?? '') && !hasName ? 0 : 2
-  return (hasName || distinct > 0) && (countFilledCells(row) > 1 || (row[0] === '' && !hasName)) ? 1 : 0
+  const isSufficient = hasName || known.some(({ kind, isLikeCell }) => !isLikeCell && SUFFICIENT_KINDS.has(kind))
+  return isSufficient && (countFilledCells(row) > 1 || (row[0] === '' && !hasName)) ? 1 : 0
 }
 
 /** Returns whether a row names aisles or shops, each above its items. `leite;Laticínios` is an item with its aisle. */
@@ -65,7 +74,9 @@ export function isPlacesHeader(row: readonly string[], below: Rows, isShop: Shop
   const certain = count('aisle', 'aisleOrShop')
   const matches = Math.max(count('shop', 'aisleOrShop'), certain > 0 ? certain + count('aisleOrProduct') : 0)
   if (2 * count(undefined) > cells.length || cells.some(isNumberCell)) return false
-  const columns = createColumns(row, below).filter(({ title, cells }) => title !== '' && cells.length > 0)
+  const columns = createColumns(row, below).filter(
+    ({ title, cells }) => title !== '' && cells.length > 0 && !parseColumnTitle(title)?.isCertain
+  )
   // `Bread;Meat;Fish` may be products, but not above items of those aisles.
   const countConfirmed = () =>
     columns.filter(({ title, cells: [first = ''] }) => isInAisle(first, findAisleByHeading(title))).length
@@ -104,11 +115,31 @@ export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader 
     const hasNumbers = row.some(isNumberCell)
     // A weak header yields to a certain one only until its items start.
     if (weak && hasNumbers) break
-    if (!weak && rating === 1 && (isFirst || row.some(cell => parseColumnTitle(cell)?.kind === 'name')))
+    if (!weak && isFirst && isPlacesHeader(row, below, isShop)) weak = { index, kind: 'places' }
+    else if (!weak && rating === 1 && (isFirst || row.some(cell => parseColumnTitle(cell)?.kind === 'name')))
       weak = { index, kind: 'titles' }
-    else if (!weak && isFirst && isPlacesHeader(row, below, isShop)) weak = { index, kind: 'places' }
     else if (!weak && isFirst && isAboveNumbers(row, below)) weak = { index, kind: 'guess' }
     isFirst = false
   }
   return weak
+}
+
+/** Returns the index of the first item in a table without a header, which may have a title and other lines above it. */
+export function findFirstItem(rows: Rows, isShop: ShopPredicate): number {
+  let start = 0
+  for (const [index, row] of rows.slice(0, MAX_HEADER_SEARCH_ROWS).entries()) {
+    const [text, another] = row.filter(Boolean)
+    if (another) break
+    if (!text) continue
+    const title = parseColumnTitle(text)
+    const standsApart = /^\p{Lu}/u.test(text) && countFilledCells(rows[index + 1] ?? []) === 0
+    const isTitle =
+      text.startsWith('# ') ||
+      parseQuickEntryHeading(text, true)?.level === 0 ||
+      (title?.kind === 'name' && title.isCertain && /^\p{Lu}/u.test(text)) ||
+      (standsApart && text.includes(' ') && !classifyPlace(stripHeadingMarks(text), isShop))
+    if (!isTitle) break
+    start = index + 1
+  }
+  return start
 }

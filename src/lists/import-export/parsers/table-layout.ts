@@ -1,7 +1,6 @@
 import { computeSha256Digest } from '../../../shared/crypto.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
-import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
 import { createColumns, isNumberCell, type TableColumn } from './table-columns.ts'
@@ -9,8 +8,10 @@ import type { DetectedImportTable } from './table-detection.ts'
 import {
   countFilledCells,
   findFirstHeader,
-  isOwnHeader,
+  findFirstItem,
+  isOwnExport,
   isPlacesHeader,
+  MAX_HEADER_SEARCH_ROWS,
   rateTitles,
   SAMPLE_ROWS,
   type TableHeader
@@ -84,8 +85,8 @@ const MAX_HEADERS = 500
 const MAX_LATER_TITLES = 12
 
 function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredicate): TableHeader[] {
-  if (isOwnHeader(rows[0] ?? [])) return [{ index: 0, kind: 'titles' }]
   const first = findFirstHeader(rows, isShop)
+  if (first && isOwnExport(rows)) return [first]
   const firstRow = rows[first?.index ?? -1] ?? []
   const findKind = (row: readonly string[], index: number): TableHeader['kind'] | undefined => {
     if (index === first?.index) return first.kind
@@ -127,16 +128,6 @@ function findPreambleStart(table: DetectedImportTable, from: number, header: num
     (classifyPlace(cell, isShop) ?? 'aisleOrProduct') !== 'aisleOrProduct'
   const standsApart = skipEmpty(end - 1) < end - 1 && (cells.length === 1 || end === header)
   return standsApart || (end === header && cells.every(isHeading)) ? skipEmpty(end - 1) : end
-}
-
-/** Returns the index of the first item in a table without a header, which may have a title. */
-function findFirstItem(rows: readonly (readonly string[])[]): number {
-  const index = rows.findIndex(row => countFilledCells(row) > 0)
-  const [text = '', ...others] = rows[index]?.filter(Boolean) ?? []
-  const isTitle =
-    parseQuickEntryHeading(text, true)?.level === 0 ||
-    (parseColumnTitle(text)?.kind === 'name' && parseColumnTitle(text)?.isCertain && /^\p{Lu}/u.test(text))
-  return others.length === 0 && isTitle ? index + 1 : Math.max(0, index)
 }
 
 function createRows(
@@ -182,10 +173,13 @@ export function divideIntoSections(
   options: ImportParseOptions,
   isShop: ShopPredicate
 ): TableSection[] {
-  const isTodoist = isTodoistHeader(source.rows[0] ?? [])
-  const table = isTodoist ? { ...source, rows: convertTodoistRows(source.rows) } : source
+  const todoistIndex = source.rows.slice(0, MAX_HEADER_SEARCH_ROWS).findIndex(isTodoistHeader)
+  const isTodoist = todoistIndex >= 0
+  const table = isTodoist ? { ...source, rows: convertTodoistRows(source.rows, todoistIndex) } : source
   const { rows, prose } = table
-  const headers: (TableHeader | undefined)[] = isTodoist ? [{ index: 0, kind: 'titles' }] : findHeaders(table, isShop)
+  const headers: (TableHeader | undefined)[] = isTodoist
+    ? [{ index: todoistIndex, kind: 'titles' }]
+    : findHeaders(table, isShop)
   if (headers.length === 0) headers.push(undefined)
   const listLines = (from: number, to: number) =>
     rows
@@ -198,7 +192,7 @@ export function divideIntoSections(
   let from = 0
   let rowCount = 0
   const sections = headers.map((header, position): TableSection => {
-    const start = header ? header.index + 1 : findFirstItem(rows)
+    const start = header ? header.index + 1 : findFirstItem(rows, isShop)
     const next = headers[position + 1]
     let end = next ? findPreambleStart(table, start, next.index, isShop) : rows.length
     while (end > start && countFilledCells(rows[end - 1] ?? []) === 0) end -= 1

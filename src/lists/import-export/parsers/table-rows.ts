@@ -4,7 +4,7 @@ import { parseBoughtCell } from './bought-column.ts'
 import { createImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { createHeadingTracker } from './table-context.ts'
 import type { DetectedImportTable } from './table-detection.ts'
-import { isOwnHeader } from './table-headers.ts'
+import { isOwnExport } from './table-headers.ts'
 import { classifyPlace, createShopPredicate, findHeadingRows, stripHeadingMarks } from './table-headings.ts'
 import { createItemReader, formatRow } from './table-items.ts'
 import {
@@ -38,13 +38,13 @@ export function parseListsFromTable(
   options: ImportParseOptions
 ): ParsedFile | ParseFailure {
   const isShop = createShopPredicate(options.shops)
-  const isOwnExport = isOwnHeader(table.rows[0] ?? [])
+  const isLiteral = isOwnExport(table.rows)
   const sections = divideIntoSections(table, options, isShop)
   const collector = createImportCollector()
   const { reportSkipped } = collector
   const allRows = sections.flatMap(({ blocks }) => blocks.flatMap(({ rows }) => rows))
   if (allRows.length === MAX_TABLE_ROWS) return TOO_MANY_ITEMS_FAILURE
-  const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral: isOwnExport }, options, collector)
+  const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral }, options, collector)
   const headings = createHeadingTracker(collector, isShop)
   const listsByKey = new Map<string, ListData>()
   let title = { text: '', isUsed: true }
@@ -98,9 +98,9 @@ export function parseListsFromTable(
   /** @param interjections the text between the rows, last line first. Its lines are removed as they are read. */
   function readBlock({ columns, rows }: TableBlock, interjections: OutsideLine[]): void {
     // Every row that we export has a quantity, so one without it was added in a spreadsheet.
-    const judged = isOwnExport ? rows.filter(({ getCell }) => getCell('quantity') === '') : rows
+    const judged = isLiteral ? rows.filter(({ getCell }) => getCell('quantity') === '') : rows
     const totalRows = findTotalRows(judged, isShop)
-    const headingRows = isOwnExport
+    const headingRows = isLiteral
       ? new Set()
       : findHeadingRows(
           rows.filter(row => !totalRows.has(row)),

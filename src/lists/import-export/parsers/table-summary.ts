@@ -1,7 +1,7 @@
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../types.ts'
 import { splitTextIntoWorksheets } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
-import { isOwnHeader } from './table-headers.ts'
+import { isOwnExport } from './table-headers.ts'
 import { createShopPredicate } from './table-headings.ts'
 import { divideIntoSections, type TableSection } from './table-layout.ts'
 import { stripCodeFences } from './text-asides.ts'
@@ -56,7 +56,7 @@ export function summariseImportTables(text: string, options: ImportParseOptions)
     remaining -= start.length
     const normalised = start.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
     const table = JSON_START.test(normalised) ? undefined : detectImportTable(stripCodeFences(normalised))
-    if (!table || isOwnHeader(table.rows[0] ?? [])) continue
+    if (!table || isOwnExport(table.rows)) continue
     for (const section of divideIntoSections(table, options, isShop)) {
       const summary = summariseSection(section)
       if (summary.length > 0 && !summaries.has(section.id)) summaries.set(section.id, summary)

@@ -81,7 +81,7 @@ export const TITLES_LIKE_CELLS = toSet(
 
 /** What users write in a column of quantities in place of a number. */
 export const VAGUE_AMOUNTS = toSet(
-  'some|a few|few|a little|a bit|a lot|lots|loads|many|several|plenty|any|enough|to taste|as needed|?|-|' +
+  'some|a few|few|a little|a bit|a lot|lots|loads|many|several|plenty|any|enough|to taste|as needed|?|-|n/a|nan|null|' +
     'algum|alguma|alguns|algumas|um pouco|pouco|poucos|muito|muitos|muitas|varios|varias|bastante|q.b.|qb|a gosto|uns|umas|' +
     'algo|alguno|algunos|algunas|un poco|poco|pocos|mucho|muchos|muchas|al gusto|unos|unas',
   '|'
