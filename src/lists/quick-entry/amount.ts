@@ -322,7 +322,7 @@ function parseRecipeNotation(text: string): NamedAmount | undefined {
     plain,
     ''
   )
-  return parsed && /^[\p{L}\p{Co}]|^\d+%/u.test(parsed.name) ? parsed : undefined
+  return parsed && /^[\p{L}\p{Co}]|^[\d-]+%/u.test(parsed.name) ? parsed : undefined
 }
 
 /** Parses a count whose name ends with a size: `6 iogurtes (125 g)`. In `19 Crimes (2)`, the bracket is the count. */

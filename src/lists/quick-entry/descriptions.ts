@@ -50,7 +50,7 @@ const REMARK = new RegExp(
     '^(?:[\\d/⁄ .]+-?(?:inch|cm)\\b|batid[oa]s?\\b(?! de )|ready to|only|left |room temp|more (?:to|for|as|if)|(?:um pouco|un poco|a little|a few|raspas?|ralladura)$|(?:one|two|three)-(?:half|third|quarter))|' +
     '^as (?:needed|required|necessary|desired|rodelas|tiras|fatias|lascas)|^a (?:temperatura|gusto|gosto|ferver|cubos|dados|tiras|trozos|rodajas|laminas)|' +
     '^(?:(?:o|a|el|la|the) )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura) (?:(?:and|e|y) (?:\\w+ )?(?:juice|zest|sumo|suco|raspas?|zumo|jugo|ralladura|casca|piel|rind|peel)|of(?:$| \\d| half))|' +
-    '^(?:one|two|the (?:other|rest)) (?:\\w+ly \\w+$|\\w+ed$|cut in)|^(?:full fat|leaves|pinch of)$|' +
+    '^\\(|^(?:one|two|the (?:other|rest)) (?:\\w+ly \\w+$|\\w+ed$|cut in)|^(?:full fat|leaves|pinch of)$|' +
     '^(?:skins?|bones?|shells?|tails?|leaves|stems?|stalks?|seeds|rind|peel|flesh|zest|tops|ends|whites?|yolks?|half) ' +
     '(?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b'
 )

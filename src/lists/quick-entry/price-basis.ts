@@ -10,15 +10,15 @@ import {
 } from '../items/quantity.ts'
 import type { QuantityWithUnit } from './amount.ts'
 import { convertQuantity, isKnownUnit, isMeasureUnit, isWeightOrVolume } from './units.ts'
+import { createLatinRegex } from './words.ts'
 
 /** What a line says that its price buys. A missing unit is the item's own. */
 export type PriceBasis = 'each' | 'total' | { number: string; unit: string | undefined }
 
 const END = '(?=$|[ ,;)\\]])'
-const AMOUNT = new RegExp(
+const AMOUNT = createLatinRegex(
   String.raw`^(?:( ?/ ?| (?:per|por|for|cada) )| (?:an?|as|ao|al|os?|el|l[ao]s?|the) | (?=\p{L}+(?:$|[,;)]| @)))` +
-    String.raw`(?:(${QUANTITY_REGEX_SOURCE})(?: ?(\p{L}+)\.?)?|(\p{L}+)\.?)${END}`,
-  'iu'
+    String.raw`(?:(${QUANTITY_REGEX_SOURCE})(?: ?(\p{L}+)\.?)?|(\p{L}+)\.?)${END}`
 )
 const EACH = new RegExp(`^(?: ?/ ?| )(?:cada(?: (?:uma?|un[oa]))?|each|ea\\.?|apiece|c/u)${END}`, 'i')
 const TOTAL = new RegExp(`^ (?:(?:no|en|in) total|total(?=$|[,;)]| @))${END}`, 'i')

@@ -2,7 +2,7 @@
 
 import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
 import { convertQuantity, findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
-import { THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
+import { createLatinRegex, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
 
 const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`
 const FRACTION = String.raw`(?:[¼-¾⅐-⅞]|\d[/⁄]\d{1,2})`
@@ -42,8 +42,8 @@ function pickUpperEnd(from: string, to: string): string | undefined {
 
 /** Moves a remark between the unit and the name: `1 cup (240 ml) water`, `1 cup plus 2 tbsp flour`, `1 lb 4 oz beef`. */
 const MOVE_REMARK: Rewrite = [
-  `(${NUMBER} ?(${UNIT})(?:${SPOON_SIZE})?) ?(?:(?!${SPOON_SIZE})\\(([^()]+)\\),?|` +
-    `((?:plus|minus|and|mais|más|\\+) ${NUMBER} ?${UNIT}(?:${SPOON_SIZE})?(?: ?/ ?${SIZE})?|${NUMBER} ?(?:oz|ounces?))) (.+)`,
+  `(${NUMBER} ?(${UNIT})(?:${SPOON_SIZE})?) ?(?:(?!${SPOON_SIZE})\\(([^()]+)\\),? ?|` +
+    `((?:plus|minus|and|mais|más|\\+) ${NUMBER} ?${UNIT}(?:${SPOON_SIZE})?(?: ?/ ?${SIZE})?|${NUMBER} ?(?:oz|ounces?)) )([^ ].*)`,
   (amount, unit, remark, addition, name) =>
     isKnownUnit(unit.replace('.', '')) || /^[ct]\.?$/i.test(unit)
       ? `${amount} ${name} (${remark || addition.replace(/^(?=\d)/, '+ ')})`
@@ -91,7 +91,7 @@ const REWRITES: readonly Rewrite[] = [
     (size, rest) => (LENGTH.test(size) || /^thumb/i.test(size) ? `1 ${rest} (${size})` : undefined)
   ],
   [
-    `(${NUMBER})(?: ?(\\p{L}+))?${RANGE_WORD}(${NUMBER})(?=[ \\p{L}])( ?\\p{L}*)`,
+    `(${NUMBER})(?: ?(\\p{L}+))?${RANGE_WORD}(${NUMBER})(?= |\\p{L})( ?\\p{L}*)`,
     (from, unit, to, next) => {
       const end = unit === '' || convertQuantity(1, unit, next.trim()) === 1 ? pickUpperEnd(from, to) : undefined
       return end && end + next
@@ -134,7 +134,7 @@ const REWRITES: readonly Rewrite[] = [
 ]
 
 const rewrites = REWRITES.map(
-  ([pattern, replace]) => [new RegExp(`^${pattern.replace('…', '[^\\s(].*')}`, 'iu'), replace] as const
+  ([pattern, replace]) => [createLatinRegex(`^${pattern.replace('…', '[^\\s(].*')}`), replace] as const
 )
 
 /**

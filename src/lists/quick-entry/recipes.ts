@@ -4,7 +4,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
 import { areOnlyDescriptorWords } from './descriptions.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'
-import { AND_WORDS, PREPOSITIONS, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
+import { AND_WORDS, createLatinRegex, PREPOSITIONS, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
 
 /** Folded words that show that the unit before them is part of the product. */
 const PRODUCT_WORDS = {
@@ -45,12 +45,10 @@ const SIZE = '(sopa|ch[aá]|caf[eé]|sobremesa|postre)'
 /** Spoons and cups have a size: `colher de sopa`, `colher (chá)`, `c. sopa`, `cucharada de postre`. */
 const SIZED_UNIT = String.raw`(c|colh?|colher(?:e?s)?|cuchar\p{L}+|x[ií]c\p{L}*|ch[aá]v\p{L}*|tazas?|copos?)(?:\(e?s\))?\.?${HALF}${FULLNESS}(?: d[ea]s?)?(?: ?\( ?|[ /]|\b)(?:de )?${SIZE}${FULLNESS}(?: ?\))?`
 const PLAIN_UNIT = String.raw`(c[./] ?s\b|m[aã]os?[ -]cheias?|\p{L}+)(?:\(e?s\))?\.?${HALF}()`
-const [SIZED_MEASURE, PLAIN_MEASURE] = [SIZED_UNIT, PLAIN_UNIT].map(
-  unit =>
-    new RegExp(
-      `^${NUMBER}(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?${unit}${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`,
-      'iu'
-    )
+const [SIZED_MEASURE, PLAIN_MEASURE] = [SIZED_UNIT, PLAIN_UNIT].map(unit =>
+  createLatinRegex(
+    `^${NUMBER}(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?${unit}${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`
+  )
 ) as [RegExp, RegExp]
 
 /** Returns the unit that a word stands for, with the size that follows it. A cup's size is left out. */

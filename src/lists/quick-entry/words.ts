@@ -113,3 +113,9 @@ export const COUNT_BY_MULTIPLIER_WORD = new Map([
   ...'duzia duzias docena docenas dozen'.split(' ').map(word => [word, 12] as const),
   ...'par couple'.split(' ').map(word => [word, 2] as const)
 ])
+
+/**
+ * Compiles a case-insensitive pattern in which `\p{L}`, outside brackets, is a Latin letter. With all of Unicode's
+ * letters, the patterns for units would take a tenth of a second to compile.
+ */
+export const createLatinRegex = (source: string): RegExp => new RegExp(source.replace(/\\p\{L\}/g, '[a-zà-öø-ÿ]'), 'i')

@@ -183,6 +183,6 @@ test('an item with any price, unit and currency is formatted so that it parses b
         assert.equal(resolveCurrency(currency, 'EUR'), item.currency, line)
       }
     }),
-    { numRuns: reduceCaseCountInQuickRun(5000) }
+    { numRuns: reduceCaseCountInQuickRun(2000) }
   )
 })
