@@ -18,7 +18,7 @@ const NAMES: Readonly<Record<Aisle, string>> = {
   pantry:
     'mercearia|despensa|conserva|enlatado|massas|arroz|graos|cereais|tempero|especiaria|condimento|molhos|' +
     'cupboard|store cupboard|staple|dry|canned|tinned|tins|cans|jars|pasta|rice|grain|cereal|baking|spice|seasoning|' +
-    'condiment|sauces|oils|breakfast|alimentacion|abarrotes|almacen|legumbre|especia|salsas|aceites',
+    'condiment|sauces|oils|alimentacion|abarrotes|almacen|legumbre|especia|salsas|aceites',
   snacks: 'doce|aperitivo|bolacha|biscoito|guloseima|sweet|candy|confectionery|biscuit|crisps|dulce|galleta|golosina',
   drinks:
     'bebida|garrafeira|vinho|cerveja|sumo|refrigerante|beverage|soft drink|alcohol|wine|beer|spirits|refresco|vino',

@@ -4,5 +4,3 @@ import { isAisle } from './aisle.ts'
 /** Returns an aisle's name as users read it; empty for an item that has none. */
 export const formatAisle = (aisle: string, language: Language): string =>
   isAisle(aisle) ? getTranslatorForLanguage(language)(`aisle.${aisle}`) : ''
-
-export { findAisleByHeading as findAisleByLabel } from './headings.ts'

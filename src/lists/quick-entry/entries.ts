@@ -31,7 +31,7 @@ import {
   stripMarkersAndNumbering,
   validateItemNameAndShop
 } from './line.ts'
-import { findHeadings } from './outline.ts'
+import { findHeadings, mayBeProduct } from './outline.ts'
 import { type QuickEntryHeading, RECIPE_HEADING_LEVEL } from './shops.ts'
 
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
@@ -219,7 +219,7 @@ export function parseQuickEntryText(
         isCertain || parsed.error ? [items, asSeveral.length > 0 && mayBeOne ? asOne : []] : [asOne, asSeveral]
       texts.push(...chosen.map(({ text }) => text))
       if (shopHeading && shop !== '' && chosen.some(value => value.shop === '')) shopHeading.isUsed = true
-      if (currentHeading && aisle) currentHeading.isUsed = true
+      if (currentHeading && aisle) currentHeading.isUsed = !mayBeProduct(currentHeading)
       entries.push(...chosen.map(toParsedLine))
       alternatives = alternative.map(toParsedLine)
     }

@@ -82,3 +82,9 @@ export function findHeadings(
     !others.some(heading => heading?.level === first.level)
   return isTitle ? [{ text: first.text, shop: '', level: 0 }, ...headings.slice(1)] : headings
 }
+
+const PRODUCT_NAME =
+  /^(?:pao|bolo|leite|ovos|queijo|iogurte|arroz|vinho|cerveja|sumo|bread|cake|milk|eggs|cheese|rice|wine|beer|pan|leche|huevos|queso|vino)$/
+
+/** Returns whether an aisle's heading may have been meant as an item, such as `pão:`, and so must be reported. */
+export const mayBeProduct = ({ text }: QuickEntryHeading): boolean => PRODUCT_NAME.test(foldCaseAndAccents(text))

@@ -103,6 +103,10 @@ test('a heading of several aisles, or of a number alone, leaves the aisle to be 
   assert.equal(parsePlaces('Meat & Fish:\ncod\nAisle 5:\nsalt'), 'cod salt (Meat & Fish) (Aisle 5)')
 })
 
+test('an aisle’s heading that could be an item is reported', () => {
+  assert.equal(parsePlaces('Pão:\nintegral'), 'integral#bakery (Pão)')
+})
+
 test('an aisle under a shop’s heading is in that shop, and one beside it is not', () => {
   assert.equal(
     parsePlaces('Lidl:\nFruta:\nuvas\nLaticínios:\nleite\nAldi:\nsal'),
