@@ -59,7 +59,7 @@ describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
 
   test('show text that belongs to no item', async t => {
     const { page } = await signUpAndOpenListPage(t, site)
-    await locateQuickEntryField(page).fill('pão:\nleite @Lidl')
-    await page.getByText(translateToPortuguese('list.js.left', { texts: 'pão' })).waitFor()
+    await locateQuickEntryField(page).fill('Aldi:\nleite @Lidl')
+    await page.getByText(translateToPortuguese('list.js.left', { texts: 'Aldi' })).waitFor()
   })
 })

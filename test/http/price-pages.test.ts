@@ -106,6 +106,23 @@ describe('prices on pages', () => {
       assert.equal(await type(list, 'iogurtes\nsal 1€\npão'), '3 artigos adicionados. 1 ficou com o último preço.')
     })
 
+    test('names the new price of an item that is on the list already', async () => {
+      const list = await createList()
+      for (const entry of ['3 iogurtes 0,35€', 'iogurtes 0,40€']) await list.type(entry)
+      assert.match(withPlainSpaces(await list.getPage()), /já está na lista. Preço: 1,20 € · 0,40 € cada./)
+    })
+
+    test('rejects a guest’s price in another currency, and keeps the text', async t => {
+      const list = await createList()
+      await list.type('sal 1€')
+      const guest = new TestBrowser(t, site.server)
+      const path = `/p/${await createShareTokenViaApi(list.user, list.id, { may: 'write' }, 'guest-links')}`
+      await guest.get(path)
+      const { status, text } = await guest.post(path, { entry: 'mel £3' })
+      assert.deepEqual([status, findHtmlInputByName(text, 'entry')?.value], [400, 'mel £3'])
+      assert.match(text, /Os preços desta lista são em EUR/)
+    })
+
     test('offers another reading of the line that keeps its price', async () => {
       const list = await createList()
       const { action } = (await post(list, '', { entry: 'sal e pimenta $2.50' })) as { action: Record<string, string> }

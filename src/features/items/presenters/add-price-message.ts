@@ -19,6 +19,7 @@ export function describeAddedPrices(
   const count = items.filter(hasLastPrice).length
   const [only, second] = requested
   if (!only || second) return count > 0 ? [{ key: 'flash.lastPrices', params: { count } }] : []
+  if (items.length === 0) return []
   const item = { price: null, pricePer: null, ...only, ...again?.[0]?.item, ...items[0]?.after }
   const price = formatItemPriceLabel(item, format)
   return price ? [{ key: count > 0 ? 'flash.lastPrice' : 'flash.price', params: { price } }] : []
