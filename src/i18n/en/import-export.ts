@@ -51,6 +51,7 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.role.list': 'Name of the list',
   'import.role.nothing': 'Left out',
   'import.header': 'It was read as the titles of the columns, and not as an item.',
+  'import.heading': 'It was read as a heading, and goes into the note of the items below it.',
   'import.quote': 'Quotation marks join several lines into one item. If that is not meant, delete them in the text.',
   'import.aisle': 'This category is not a known aisle. It goes into the note of each item that has it.',
   'import.price.unread': 'This price cannot be read. What is written goes into the note.',

@@ -51,6 +51,7 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.role.list': 'Nombre de la lista',
   'import.role.nothing': 'Se deja fuera',
   'import.header': 'Se ha leído como los títulos de las columnas, y no como un artículo.',
+  'import.heading': 'Se ha leído como un título, y va a la nota de los artículos de debajo.',
   'import.quote':
     'Unas comillas unen varias líneas en un solo artículo. Si no es lo que quieres, bórralas en el texto.',
   'import.aisle': 'Esta categoría no es un pasillo conocido. Va a la nota de cada artículo que la tiene.',

@@ -48,6 +48,7 @@ export const importExportTexts = {
   'import.role.list': 'Nome da lista',
   'import.role.nothing': 'Fica de fora',
   'import.header': 'Foi lida como os títulos das colunas, e não como um artigo.',
+  'import.heading': 'Foi lida como um título, e vai para a nota dos artigos por baixo.',
   'import.quote':
     'Umas aspas juntam várias linhas num só artigo. Se não era essa a intenção, apague as aspas no texto.',
   'import.aisle': 'Esta categoria não é um corredor conhecido. Vai para a nota de cada artigo que a tem.',

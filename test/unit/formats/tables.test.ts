@@ -63,6 +63,8 @@ describe('table headers', () => {
   test('are not mistaken for items that contain their words', () =>
     assertReads([
       ['produto de limpeza;2\nsal;1', '2 produto de limpeza; 1 sal'],
+      ['Produto;Loja\nComida;Mercado', '1 Comida @Mercado'],
+      ['Leite;Meio gordo\nOvos;12\nSal;2', '1 Leite (Meio gordo); 12 Ovos; 2 Sal ! 1 file.quantity'],
       ['sal;1\ncomida;2', '1 sal; 2 comida'],
       ['pão;Mercado\nsal;Lidl', '1 pão @Mercado; 1 sal @Lidl'],
       ['sal;;un;x\novos;6;un;', '1 sal ✓; 6 ovos']
@@ -122,6 +124,9 @@ describe('tables without a header', () => {
       ['rice,N/A\nsalt\nmilk,3', '1 rice (N/A); 1 salt; 3 milk ! 1 file.quantity'],
       ['Next week\n\nrice,2\nsalt', '2 rice; 1 salt'],
       ['# Week\nrice,2\nsalt,3', '2 rice; 3 salt'],
+      ['1.\trice\n2.\tsalt', '1 rice; 1 salt'],
+      ['rice;1\nsalt;0', '1 rice; 1 salt (0) ! 2 file.quantity'],
+      ['rice;1;1\nsalt;2;0', '1 rice ✓; 2 salt'],
       ['1,rice,2\n2,salt,5', '2 rice; 5 salt'],
       ['Bebidas;sumo;2\nLimpeza;sabão;1', '2 sumo #drinks; 1 sabão #household'],
       ['leite;Laticínios\nmaçã;Frutas', '1 leite #dairy; 1 maçã #produce'],
@@ -199,7 +204,10 @@ describe('rows of headings', () => {
       ['Produto;Qtd\nFRUTAS;\nmaçã;2\nLIMPEZA;\nsabão;1', '2 maçã #produce; 1 sabão #household'],
       ['Item,Qty\nMeat,\nchicken,2\nFish,\ncod,1', '2 chicken #meat; 1 cod #fish'],
       ['Producto;Cantidad\nLácteos;\nyogur;4\nleche;\nqueso;1', '4 yogur #dairy; 1 leche #dairy; 1 queso #dairy'],
-      ['Item,Qty,Done\nPRODUCE,,FALSE\nkale,1,TRUE\nPARTY,,FALSE\nhats,6,FALSE', '1 kale #produce ✓; 6 hats (PARTY)'],
+      [
+        'Item,Qty,Done\nPRODUCE,,FALSE\nkale,1,TRUE\nPARTY,,FALSE\nhats,6,FALSE',
+        '1 kale #produce ✓; 6 hats (PARTY) ! 4 import.heading'
+      ],
       ['Produto;Qtd\nLIDL;\nBebidas:;\nsumo;2\nALDI;\nsal;1', '2 sumo @LIDL #drinks; 1 sal @ALDI'],
       ['Produto;Qtd\n🥛 Laticínios;\nleite;1\n2. Bebidas;\nsumo;2', '1 leite #dairy; 2 sumo #drinks'],
       ['Produto;Qtd\nFrutas;\nmaçã;\nLimpeza;\nlixívia;', '1 maçã #produce; 1 lixívia #household'],
@@ -213,6 +221,8 @@ describe('rows of headings', () => {
     assertReads([
       ['Item,Qty\nBread,\nbagels,2\nFish,\nsoap,1', '1 Bread; 2 bagels; 1 Fish; 1 soap'],
       ['Produto;Qtd\nsal;1\nlegumes;\nUHU;\nmel;2', '1 sal; 1 legumes; 1 UHU; 2 mel'],
+      ['Item;Qty\nSnacks;\nmilk;2', '1 Snacks; 2 milk'],
+      ['Produto;Qtd\nFrutas;\nLegumes;\narroz;2', '1 Frutas; 1 Legumes; 2 arroz'],
       ['PRODUTO;QTD\nPÃO;\nLEITE;2', '1 PÃO; 2 LEITE']
     ]))
 })

@@ -35,7 +35,7 @@ const UNCHECKED_KINDS = [
 const isMostly = (cells: readonly string[], matches: (cell: string) => boolean): boolean =>
   cells.length > 0 && 2 * cells.filter(matches).length >= cells.length
 
-const isPlainNumber = (cell: string): boolean => /^\d[\d.,]*$/.test(cell)
+const isPlainNumber = (cell: string): boolean => /^\d{1,7}(?:[.,]\d+)*$/.test(cell)
 const hasCurrency = (cell: string): boolean => splitPriceCell(cell)?.currency !== undefined
 const isAmount = (cell: string): boolean => isPlainNumber(cell) || parseAmountOnlyText(cell) !== undefined
 const hasUnit = (cell: string): boolean => !isPlainNumber(cell) && Boolean(parseAmountOnlyText(cell)?.unit)
@@ -196,7 +196,11 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
   const areUnits = ({ cells }: TableColumn) => isMostly(cells, isUnitWord) && !areTicks(cells)
   const hasUnitBeside = ({ index }: TableColumn) => columns.some(next => next.index === index + 1 && areUnits(next))
 
-  assign('done', column => isUntitled(column) && areTicks(column.cells))
+  assign('nothing', ({ cells }) => cells.length > 0 && cells.every(cell => /^\d+[.)]$/.test(cell)))
+  // Zeros and ones are ticks only beside another column of quantities.
+  const isOnlyNumberColumn = (column: TableColumn) =>
+    areAmounts(column.cells) && !columns.some(other => other !== column && areAmounts(other.cells))
+  assign('done', column => isUntitled(column) && areTicks(column.cells) && !isOnlyNumberColumn(column))
   const amounts = [...open].filter(
     column =>
       (isUntitled(column) ? areAmounts(column.cells) : isMostly(column.cells, hasUnit)) &&

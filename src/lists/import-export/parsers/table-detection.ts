@@ -69,7 +69,7 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
   // `leite 1,5 l` has a decimal comma.
   const splitsNumber = ([first = '', next = '', third]: string[]) =>
     /(?:^|\s)\d+$/.test(first) && /^\d/.test(next) && (third === undefined || /\D/.test(first + next))
-  if (delimiter === ',' && wide.every(splitsNumber)) return false
+  if (delimiter === ',' && 2 * wide.filter(splitsNumber).length > wide.length) return false
   const columns = assignColumnKinds(createColumns([], rows), isShop)
   const amounts = columns.filter(({ kind }) => ['quantity', 'price', 'done'].includes(kind))
   if (!columns.some(({ kind }) => kind === 'name')) return false

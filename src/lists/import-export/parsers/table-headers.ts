@@ -6,7 +6,7 @@ import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
-import { classifyPlace, isInAisle, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
+import { classifyPlace, guessAisles, isInAisle, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
 import { isTotalLabel } from './table-totals.ts'
 import { TITLES_LIKE_CELLS } from './table-words.ts'
@@ -60,7 +60,8 @@ export function rateTitles(row: readonly string[]): number {
   const distinct = known.filter(({ isLikeCell }) => !isLikeCell).length
   const hasName = known.some(({ kind }) => kind === 'name' || kind === 'description')
   if (row.some(isNumberCell)) return hasName && distinct > 1 ? 2 : 0
-  if (hasName ? known.length > 1 : distinct > 1) return isTotalLabel(row.find(Boolean) ?? '') && !hasName ? 0 : 2
+  if (hasName ? known.length > 1 && distinct > 0 : distinct > 1)
+    return isTotalLabel(row.find(Boolean) ?? '') && !hasName ? 0 : 2
   const isSufficient = hasName || known.some(({ kind, isLikeCell }) => !isLikeCell && SUFFICIENT_KINDS.has(kind))
   return isSufficient && (countFilledCells(row) > 1 || (row[0] === '' && !hasName)) ? 1 : 0
 }
@@ -93,6 +94,9 @@ function isAboveNumbers(row: readonly string[], below: Rows): boolean {
   const isValue = (cell: string) =>
     isNumberCell(cell) || isVagueAmount(cell) || (isBoughtCell(cell) && !parseColumnTitle(cell)?.isCertain)
   if (row.length > MAX_CELLS || row.some(cell => cell !== '' && isValue(cell))) return false
+  // `Leite;Meio gordo` starts with a product.
+  const first = row.find(Boolean) ?? ''
+  if (!row.some(parseColumnTitle) && guessAisles(first).length > 0) return false
   return createColumns(row, below).some(
     ({ title, cells }) =>
       /\p{L}/u.test(title) &&

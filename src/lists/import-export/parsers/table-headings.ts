@@ -36,9 +36,12 @@ export function stripHeadingMarks(text: string): string {
   return (hashed ?? bold ?? ruled ?? bracketed ?? text).replace(/^\*\*|\*\*$/g, '').replace(/ ?[:：]$/, '')
 }
 
-/** Returns whether an item's name is guessed to be in an aisle, in any language. */
+/** Returns the aisles that an item's name is guessed to be in, in any language. */
+export const guessAisles = (name: string): Aisle[] =>
+  SUPPORTED_LANGUAGES.map(language => guessAisle(name, language)).filter(aisle => aisle !== 'other')
+
 export const isInAisle = (name: string, aisle: Aisle | undefined): boolean =>
-  aisle !== undefined && aisle !== 'other' && SUPPORTED_LANGUAGES.some(language => guessAisle(name, language) === aisle)
+  aisle !== undefined && guessAisles(name).includes(aisle)
 
 export const isInCapitals = (text: string): boolean => /\p{Lu}{2}/u.test(text) && !/\p{Ll}/u.test(text)
 
@@ -55,6 +58,7 @@ export function findHeadingRows(rows: readonly TableRow[], isShop: ShopPredicate
   const likely: TableRow[] = []
   const unknown: TableRow[] = []
   let certainCount = 0
+  let isPlausible = false
   let currentAisle: Aisle | undefined
   for (const [index, row] of rows.entries()) {
     const cell = row.getCell('name')
@@ -74,8 +78,14 @@ export function findHeadingRows(rows: readonly TableRow[], isShop: ShopPredicate
     const isDecorated = isCertain && /^(?:\d+ ?[.)-]|\p{Extended_Pictographic})/u.test(text)
     if (isDecorated || (text !== cell && (place || (next && !isBold)))) headings.add(row)
     else if (isCapitals && place && (isCertain || isConfirmed())) headings.add(row)
-    else if (next && place && isLikely()) likely.push(row)
-    else {
+    else if (next && place && isLikely()) {
+      likely.push(row)
+      // `Snacks` above `milk` is rather an item, and so is `Frutas` above `Legumes`.
+      isPlausible ||=
+        place === 'shop' ||
+        ((guessAisles(nextName).length === 0 || isInAisle(nextName, aisle)) &&
+          !(next.isBare && classifyPlace(nextName, isShop) === 'aisle'))
+    } else {
       if (next && (isBold || isCapitals) && (place || !next.isBare)) unknown.push(row)
       continue
     }
@@ -84,7 +94,7 @@ export function findHeadingRows(rows: readonly TableRow[], isShop: ShopPredicate
   }
   // A table that is divided by headings starts with one. Beside marked headings, an unmarked name is an item.
   const isDivided = likely[0] === rows[0] ? certainCount > 0 || likely.length > 1 : certainCount > 1
-  if (isDivided && headings.size === 0) for (const row of likely) headings.add(row)
+  if (isDivided && isPlausible && headings.size === 0) for (const row of likely) headings.add(row)
   const [first] = rows
   if (first && (headings.has(first) || (unknown[0] === first && headings.size + unknown.length > 1)))
     for (const row of unknown) headings.add(row)

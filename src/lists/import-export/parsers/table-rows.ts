@@ -121,8 +121,13 @@ export function parseListsFromTable(
         return
       }
       if (totalRows.has(row)) reportSkipped(text, { key: 'file.aside' }, line)
-      else if (headingRows.has(row)) headings.begin({ text: getCell('name'), line })
-      else if (getCell('name') !== '') readItem(row, columns)
+      else if (headingRows.has(row)) {
+        const name = getCell('name')
+        headings.begin({ text: name, line })
+        // Capitals alone may also be a brand.
+        if (stripHeadingMarks(name) === name && !classifyPlace(name, isShop))
+          collector.reportWarning(name, { key: 'import.heading' }, line)
+      } else if (getCell('name') !== '') readItem(row, columns)
       // Tandoor writes its categories into the first column, which is that of the quantities.
       else if (isOnly('quantity') || isOnly('aisle') || isOnly('shop')) headings.begin({ text, line }, isOnly('shop'))
       else if (row.cells[0] === text && classifyPlace(stripHeadingMarks(text), isShop)) headings.begin({ text, line })

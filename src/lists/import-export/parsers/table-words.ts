@@ -10,7 +10,7 @@ export const TITLE_WORDS = {
   other: toSet(
     'id ids uuid code codigo cod ref referencia sku ean upc barcode barras url link enlace image imagem imagen picture ' +
       'photo foto icon date data fecha time hora created updated validade expiry caducidad brand marca size tamanho ' +
-      'tamano formato stock estoque existencias inventory hand calories calorias kcal priority prioridade prioridad ' +
+      'tamano embalagem envase package formato stock estoque existencias inventory hand calories calorias kcal priority prioridade prioridad ' +
       'discount desconto descuento who quem quien person pessoa persona by user recipe receita receta ' +
       'difference diferenca diferencia'
   ),
@@ -120,8 +120,8 @@ export const AISLE_OR_SHOP_WORDS = toSet(
 
 /** Large chains, which are recognised as shops although the account does not know them yet. */
 export const SHOP_CHAINS = toSet(
-  'lidl|aldi|continente|pingo doce|auchan|intermarche|minipreco|mercadona|leclerc|makro|spar|carrefour|dia|eroski|' +
-    'alcampo|consum|hipercor|el corte ingles|ahorramas|soriana|chedraui|oxxo|coto|jumbo|pao de acucar|assai|atacadao|' +
+  'lidl|aldi|continente|pingo doce|auchan|intermarche|minipreco|mercadona|leclerc|makro|spar|carrefour|eroski|' +
+    'alcampo|consum|hipercor|el corte ingles|ahorramas|soriana|chedraui|oxxo|pao de acucar|assai|atacadao|' +
     "tesco|sainsbury's|sainsburys|asda|morrisons|waitrose|co-op|m&s|costco|walmart|target|kroger|safeway|publix|" +
     "trader joe's|trader joes|whole foods|sam's club|woolworths|coles|ikea|amazon",
   '|'
