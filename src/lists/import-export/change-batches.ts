@@ -4,13 +4,20 @@ import type { ImportExportItem } from './types.ts'
 const MAX_CHANGE_BYTES = 12 * 1024 * 1024
 /** An allowance for what a change stores about an item besides its texts. */
 const ITEM_OVERHEAD_BYTES = 250
+/** What a character counts for if SQL escapes it. MariaDB's driver takes about 64 bytes of heap for each. */
+const ESCAPE_BYTES = 16
+
+function estimateBytes({ name, shop, note }: ImportExportItem): number {
+  const texts = JSON.stringify(name + shop + note)
+  return Buffer.byteLength(texts) + ESCAPE_BYTES * (texts.match(/["'\\]/g)?.length ?? 0) + ITEM_OVERHEAD_BYTES
+}
 
 /** Divides items into batches that one change can record. Only a list of very long texts needs more than one. */
 export function splitIntoChanges<I extends ImportExportItem>(items: readonly I[]): I[][] {
   const batches: I[][] = []
   let bytes = Number.POSITIVE_INFINITY
   for (const item of items) {
-    const itemBytes = Buffer.byteLength(JSON.stringify([item.name, item.shop, item.note])) + ITEM_OVERHEAD_BYTES
+    const itemBytes = estimateBytes(item)
     if (bytes + itemBytes > MAX_CHANGE_BYTES) {
       batches.push([])
       bytes = 0
