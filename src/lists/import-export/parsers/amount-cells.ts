@@ -5,7 +5,7 @@ import { parseItemLine } from '../../quick-entry/line.ts'
 import { UNITS_ONLY_BEFORE_NAME } from '../../quick-entry/words.ts'
 import type { ImportExportItem } from '../types.ts'
 import { type DecimalNotation, extractLeadingNumber, parseQuantityCell } from './numbers.ts'
-import type { ImportRowCellGetter } from './table-layout.ts'
+import type { ImportRowCellGetter } from './table-types.ts'
 
 /** Parses a row's quantity and unit. The unit may be in the quantity cell, and both may be in the name cell. */
 

@@ -1,8 +1,9 @@
 import type { ColumnRole } from '../types.ts'
-import { areAmounts, areTexts, assignColumnKinds, findPlaceKind, type TableColumn } from './table-columns.ts'
+import { areAmounts, areTexts, assignColumnKinds, findPlaceKind } from './table-columns.ts'
 import type { TableHeader } from './table-headers.ts'
 import { classifyPlace, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
 import { parseColumnTitle, splitTitleIntoWords } from './table-titles.ts'
+import type { TableColumn } from './table-types.ts'
 
 /** Divides a table's columns into blocks that stand side by side. Each block has one column of names. */
 

@@ -6,19 +6,11 @@ import { isUnitWord } from './amount-cells.ts'
 import { isBoughtCell, parseBoughtCell } from './bought-column.ts'
 import { classifyPlace, type ShopPredicate } from './table-headings.ts'
 import { splitPriceCell } from './table-prices.ts'
-import { type ColumnTitle, type ImportColumnKind, parseColumnTitle } from './table-titles.ts'
+import { type ColumnTitle, parseColumnTitle } from './table-titles.ts'
+import type { ImportColumnKind, TableColumn } from './table-types.ts'
 import { VAGUE_AMOUNTS } from './table-words.ts'
 
 /** Decides what the columns of a table contain, from their titles and their cells. */
-
-export interface TableColumn extends Pick<ColumnTitle, 'unit' | 'currency'> {
-  /** The position in the row. */
-  index: number
-  title: string
-  kind: ImportColumnKind
-  /** The filled cells of the first rows. */
-  cells: readonly string[]
-}
 
 const MAX_EXAMINED_LENGTH = 60
 /** How many cells of all columns together are examined. */

@@ -3,7 +3,7 @@ import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.
 import type { Aisle } from '../../aisles/aisle.ts'
 import { guessAisle } from '../../aisles/guess.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
-import type { TableRow } from './table-layout.ts'
+import type { TableRow } from './table-types.ts'
 import { AISLE_ONLY_WORDS, AISLE_OR_SHOP_WORDS, SHOP_CHAINS } from './table-words.ts'
 import { createKnownShopCheck } from './text-headings.ts'
 

@@ -9,11 +9,10 @@ import { parseImportRowAmount, splitRowQuantityAndUnit } from './amount-cells.ts
 import { createBoughtColumnParser, parseBoughtCell } from './bought-column.ts'
 import type { ImportCollector } from './collector.ts'
 import { detectDecimalNotation } from './numbers.ts'
-import type { TableColumn } from './table-columns.ts'
 import type { HeadingContext } from './table-context.ts'
-import { type ImportRowCellGetter, NON_ITEM_COLUMNS, type TableRow } from './table-layout.ts'
+import { NON_ITEM_COLUMNS } from './table-layout.ts'
 import { createRowPriceParser, PRICE_COLUMNS } from './table-prices.ts'
-import type { ImportColumnKind } from './table-titles.ts'
+import type { ImportColumnKind, ImportRowCellGetter, TableColumn, TableRow } from './table-types.ts'
 import { importedLabelToNote } from './text-headings.ts'
 
 /** Converts a table's rows into items. */

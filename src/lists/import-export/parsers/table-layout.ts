@@ -3,7 +3,7 @@ import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
-import { createColumns, isNumberCell, type TableColumn } from './table-columns.ts'
+import { createColumns, isNumberCell } from './table-columns.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import {
   countFilledCells,
@@ -17,26 +17,11 @@ import {
   type TableHeader
 } from './table-headers.ts'
 import { classifyPlace, isInCapitals, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
-import { type ImportColumnKind, parseColumnTitle } from './table-titles.ts'
+import { parseColumnTitle } from './table-titles.ts'
 import { convertTodoistRows, isTodoistHeader, toTodoistColumns } from './table-todoist.ts'
+import type { ImportColumnKind, TableColumn, TableRow } from './table-types.ts'
 
 /** Divides a sheet into sections, one below each header, and those into blocks of columns that stand side by side. */
-
-/** Returns a row's cell in the given column, or an empty string if it has none. */
-export type ImportRowCellGetter = (column: ImportColumnKind) => string
-
-/** The part of a row that belongs to one block. */
-export interface TableRow {
-  line: number
-  /** The cells, in the order of the block's columns. Any further cells follow. */
-  cells: readonly string[]
-  getCell: ImportRowCellGetter
-  getColumn(kind: ImportColumnKind): TableColumn | undefined
-  /** Set if the row says nothing about an item but its name. */
-  isBare: boolean
-  /** Set if the row has filled cells beyond the header's last. */
-  isTooLong: boolean
-}
 
 /** A text outside the rows of items. */
 export interface TableLine {

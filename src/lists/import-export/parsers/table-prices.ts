@@ -12,7 +12,7 @@ import { computeRowTotal, getDefaultPricePer, parsePriceNumber } from '../../pri
 import { parseAmountOnlyText, type QuantityWithUnit } from '../../quick-entry/amount.ts'
 import type { DecimalSeparator } from '../types.ts'
 import { detectDecimalSeparator } from './numbers.ts'
-import type { TableRow } from './table-layout.ts'
+import type { TableRow } from './table-types.ts'
 import { CURRENCIES_BY_WORD, TITLE_WORDS, UNIT_PRICE_WORDS } from './table-words.ts'
 
 /** Reads the price of a table's row from its columns of prices and totals. */

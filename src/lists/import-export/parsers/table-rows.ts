@@ -7,15 +7,9 @@ import type { DetectedImportTable } from './table-detection.ts'
 import { isOwnExport } from './table-headers.ts'
 import { classifyPlace, createShopPredicate, findHeadingRows, stripHeadingMarks } from './table-headings.ts'
 import { createItemReader, formatRow } from './table-items.ts'
-import {
-  divideIntoSections,
-  type ImportRowCellGetter,
-  MAX_TABLE_ROWS,
-  type OutsideLine,
-  type TableBlock,
-  type TableRow
-} from './table-layout.ts'
+import { divideIntoSections, MAX_TABLE_ROWS, type OutsideLine, type TableBlock } from './table-layout.ts'
 import { findTotalRows, isTotalLabel } from './table-totals.ts'
+import type { ImportRowCellGetter, TableRow } from './table-types.ts'
 
 /** Converts the rows of a table into lists, and decides which rows are items, headings, titles or sums. */
 

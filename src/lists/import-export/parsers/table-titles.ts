@@ -1,17 +1,14 @@
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { getItemFieldSpec, type ItemFieldKey, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { findStandardUnit } from '../../items/quantity.ts'
 import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
-import type { ColumnRole } from '../types.ts'
 import { isUnitWord } from './amount-cells.ts'
 import { findCurrencyInTitle } from './table-prices.ts'
+import type { ImportColumnKind } from './table-types.ts'
 import { CURRENCIES_BY_WORD, TITLE_FILLERS, TITLE_WORDS, UNIT_PRICE_WORDS } from './table-words.ts'
 
 /** Reads what a column's title says about its cells. */
-
-/** The meaning of a column in an imported table. The cells of `other` go into the note, with the column's title. */
-export type ImportColumnKind = ColumnRole | ItemFieldKey | 'currency' | 'template' | 'number' | 'unsure' | 'other'
 
 type TitleWordKind = keyof typeof TITLE_WORDS
 

@@ -1,5 +1,4 @@
-import type { TableColumn } from './table-columns.ts'
-import type { ImportColumnKind } from './table-titles.ts'
+import type { ImportColumnKind, TableColumn } from './table-types.ts'
 
 /** Reads Todoist's CSV, in which a row is a task, a section, a comment on the task above, or a setting. */
 

@@ -1,7 +1,7 @@
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { parseQuantityToThousandths } from '../../items/quantity.ts'
 import { classifyPlace, type ShopPredicate } from './table-headings.ts'
-import type { TableRow } from './table-layout.ts'
+import type { TableRow } from './table-types.ts'
 import { TOTAL_QUALIFIERS, TOTAL_WORDS } from './table-words.ts'
 
 /** Finds the rows of a table that add up the others. `Total 0% iogurte` and `Colgate Total` are items. */
