@@ -165,6 +165,7 @@ const ROUTES_BY_ACCESS = {
     POST /api/v1/lists/:list/restore
     POST /listas/:list/apagar-lista
     POST /listas/:list/corredores
+    POST /listas/:list/moeda
     POST /listas/:list/guardar
     POST /listas/:list/modelo
     POST /listas/:list/nome
