@@ -106,6 +106,10 @@ describe('prices on pages', () => {
       assert.equal(await type(list, 'iogurtes\nsal 1€\npão'), '3 artigos adicionados. 1 ficou com o último preço.')
     })
 
+    test('names the price in the list’s currency', async () => {
+      assert.equal(await type(await createList(), 'chá £2'), 'Adicionado: chá. Preço: 2,00 £.')
+    })
+
     test('names the new price of an item that is on the list already', async () => {
       const list = await createList()
       for (const entry of ['3 iogurtes 0,35€', 'iogurtes 0,40€']) await list.type(entry)
@@ -161,6 +165,22 @@ describe('prices on pages', () => {
       assert.deepEqual(await findConflicts({ price: '1,10' }), [])
       await rui.edit('leite', { price: null })
       assert.deepEqual(await findConflicts({ price: '1,20', seen_price: '1,10' }), [['price', '', '1,20', '']])
+    })
+
+    test('never combines one user’s price with the quantity of another’s', async () => {
+      const { ana, rui } = await createSharedList()
+      await ana.add({ name: 'leite', price: 4.5, pricePer: 6 })
+      const path = await getItemPath(ana)
+      const findConflicts = async (price: string, per: string, seenPrice: string) => {
+        const fields = { price, price_per: per, seen_price: seenPrice, seen_price_per: '6' }
+        const { conflicts = [] } = await post(ana, path, { ...SEEN, ...fields })
+        const item = await ana.getItem('leite')
+        return [(conflicts as { name: string }[]).map(({ name }) => name).sort(), item.price, item.pricePer]
+      }
+      await rui.edit('leite', { price: 4.8 })
+      assert.deepEqual(await findConflicts('0,90', '1', '4,50'), [['price', 'price_per'], 4.8, 6])
+      await rui.edit('leite', { pricePer: 12 })
+      assert.deepEqual(await findConflicts('5,00', '6', '4,80'), [['price', 'price_per'], 4.8, 12])
     })
 
     test('offers the quantity that the price buys only for an item with a unit or a price', async () => {

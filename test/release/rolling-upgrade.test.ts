@@ -137,7 +137,7 @@ for (const { commit, hasApi, hasSharing } of EARLIER_RELEASES) {
       // Release 1.0 read these lines differently, or accepted what is now an error.
       const typedForms = (hasSharing ? ['2 tbsp olive oil\n1/3 cup milk', '3 iogurtes 0,35€', 'vale 1,299€'] : []).map(
         entry => ({
-          csrf_token: buildAddItemFormFields(ana.client, { tipo: '' }).csrf_token,
+          csrf_token: buildAddItemFormFields(ana.client).csrf_token ?? '',
           operation: randomUUID(),
           entry
         })

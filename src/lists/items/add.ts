@@ -67,6 +67,8 @@ export interface AddItemsResult {
   again?: readonly DuplicateItem[]
   /** The additions, completed with the account's known names and shops. A retry may complete them differently. */
   resolved?: readonly ItemContent[]
+  /** The list's currency after the addition. */
+  currency?: string
   /** Set for the retry of a text that is now parsed differently: its items as the first request recorded them. */
   recorded?: readonly NewItem[]
 }
@@ -174,6 +176,7 @@ export function createAddItemOperations(store: ListStore) {
     const { language, localeCurrency } = list
     const shops = new Map<number, string>()
     const texts = added.map(item => item.written ?? '')
+    let currency = ''
     let resolved: readonly ItemContent[] = contents
     const toDuplicates = (present: readonly AlreadyListedItem[]): DuplicateItem[] =>
       present.map(duplicate => ({ ...duplicate, requested: resolved[duplicate.index] as ItemContent }))
@@ -184,7 +187,7 @@ export function createAddItemOperations(store: ListStore) {
       async (tx, list) => {
         if (new Set(uids).size < uids.length) throw new Rollback({ status: 'uidTwice' })
         if ((await findItemIdsByUid(tx, list, uids)).size > 0) throw new Rollback({ status: 'uidTaken' })
-        await ensureListCurrency(tx, list, added, localeCurrency)
+        currency = await ensureListCurrency(tx, list, added, localeCurrency)
         const replaced = [...(await listWriter.findByIds(tx, list, insteadOf)).values()]
         const removed = await listWriter.removeAll(tx, list, replaced)
         const present: AlreadyListedItem[] = []
@@ -224,6 +227,7 @@ export function createAddItemOperations(store: ListStore) {
     // A retry runs against the list as the first request left it, before its key is found. The shops that it saw there
     // are not part of the result.
     const result = {
+      currency,
       ...toAddItemsResult(outcome, status === 'done' ? shops : undefined),
       ...((isWritten || resolved !== contents) && { resolved }),
       ...(detail.present && { again: toDuplicates(detail.present) })

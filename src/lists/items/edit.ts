@@ -210,6 +210,14 @@ function applyEdits(
       Object.assign(after, { [field]: edit.value })
     else conflicts.push({ field, seen: edit.seen, theirs, yours: edit.value })
   }
+  // A price means something only with the quantity that it buys, so a conflict in either holds back both.
+  if (conflicts.some(({ field }) => field === 'price' || field === 'pricePer')) {
+    for (const field of ['price', 'pricePer'] as const) {
+      if (after[field] === before[field]) continue
+      conflicts.push({ field, seen: before[field], theirs: before[field], yours: after[field] })
+      after[field] = before[field]
+    }
+  }
   const setsPricePer = fields.pricePer !== undefined && fields.pricePer.value !== fields.pricePer.seen
   if (!setsPricePer && toUnitComparisonKey(after.unit) !== toUnitComparisonKey(before.unit))
     after.pricePer = convertPricePer(before, after)

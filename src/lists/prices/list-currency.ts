@@ -16,7 +16,8 @@ interface PricedInput {
 }
 
 /**
- * Gives a list its currency when it gets its first price: the one that the prices name, or else `assumed`.
+ * Gives a list its currency when it gets its first price: the one that the prices name, or else `assumed`. Returns
+ * the list's currency, which is empty if it still has none.
  * @throws `Rollback` if a price names another currency than the list's, because the sum would be wrong
  */
 export async function ensureListCurrency(
@@ -24,13 +25,14 @@ export async function ensureListCurrency(
   list: LockedList,
   inputs: readonly PricedInput[],
   assumed: string | undefined
-): Promise<void> {
+): Promise<string> {
   const priced = inputs.filter(({ price }) => typeof price === 'number')
-  if (priced.length === 0) return
+  if (priced.length === 0) return list.currency
   const named = priced.flatMap(({ currency }) => currency || [])
   const fallback = assumed || FALLBACK_CURRENCY
   const currency = list.currency || resolveCurrency(named[0] ?? fallback, fallback)
   if (named.some(signOrCode => resolveCurrency(signOrCode, currency) !== currency))
     throw new Rollback<OtherCurrencyRejection>({ status: 'otherCurrency', currency })
   if (list.currency === '') await listWriter.updateList(tx, list, { currency })
+  return currency
 }

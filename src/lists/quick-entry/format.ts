@@ -6,6 +6,7 @@ import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
 import { type ParsedLine, parseItemLine } from './line.ts'
+import { findShopsOfSharedText } from './outline.ts'
 import { containsPrice } from './prices.ts'
 import { formatExplicitShopHeading, parseQuickEntryHeading } from './shops.ts'
 import { isMeasureUnit, isWeightOrVolume } from './units.ts'
@@ -109,8 +110,8 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   return buildLine(formatNameAndAmount(item, language, roundTrips))
 }
 
-/** Formats a shop's heading. A name that would be read as an aisle or a recipe's heading gets an at sign. */
-const formatShopHeading = (shop: string): string =>
+/** Formats a shop's heading, with an at sign if the name alone would be read as an aisle or a recipe's heading. */
+const formatUnambiguousShopHeading = (shop: string): string =>
   (parseQuickEntryHeading(`# ${shop}`)?.shop === '' ? formatExplicitShopHeading(shop) : undefined) ?? `# ${shop}`
 
 /**
@@ -131,8 +132,11 @@ export function formatListAsText(items: readonly ItemToFormatAsText[], language:
     group.lines.push(formatItemAsBulletLine(item, language))
     if (item.note) group.lines.push(...item.note.split('\n').map(line => `  > ${line}`))
   }
-  return Array.from(groups.values())
-    .filter(({ lines }) => lines.length > 0)
-    .map(({ shop, lines }) => [...(shop ? [formatShopHeading(shop)] : []), ...lines].join('\n'))
-    .join('\n\n')
+  const joinGroups = (formatHeading: (shop: string) => string) =>
+    Array.from(groups.values())
+      .filter(({ lines }) => lines.length > 0)
+      .map(({ shop, lines }) => [...(shop ? [formatHeading(shop)] : []), ...lines].join('\n'))
+      .join('\n\n')
+  const text = joinGroups(shop => `# ${shop}`)
+  return findShopsOfSharedText(text).length > 0 ? text : joinGroups(formatUnambiguousShopHeading)
 }

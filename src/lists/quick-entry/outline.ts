@@ -14,10 +14,10 @@ import {
 const KIND_OF_SHOP = /ria\b|\b(?:talho|acougue|garrafeira|hortifruti|bakery|butcher|fishmonger|greengrocer|deli)s?\b/
 
 /**
- * Returns the shops of a text that `formatListAsText` wrote before `# Padaria` could be an aisle. Such a text has
+ * Returns the shops of a text that `formatListAsText` wrote, in which `# Padaria` is no aisle. Such a text has
  * exactly this layout; but if all its headings are like `# Dairy`, it is more likely someone's list by aisle.
  */
-function findShopsOfSharedText(text: string): string[] {
+export function findShopsOfSharedText(text: string): string[] {
   const groups = text.trim().split(/\r?\n\r?\n/)
   const shops = groups.flatMap(group => /^# (.+)/.exec(group)?.[1] ?? [])
   const hasLayout = groups.every((group, index) => {

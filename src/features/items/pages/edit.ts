@@ -191,7 +191,7 @@ export function registerEditItemRoutes(
         })
       }
       const edits = Object.fromEntries(
-        changed.map(name => {
+        withPricePartner(changed, fields).map(name => {
           const isSeen = before.ok && hasSeenValue(fields, name)
           return [name, { value: checked.value[name], ...(isSeen && { seen: before.value[name] }) }]
         })
@@ -247,6 +247,17 @@ function hasSeenValue(fields: RawFormValues, key: ItemFieldKey): boolean {
   const name = `seen_${itemFieldsForm.fields[key].name}`
   if (key === 'aisle') return rawValue(fields, name) !== ''
   return (key !== 'price' && key !== 'pricePer') || fields[name] !== undefined
+}
+
+/** Adds the other of `price` and `pricePer` if one was changed, so that another user's change of it is a conflict. */
+function withPricePartner(changed: readonly ItemFieldKey[], fields: RawFormValues): ItemFieldKey[] {
+  const pair: ItemFieldKey[] = ['price', 'pricePer']
+  if (!pair.some(key => changed.includes(key))) return [...changed]
+  const isUnchangedInput = (key: ItemFieldKey) => {
+    const { name } = itemFieldsForm.fields[key]
+    return fields[name] !== undefined && fields[name] === fields[`seen_${name}`]
+  }
+  return [...changed, ...pair.filter(isUnchangedInput)]
 }
 
 /** Returns the fields that the user changed and did not discard after a conflict. None if the form is invalid. */

@@ -84,9 +84,15 @@ export async function registerGuestLinkRoutes(
       rejection: sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: { entry: error }, page })
     })
     const parsed = parseQuickEntryText(entry)
-    if (!parsed.ok) return reject(quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)))
-    const items = quickEntryToNewItems(parsed)
     const key = formIdempotencyKey(fields, 'add', entry)
+    if (!parsed.ok) {
+      // An earlier release may have accepted this text.
+      const replay = await itemService.replayTypedAddition(request.db, request.list, key, { text: entry })
+      if (!replay) return reject(quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)))
+      const items = ('items' in replay ? replay : replay.change)?.recorded ?? []
+      return { message: describeAddItemsResult(request, replay, { items, isQuick: true, unusedWords: [] }) }
+    }
+    const items = quickEntryToNewItems(parsed)
     const result = await itemService.addEnteredItems(request.db, request.list, items, {
       key,
       merge: true,
