@@ -10,14 +10,14 @@ const NAMES: Readonly<Record<Aisle, string>> = {
     'fruta|legume|verdura|vegetais|hortalica|horticola|hortifruti|hortifruticola|hortofruticola|frutaria|' +
     'fruit|veg|vegetable|veggie|herb|salad|greens|greengrocer|fruteria|verduleria|hortaliza|vegetales',
   bakery: 'padaria|pastelaria|pao|bolo|confeitaria|bread|baked goods|cake|panaderia|pasteleria|bolleria|pan',
-  dairy: 'laticinio|lacticinio|lacteo|leite|ovo|queijo|iogurte|derivado|egg|milk|cheese|leche|huevo|queso|yogures',
+  dairy: 'laticinio|lacticinio|lacteo|leite|ovo|queijo|iogurte|derivado|egg|milk|cheese|chilled|refrigerated|refrigerado|leche|huevo|queso|yogures',
   deli: 'charcutaria|frios|enchido|delicatessen|cold cuts|charcuteria|embutido|fiambre',
-  meat: 'talho|acougue|carne|aves|butcher|poultry|carniceria|polleria',
+  meat: 'talho|acougue|carne|aves|proteina|butcher|poultry|protein|carniceria|polleria',
   fish: 'peixaria|peixe|marisco|frutos do mar|seafood|fishmonger|pescaderia|pescado',
   frozen: 'congelado|ultracongelado|gelado|freezer|helado',
   pantry:
     'mercearia|despensa|conserva|enlatado|massas|arroz|graos|cereais|tempero|especiaria|condimento|molhos|' +
-    'cupboard|store cupboard|staple|dry|canned|tinned|tins|cans|jars|pasta|rice|grain|cereal|baking|spice|seasoning|' +
+    'cupboard|store cupboard|staple|pantry staple|dry|canned|tinned|tins|cans|jars|pasta|rice|grain|cereal|baking|spice|seasoning|' +
     'condiment|sauces|oils|alimentacion|abarrotes|almacen|legumbre|especia|salsas|aceites',
   snacks: 'doce|aperitivo|bolacha|biscoito|guloseima|sweet|candy|confectionery|biscuit|crisps|dulce|galleta|golosina',
   drinks:
@@ -34,7 +34,7 @@ const NAMES: Readonly<Record<Aisle, string>> = {
 
 /** Folded words that add nothing to an aisle's name: `Aisle 5`, `Produtos de limpeza`, `Frozen foods`. */
 const FILLER_WORDS =
-  /\b(?:aisles?|section|department|counter|corredor|seccao|secao|pasillo|seccion|fresh|fresc[oa]s?|foods?|goods|items|supplies|products|(?:produtos?|productos?|artigos|articulos|alimentos|material)(?: d[eoa]| para)?)\b/g
+  /\b(?:aisles?|section|department|counter|corredor|seccao|secao|pasillo|seccion|fresh|fresc[oa]s?|foods?|goods|items|supplies|essentials|basics|alternatives|products|(?:produtos?|productos?|artigos|articulos|alimentos|material)(?: d[eoa]| para)?)\b/g
 const CONJUNCTION = /[,&/+]|\b(?:and|e|y)\b/
 
 const toLookupKey = (name: string): string => stemItemName(name.replace(FILLER_WORDS, '').replace(/[^\p{L}]/gu, ' '))

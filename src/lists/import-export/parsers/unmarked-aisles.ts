@@ -32,6 +32,7 @@ export interface UnmarkedHeading {
 
 const LIST_MARKER = /^(\s*)(?:([-*+•·–—☐☑✓✔])|(\d{1,3}[.)]))\s/
 const UNDERLINE = /^(?:-{3,}|={3,})\s*$/
+const AISLE_NUMBER = /^\s*(?:aisle|corredor|pasillo) ?\d/i
 const ITEMS_AFTER_NAME = /^([^:]{2,60}): *(\S.*)$/
 
 /** Returns whether the next line is indented further or has a bullet, as the items below a heading do. */
@@ -44,10 +45,11 @@ function isAboveList(line: string, next: string): boolean {
 
 const isInCapitals = (line: string): boolean => /\p{Lu}{2}/u.test(line) && !/\p{Ll}/u.test(line)
 
-type Layout = 'underlined' | 'aboveList' | 'capitals' | 'beforeItems' | 'paragraph'
+type Layout = 'numbered' | 'underlined' | 'aboveList' | 'capitals' | 'beforeItems' | 'paragraph'
 
 function findLayout(lines: readonly string[], index: number, next: string): Layout | undefined {
   const line = lines[index] ?? ''
+  if (AISLE_NUMBER.test(line) && findAisleByHeading(line)) return 'numbered'
   if (ITEMS_AFTER_NAME.test(line)) return 'beforeItems'
   if (next === '' || /^\s*[#>]|\[[ xX]\]/.test(line)) return undefined
   if (UNDERLINE.test(lines[index + 1] ?? '')) return 'underlined'
