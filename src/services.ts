@@ -16,7 +16,7 @@ import { createHistoryService } from './lists/history/service.ts'
 import { createImportService } from './lists/import-export/service.ts'
 import { createItemService } from './lists/items/service.ts'
 import { createLastListService } from './lists/last-used/service.ts'
-import { MAX_IMPORT_BYTES, MAX_UPLOAD_MB } from './lists/limits.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES, MAX_UPLOAD_MB } from './lists/limits.ts'
 import { createPictureService } from './lists/pictures/service.ts'
 import { createSearchService } from './lists/search/service.ts'
 import { createListService } from './lists/service.ts'
@@ -81,8 +81,9 @@ export async function createServices(app: FastifyInstance, { config, serverState
     legacyListJson: createLegacyListJsonPresenter({ itemService, serverName: serverState.serverName }),
     countWrite: await createWriteRateLimiter(app, config.writeLimit),
     importUploadLimiter: createUploadLimiter({
-      maxFileBytes: MAX_IMPORT_BYTES,
-      maxTotalBytes: 6 * MAX_IMPORT_BYTES,
+      maxFileBytes: MAX_IMPORTED_EXPORT_BYTES,
+      // A heap of 256 MB has room for only one of the largest exports.
+      maxTotalBytes: MAX_IMPORTED_EXPORT_BYTES + 2 * MAX_IMPORT_BYTES,
       maxPerAccount: 2
     }),
     pictureUploadLimiter: createUploadLimiter({

@@ -2,7 +2,7 @@ import Type from 'typebox'
 import { itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
-import { MAX_IMPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
+import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
 
 const remarkSchema = Type.Object({
   line: Type.Union([Type.Integer(), Type.Null()], {
@@ -81,4 +81,4 @@ export const exportQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
-export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB or ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none. A file with items, none of which can be read, is rejected.`
+export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB (an export: ${MAX_IMPORTED_EXPORT_MB} MB) and ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none. A file with items, none of which can be read, is rejected.`

@@ -17,6 +17,8 @@ import { formatAisle } from '../../lists/aisles/labels.ts'
 import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
+import { normalizeLineEndings } from '../../lists/import-export/parsers/line-endings.ts'
+import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import { type ColumnSummary, summariseImportTables } from '../../lists/import-export/parsers/table-summary.ts'
 import { type ImportService, toItemsForExistingList } from '../../lists/import-export/service.ts'
@@ -30,31 +32,27 @@ import {
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_MB } from '../../lists/limits.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_BYTES } from '../../lists/limits.ts'
 import { formatMoney } from '../../lists/prices/currency.ts'
 import { computeRowTotal } from '../../lists/prices/price.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
-import { notFoundError } from '../../shared/errors.ts'
+import { AppError, notFoundError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { stripInvisible } from '../../shared/text.ts'
+import { hasTooMuchText, PACKED_TEXT_FIELD, toCarriedText, unpackCarriedText } from './carried-text.ts'
 import { type ColumnChoices, formatColumnChoices, parseColumnChoices } from './import-columns.ts'
 import { type ImportTarget, loadImportTargets } from './import-targets.ts'
 
 const IMPORT_PATH = '/listas/importar'
 const FILE_FIELD = 'file'
 const importForm = defineForm(Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }), {
-  hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns']
+  hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns', PACKED_TEXT_FIELD]
 })
 const TEXT_FIELD = importForm.fields.text.name
-/**
- * The maximum size of the text that the preview sends back. It may be longer than its file: it is UTF-8, and its lines
- * end with CRLF.
- */
-const MAX_TEXT_BYTES = 2 * MAX_IMPORT_BYTES
 /** The maximum number of items per list, and of unparsed lines, that the preview shows. It counts the rest. */
 const MAX_PREVIEW_ROWS = 50
 
@@ -105,7 +103,7 @@ export async function registerImportRoutes(
   scope: FastifyInstance,
   { importService, itemService, listService, shopService, importUploadLimiter }: ImportRoutesDeps
 ): Promise<void> {
-  const renderPage = (
+  const renderPage = async (
     reply: FastifyReply,
     { text, name, to, choices, tables = [], parsed, targets = [] }: ImportInput,
     formErrors: FormErrors,
@@ -114,7 +112,8 @@ export async function registerImportRoutes(
     const lang = getRequestLanguage(reply.request)
     const expectedCurrency = getExpectedCurrency(reply.request, targets, to)
     return reply.page('lists/import', {
-      text,
+      ...(await toCarriedText(text)),
+      packedField: PACKED_TEXT_FIELD,
       isLost,
       file: FILE_FIELD,
       textField: TEXT_FIELD,
@@ -154,7 +153,7 @@ export async function registerImportRoutes(
   })
 
   await scope.register(async uploadScope => {
-    registerMultipartUploads(uploadScope, importUploadLimiter, { maxTextBytes: MAX_TEXT_BYTES })
+    registerMultipartUploads(uploadScope, importUploadLimiter, { maxTextBytes: MAX_IMPORTED_EXPORT_BYTES })
     const options = {
       config: { form: importForm, page: `${IMPORT_PATH}?${UPLOAD_LOST_QUERY_PARAM}=1`, hasFileUpload: true },
       errorHandler: handleUploadError
@@ -162,15 +161,17 @@ export async function registerImportRoutes(
 
     uploadScope.post(IMPORT_PATH, options, async (request, reply) => {
       const fields = getFormBody(request)
+      if (hasTooMuchText(fields)) throw new AppError('too_large', 413, 'tooLarge')
       const input: ImportInput = {
-        text: rawValue(fields, TEXT_FIELD).replaceAll('\r\n', '\n'),
+        text: normalizeLineEndings(rawValue(fields, TEXT_FIELD)),
         name: rawValue(fields, 'name'),
         to: rawValue(fields, 'to')
       }
       const rejectField = (field: string, fieldError: FieldError) =>
         sendRouteOutcome(request, reply, {
-          status: 400,
-          error: 'invalid',
+          ...(fieldError.key === 'file.tooLarge'
+            ? { status: 413, error: 'too_large' }
+            : { status: 400, error: 'invalid' }),
           errors: { [field]: fieldError },
           page: formErrors => renderPage(reply, input, formErrors)
         })
@@ -181,7 +182,7 @@ export async function registerImportRoutes(
         if ('why' in decoded) return rejectField(FILE_FIELD, decoded.why)
         input.text = decoded.text
         input.name = fileNameToListName(upload.name)
-      }
+      } else if (input.text.trim() === '') input.text = await unpackCarriedText(reply, importUploadLimiter)
       input.name ||= getRequestTranslator(request)('lists.new')
       if (input.text.trim() === '') return rejectField(TEXT_FIELD, { key: 'import.nothing' })
       const knownShops = await shopService.findKnownNames(request.db, getSignedInAccount(request).id)
@@ -203,7 +204,8 @@ export async function registerImportRoutes(
           page: formErrors => renderPage(reply, input, formErrors)
         })
       }
-      input.tables = summariseImportTables(input.text, parseOptions)
+      // A larger text is an export, whose columns need no choice.
+      if (input.text.length <= MAX_IMPORT_BYTES) input.tables = summariseImportTables(input.text, parseOptions)
       if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
       input.parsed = parsed
       if (rawValue(fields, 'do') !== 'import') {
@@ -289,14 +291,14 @@ export async function registerImportRoutes(
    * is not checked; that is safe, as nothing changes.
    */
   async function handleUploadError(error: FastifyError, request: FastifyRequest, reply: FastifyReply) {
-    if (error.code !== 'too_large' && error.code !== 'busy') throw error
-    if (request.outage) throw request.outage
-    const fieldError: FieldError =
-      error.code === 'busy' ? { key: 'import.busy' } : { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } }
+    // The page for any other error may repeat the form's text.
+    if (error.code !== 'too_large' && error.code !== 'busy' && !hasTooMuchText(request.body)) throw error
+    if (request.outage && !hasTooMuchText(request.body)) throw request.outage
+    const isBusy = error.code === 'busy'
     return sendRouteOutcome(request, reply, {
-      status: error.statusCode ?? 400,
-      error: error.code,
-      errors: { [FILE_FIELD]: fieldError },
+      status: isBusy ? 503 : 413,
+      error: isBusy ? 'busy' : 'too_large',
+      errors: { [FILE_FIELD]: isBusy ? { key: 'import.busy' } : TOO_LARGE_FAILURE.why },
       page: formErrors => renderPage(reply, EMPTY_INPUT, formErrors)
     })
   }

@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict'
+import { createHash } from 'node:crypto'
+import { test } from 'node:test'
+import type { ListData } from '../../src/lists/import-export/types.ts'
+import { EXPORT_FORMATS, serializeListsForExport } from '../../src/lists/import-export/writers/write.ts'
+import { MAX_UNIT_LENGTH } from '../../src/lists/items/quantity.ts'
+import { MAX_IMPORTED_EXPORT_BYTES, MAX_ITEMS_PER_LIST, MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
+import { MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
+import { createSeededTestRandom } from '../helper/seed.ts'
+import { setUpSuiteSiteWithUsers, type TestUser } from '../helper/users.ts'
+import { assertProblemResponse, buildMultipartForm, forEachEngine, scaledTimeout } from '../helper.ts'
+
+let state = 1 + Math.floor(createSeededTestRandom('largest export')() * 1e9)
+/** The Lehmer generator, because the helper's is too slow for millions of characters. */
+function random(): number {
+  state = (state * 48_271) % 2_147_483_647
+  return state / 2_147_483_647
+}
+/** Returns a letter of four bytes. Random ones cannot be compressed. */
+const wide = () => String.fromCodePoint(0x20000 + Math.floor(random() * 40_000))
+const fill = (length: number, next: () => string) =>
+  Array.from({ length }, (_, index) => (index === 0 || index === length - 1 ? wide() : next())).join('')
+
+/** The characters that make each format largest: JSON and CSV escape quotes, and Markdown marks each line. */
+const CONTENTS = {
+  'four-byte letters': { text: wide, note: wide },
+  'quotes and line breaks': { text: () => '"', note: () => (random() < 0.9 ? '\n' : '"') }
+}
+
+const buildList = ({ text, note }: (typeof CONTENTS)[keyof typeof CONTENTS]): ListData => ({
+  name: 'Cheia',
+  isTemplate: false,
+  currency: 'USD',
+  items: Array.from({ length: MAX_ITEMS_PER_LIST }, () => ({
+    name: fill(MAX_TEXT_FIELD_LENGTH, text),
+    thousandths: 9_998_999,
+    unit: fill(MAX_UNIT_LENGTH, wide),
+    shop: fill(MAX_TEXT_FIELD_LENGTH, text),
+    note: fill(MAX_NOTE_LENGTH, note),
+    aisle: 'personal-care',
+    price: 99_999_999,
+    pricePer: 9_998_998,
+    done: true
+  }))
+})
+
+const IMPORT_PATH = '/listas/importar'
+
+const hash = (file: Uint8Array) => createHash('sha256').update(file).digest('hex')
+const toUpload = (raw: Buffer) => ({ raw, headers: { 'content-type': 'text/plain', 'accept-language': 'en' } })
+
+forEachEngine('the export of a full list, on a server with a heap of 256 MB', engine => {
+  const { createTestUser } = setUpSuiteSiteWithUsers(engine, {
+    NODE_OPTIONS: '--max-old-space-size=256',
+    DB_REQUEST_MS: scaledTimeout(8000)
+  })
+
+  const exportList = async ({ apiClient }: TestUser, id: string, format: string) =>
+    (await apiClient.get(`/lists/${id}/export?format=${format}`, { headers: { 'accept-language': 'en' } })).body
+
+  for (const [description, content] of Object.entries(CONTENTS)) {
+    // Once a file is parsed, its format makes no difference to the database.
+    for (const format of engine === 'sqlite' ? EXPORT_FORMATS : (['json'] as const)) {
+      test(`${format} of ${description} is imported, and exported again unchanged`, async t => {
+        const file = Buffer.from(serializeListsForExport([buildList(content)], format, 'en'))
+        t.diagnostic(`${(file.length / 2 ** 20).toFixed(1)} MB`)
+        const user = await createTestUser(t)
+        const response = await user.apiClient.post('/import', undefined, toUpload(file))
+        assert.equal(response.status, 201, response.text.slice(0, 500))
+        const { lists, unread, doubts } = response.json() as { lists: [{ id: string }]; unread: []; doubts: [] }
+        assert.deepEqual([unread.slice(0, 3), doubts.slice(0, 3)], [[], []])
+        assert.equal(hash(await exportList(user, lists[0].id, format)), hash(file))
+      })
+    }
+  }
+
+  if (engine !== 'sqlite') return
+
+  /** Submits the import page's form, with the hidden fields of `page`. */
+  function submitImportForm(
+    { client }: TestUser,
+    page: string,
+    fields: Record<string, string>,
+    bytes = Buffer.alloc(0)
+  ) {
+    const hidden = ['csrf_token', 'operation', 'packed'].map(name => [
+      name,
+      new RegExp(`name="${name}" value="([^"]*)"`).exec(page)?.[1] ?? ''
+    ])
+    const { type, body } = buildMultipartForm({ ...Object.fromEntries(hidden), ...fields }, [
+      { field: 'file', name: 'a', bytes }
+    ])
+    return client.send('POST', IMPORT_PATH, { headers: { 'content-type': type }, body })
+  }
+
+  for (const [format, content] of [
+    ['json', CONTENTS['four-byte letters']],
+    ['md', CONTENTS['quotes and line breaks']]
+  ] as const) {
+    test(`${format} is previewed on the page, and imported from the preview's form`, async t => {
+      const list = buildList(content)
+      const file = Buffer.from(serializeListsForExport([list], format, 'en'))
+      const expected = hash(Buffer.from(serializeListsForExport([list], 'json', 'en')))
+      const user = await createTestUser(t)
+      const preview = await submitImportForm(user, (await user.client.get(IMPORT_PATH)).text, { do: 'look' }, file)
+      assert.equal(preview.status, 200)
+      const imported = await submitImportForm(user, preview.text, { do: 'import' })
+      assert.equal(imported.status, 303)
+      assert.equal(
+        hash(await exportList(user, /\d+/.exec(imported.headers.location ?? '')?.[0] ?? '', 'json')),
+        expected
+      )
+    })
+  }
+
+  test('a form with that much text is rejected without repeating it, whatever else is invalid', async t => {
+    const user = await createTestUser(t)
+    const page = (await user.client.get(IMPORT_PATH)).text
+    const quotes = '"'.repeat(MAX_IMPORTED_EXPORT_BYTES - 1000)
+    for (const fields of [{ text: quotes }, { packed: quotes, csrf_token: 'expired' }] as Record<string, string>[]) {
+      const { status, body } = await submitImportForm(user, page, fields)
+      assert.deepEqual([status, body.length < 100_000], [413, true])
+    }
+  })
+
+  test('a larger file is rejected with the advice to import list by list', async t => {
+    const { apiClient } = await createTestUser(t)
+    const file = Buffer.alloc(MAX_IMPORTED_EXPORT_BYTES + 1, '# Casa\n\n')
+    const response = await apiClient.post('/import', undefined, toUpload(file))
+    assertProblemResponse(response, 413, 'too_large')
+    assert.match(response.text, /list by list/)
+  })
+
+  test('a file of that size that only starts like an export is rejected', async t => {
+    const { apiClient } = await createTestUser(t)
+    for (const [start, rest] of [
+      ['{\n  "lists": [', '{},'],
+      ['# Casa\n\n', '\r\n'],
+      ['# Casa\n\n', '- [ ] a\n'],
+      ['Item,Quantity,Unit,Shop,Note,Bought\n', 'a,'],
+      ['Item,Quantity,Unit,Shop,Note,Bought\n', 'a\n']
+    ] as const) {
+      const file = Buffer.concat([
+        Buffer.from(start),
+        Buffer.alloc(MAX_IMPORTED_EXPORT_BYTES - 100, rest),
+        Buffer.from('a')
+      ])
+      const { status } = await apiClient.post('/import', undefined, toUpload(file))
+      assert.ok([400, 413].includes(status), `${status} for ${JSON.stringify(rest)}`)
+    }
+  })
+})
