@@ -32,7 +32,7 @@ const readSamples = (isWorkbook: boolean) =>
 
 const WORDS = (
   'leite|Total|DAIRY|Frutas|Lidl|For the sauce|Artigo|Quantidade|Preço|Lista|kg|g|de|e|2|0|-1|1,5|1.500|1 1/2|½|99999|1e9|' +
-  '0,35€|$1.29|8,99 €/kg|£|EUR|x|✓|true|__proto__|\u200f|\ud800|🥛'
+  '0,35€|$1.29|8,99 €/kg|£|EUR|x|✓|true|constructor|__proto__|\u200f|\ud800|🥛'
 ).split('|')
 const SYNTAX = [
   ...'\n\r\t\f\0 ;,|"\'\\:@#*_-=()[]{}/%',

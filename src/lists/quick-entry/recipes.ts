@@ -36,7 +36,7 @@ const PRODUCTS_BY_UNIT: readonly [unit: RegExp, product: RegExp][] = [
   [/^(?:paus?|palos?)$/, /^canela/]
 ]
 /** One-letter abbreviations, whose case matters. */
-const UNITS_BY_LETTER: Readonly<Record<string, string>> = { T: 'tbsp', t: 'tsp', c: 'cup', C: 'cup' }
+const UNITS_BY_LETTER = new Map(Object.entries({ T: 'tbsp', t: 'tsp', c: 'cup', C: 'cup' }))
 
 const NUMBER = `(?:(${QUANTITY_REGEX_SOURCE}) ?|(\\p{L}+)(?: an?)? )`
 const HALF = '( (?:e mei[oa]|y medi[oa]|and a half|[ey] (?:½|1/2)))?'
@@ -56,7 +56,7 @@ function toUnit(word: string, size: string, ofWord: string): string {
   if (size !== '' && !/^(?:x|ch|t|cop)/i.test(word))
     return `c. ${foldCaseAndAccents(size).replace('cha', 'chá').replace('cafe', 'café')}`
   if (/^c$/i.test(word) && /^d/i.test(ofWord)) return 'colher'
-  return /cheia/i.test(word) ? 'mão-cheia' : (UNITS_BY_LETTER[word] ?? toShortUnit(word.replace(/[./ ]/g, '')))
+  return /cheia/i.test(word) ? 'mão-cheia' : (UNITS_BY_LETTER.get(word) ?? toShortUnit(word.replace(/[./ ]/g, '')))
 }
 
 const KIND_OF_COFFEE = /caf[eé] (?:sol[uú]|instant|em p[oó]|mo[ií]do|forte)/i
