@@ -4,6 +4,7 @@ import { createImportService } from '../../src/lists/import-export/service.ts'
 import type { ImportExportItem, ListData } from '../../src/lists/import-export/types.ts'
 import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
 import { twoServerFixture } from '../helper/list-fixtures.ts'
+import { needsManyRows } from '../helper/quick-run.ts'
 import { forEachEngine } from '../helper.ts'
 
 const item = (name: string, overrides: Partial<ImportExportItem> = {}): ImportExportItem => ({
@@ -92,7 +93,7 @@ forEachEngine('importing lists', engine => {
     assert.deepEqual(removed.map(({ name }) => name).sort(), ['Casa', 'Festa'])
   })
 
-  test('accepts a list of the maximum length', async () => {
+  test('accepts a list of the maximum length', needsManyRows, async () => {
     const owner = await site.addAccount()
     const fileLists = [
       list(

@@ -3,7 +3,7 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
 import type { ListData } from '../../lists/import-export/types.ts'
-import { type ExportFormat, serializeListsForExport } from '../../lists/import-export/writers/write.ts'
+import { type ExportFormat, serializeListsInTurns } from '../../lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
@@ -60,12 +60,13 @@ export async function loadAllListsForExport(
 }
 
 /** Sends lists as a download with this file name. */
-export function sendListsAsFile(
+export async function sendListsAsFile(
   reply: FastifyReply,
   name: string,
   lists: readonly ListData[],
   format: ExportFormat
-): FastifyReply {
+): Promise<FastifyReply> {
+  const text = await serializeListsInTurns(lists, format, getRequestLanguage(reply.request))
   // Every browser reads `filename*`, which is in UTF-8.
   const encodedName = encodeURIComponent(name).replace(
     /['()*]/g,
@@ -78,5 +79,5 @@ export function sendListsAsFile(
       `attachment; filename="carrinho.${format}"; filename*=UTF-8''${encodedName}.${format}`
     )
     .type(EXPORT_CONTENT_TYPES[format])
-    .send(serializeListsForExport(lists, format, getRequestLanguage(reply.request)))
+    .send(text)
 }

@@ -10,7 +10,8 @@ const NAMES: Readonly<Record<Aisle, string>> = {
     'fruta|legume|verdura|vegetais|hortalica|horticola|hortifruti|hortifruticola|hortofruticola|frutaria|' +
     'fruit|veg|vegetable|veggie|herb|salad|greens|greengrocer|fruteria|verduleria|hortaliza|vegetales',
   bakery: 'padaria|pastelaria|pao|bolo|confeitaria|bread|baked goods|cake|panaderia|pasteleria|bolleria|pan',
-  dairy: 'laticinio|lacticinio|lacteo|leite|ovo|queijo|iogurte|derivado|egg|milk|cheese|chilled|refrigerated|refrigerado|leche|huevo|queso|yogures',
+  dairy:
+    'laticinio|lacticinio|lacteo|leite|ovo|queijo|iogurte|derivado|egg|milk|cheese|chilled|refrigerated|refrigerado|leche|huevo|queso|yogures',
   deli: 'charcutaria|frios|enchido|delicatessen|cold cuts|charcuteria|embutido|fiambre',
   meat: 'talho|acougue|carne|aves|proteina|butcher|poultry|protein|carniceria|polleria',
   fish: 'peixaria|peixe|marisco|frutos do mar|seafood|fishmonger|pescaderia|pescado',

@@ -14,7 +14,7 @@ const rejectionKey = (text: string) => {
 }
 
 describe('import limits', () => {
-  test('accepts MAX_ITEMS_PER_LIST items and rejects one more, in every format', () => {
+  test('accepts MAX_ITEMS_PER_LIST items and rejects one more, in every format', needsManyRows, () => {
     const names = Array.from({ length: MAX_ITEMS_PER_LIST + 1 }, (_, index) => `sal ${index}.`)
     for (const write of [
       (itemNames: string[]) => itemNames.join('\n'),

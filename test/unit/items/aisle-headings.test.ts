@@ -17,7 +17,8 @@ test('an aisle is found by its usual names, with a number, an emoji or a remark'
     produce:
       'Frutas|LEGUMES|Fruit & veg|🥦 Fresh Produce|Frutas, legumes e verduras|Frutas y Verduras:|Fruits/Vegetables',
     bakery: 'Pães|Bread|Baked goods',
-    dairy: 'Laticínios|Lácteos|3. Dairy|Dairy (aisle 3)|Dairy, eggs, and cheese|Productos lácteos|**Dairy**|Dairy & Alternatives',
+    dairy:
+      'Laticínios|Lácteos|3. Dairy|Dairy (aisle 3)|Dairy, eggs, and cheese|Productos lácteos|**Dairy**|Dairy & Alternatives',
     frozen: 'Aisle 5 - Frozen|Frozen foods|Corredor 12: Congelados|Frozen - aisle 5|❄️ Congelados',
     pantry: 'Pantry Staples|Canned Goods|Dry goods|Conservas|Alimentación',
     household: 'Household Essentials|Limpeza|Produtos de limpeza|Cleaning supplies|Pasillo 7 Droguería',

@@ -3,8 +3,7 @@ import { getRequestLanguage } from '../../../http/request/language.ts'
 import { NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import type { Language } from '../../../i18n/index.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import { toItemFormValue } from '../../../lists/items/fields.ts'
-import { formatQuantity } from '../../../lists/items/quantity.ts'
+import { buildRecordFromItemFields, toItemFormValue, withItemFieldDefaults } from '../../../lists/items/fields.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
@@ -22,21 +21,14 @@ interface ListPageDeps extends ListPageRendererDeps {
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
 function lineToFormFields(query: RawFormValues, language: Language): RawFormValues {
-  const { name, thousandths, unit, shop, note, price, pricePer } = itemFieldsForm.fields
+  const { name, thousandths, shop } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
   const filterShop = parsePageAndShopFilter(query).shop ?? ''
   const parsed = parseQuickEntryText(text)
   const [entry] = parsed.ok && parsed.entries.length === 1 ? parsed.entries : []
   if (!entry) return { [name.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
-  return {
-    [name.name]: entry.name,
-    [thousandths.name]: formatQuantity(entry.thousandths, language),
-    [unit.name]: entry.unit,
-    [shop.name]: entry.shop || filterShop,
-    [note.name]: entry.note,
-    [price.name]: toItemFormValue('price', entry.price ?? null, language),
-    [pricePer.name]: toItemFormValue('pricePer', entry.pricePer ?? null, language)
-  }
+  const item = withItemFieldDefaults({ ...entry, shop: entry.shop || filterShop })
+  return buildRecordFromItemFields((key, { form }) => [form.field, toItemFormValue(key, item[key], language)])
 }
 
 /** Registers a list's page and the routes that add items to it. */

@@ -15,9 +15,13 @@ const UNTICKED_PREFIX = '- [ ] '
 /** In a longer file every aisle is written, because guessing them all would block the server. */
 const MAX_GUESSED_ITEMS = 500
 
-export function formatListsAsMarkdown(lists: readonly ListData[], language: Language): string {
+/** Yields the file in small parts, because each item is parsed back to check its line. */
+export function* iterateMarkdownParts(lists: readonly ListData[], language: Language): Generator<string> {
   const omitsGuesses = lists.reduce((sum, { items }) => sum + items.length, 0) <= MAX_GUESSED_ITEMS
-  return lists.flatMap(list => [...formatListLines(list, language, omitsGuesses), '']).join('\n')
+  for (const [index, list] of lists.entries()) {
+    if (index > 0) yield '\n'
+    for (const line of iterateListLines(list, language, omitsGuesses)) yield `${line}\n`
+  }
 }
 
 /** Returns whether an import in any language gives the item its aisle, which then need not clutter the line. */
@@ -26,18 +30,18 @@ const hasGuessableAisle = ({ name, aisle }: ImportExportItem): boolean =>
 
 const hasPrice = ({ price }: ImportExportItem): boolean => typeof price === 'number'
 
-function formatListLines(list: ListData, language: Language, omitsGuesses: boolean): string[] {
+function* iterateListLines(list: ListData, language: Language, omitsGuesses: boolean): Generator<string> {
   // Prices are read back only from a list that names its currency.
   const currency = list.currency ?? (list.items.some(hasPrice) ? FALLBACK_CURRENCY : '')
-  const lines = [`# ${escapeMarkdownHeading(list.name)}`.trim(), '']
-  for (const mark of formatListMarks({ ...list, currency }, language)) lines.push(mark, '')
+  yield* [`# ${escapeMarkdownHeading(list.name)}`.trim(), '']
+  for (const mark of formatListMarks({ ...list, currency }, language)) yield* [mark, '']
   let currentShop = ''
-  for (const item of list.items) {
+  for (const [index, item] of list.items.entries()) {
     const { shop, note, aisle, pricePer } = item
     if (shop !== currentShop) {
-      if (lines.at(-1) !== '') lines.push('')
+      if (index > 0) yield ''
       // An empty subheading ends the previous shop.
-      lines.push(`## ${escapeMarkdownHeading(shop)}`.trim(), '')
+      yield* [`## ${escapeMarkdownHeading(shop)}`.trim(), '']
       currentShop = shop
     }
     const marks = {
@@ -45,8 +49,7 @@ function formatListLines(list: ListData, language: Language, omitsGuesses: boole
       ...(pricePer && !hasPrice(item) && { pricePer })
     }
     const line = formatItemAsBulletLine({ ...item, currency }, language).replace(/^- (?!\[x\] )/, UNTICKED_PREFIX)
-    lines.push(line + formatItemMarks(marks, language))
-    if (note) lines.push(`  > ${note.split('\n').join('\n  > ')}`)
+    yield line + formatItemMarks(marks, language)
+    if (note) yield `  > ${note.split('\n').join('\n  > ')}`
   }
-  return lines
 }
