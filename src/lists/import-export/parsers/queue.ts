@@ -7,10 +7,10 @@ import { parseImportText } from './parse.ts'
 
 const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
 /**
- * The maximum length of a text that is parsed on the main thread: the size of an ordinary form. Starting a worker takes
- * a quarter of a second.
+ * The maximum length of a text that is parsed on the main thread. If it consists of the shortest lines, that takes about
+ * as long as starting a worker.
  */
-const MAX_INLINE_LENGTH = 64_000
+const MAX_INLINE_LENGTH = 16_000
 /** How many large imports may be queued for parsing. Each stays in memory, even if its client has disconnected. */
 export const MAX_QUEUED_IMPORTS = 6
 
