@@ -3,7 +3,7 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
 import type { ListData } from '../../lists/import-export/types.ts'
-import { type ExportFormat, serializeListsInTurns } from '../../lists/import-export/writers/write.ts'
+import { type ExportFormat, serializeListsWithoutBlocking } from '../../lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
@@ -66,7 +66,7 @@ export async function sendListsAsFile(
   lists: readonly ListData[],
   format: ExportFormat
 ): Promise<FastifyReply> {
-  const text = await serializeListsInTurns(lists, format, getRequestLanguage(reply.request))
+  const text = await serializeListsWithoutBlocking(lists, format, getRequestLanguage(reply.request))
   // Every browser reads `filename*`, which is in UTF-8.
   const encodedName = encodeURIComponent(name).replace(
     /['()*]/g,

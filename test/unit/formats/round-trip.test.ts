@@ -8,7 +8,8 @@ import type { ImportExportItem, ListData } from '../../../src/lists/import-expor
 import {
   EXPORT_FORMATS,
   type ExportFormat,
-  serializeListsForExport
+  serializeListsForExport,
+  serializeListsWithoutBlocking
 } from '../../../src/lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
@@ -196,4 +197,15 @@ test('export and import round-trip arbitrary lists', () => {
       numRuns: reduceCaseCountInQuickRun(2000)
     }
   )
+})
+
+test('a long Markdown export lets other work run before it ends', async () => {
+  const item = { name: 'sal', thousandths: 1000, unit: '', shop: '', note: '', done: false }
+  const lists = [{ name: 'Casa', isTemplate: false, items: Array(200).fill(item) }]
+  let hasRun = false
+  setImmediate(() => {
+    hasRun = true
+  })
+  const text = await serializeListsWithoutBlocking(lists, 'md', 'pt')
+  assert.deepEqual([hasRun, text], [true, serializeListsForExport(lists, 'md', 'pt')])
 })

@@ -15,8 +15,8 @@ const UNTICKED_PREFIX = '- [ ] '
 /** In a longer file every aisle is written, because guessing them all would block the server. */
 const MAX_GUESSED_ITEMS = 500
 
-/** Yields the file in small parts, because each item is parsed back to check its line. */
-export function* iterateMarkdownParts(lists: readonly ListData[], language: Language): Generator<string> {
+/** Yields the file in small chunks, because each item is parsed back to check its line. */
+export function* iterateMarkdownChunks(lists: readonly ListData[], language: Language): Generator<string> {
   const omitsGuesses = lists.reduce((sum, { items }) => sum + items.length, 0) <= MAX_GUESSED_ITEMS
   for (const [index, list] of lists.entries()) {
     if (index > 0) yield '\n'

@@ -3,17 +3,17 @@ import type { Language } from '../../../i18n/index.ts'
 import { itemFieldsToApiJson, withItemFieldDefaults } from '../../items/fields.ts'
 import type { ListData } from '../types.ts'
 import { formatListsAsCsv } from './csv.ts'
-import { iterateMarkdownParts } from './markdown.ts'
+import { iterateMarkdownChunks } from './markdown.ts'
 
 export const EXPORT_FORMATS = ['csv', 'json', 'md'] as const
 export type ExportFormat = (typeof EXPORT_FORMATS)[number]
 
-/** Other requests are served after this many parts of a file. */
-const PARTS_PER_TURN = 100
+/** Other requests are served after this many chunks of a file. */
+const CHUNKS_PER_TURN = 100
 
-const iterateParts = (lists: readonly ListData[], format: ExportFormat, language: Language): Iterable<string> =>
+const iterateChunks = (lists: readonly ListData[], format: ExportFormat, language: Language): Iterable<string> =>
   format === 'md'
-    ? iterateMarkdownParts(lists, language)
+    ? iterateMarkdownChunks(lists, language)
     : [format === 'csv' ? formatListsAsCsv(lists, language) : formatJson(lists)]
 
 /**
@@ -21,20 +21,20 @@ const iterateParts = (lists: readonly ListData[], format: ExportFormat, language
  * @param language the user's language, which determines the notation that spreadsheets expect
  */
 export function serializeListsForExport(lists: readonly ListData[], format: ExportFormat, language: Language): string {
-  return [...iterateParts(lists, format, language)].join('')
+  return [...iterateChunks(lists, format, language)].join('')
 }
 
-/** Returns the text of `serializeListsForExport` without blocking the server for the seconds that a full list takes. */
-export async function serializeListsInTurns(
+/** Returns the text of `serializeListsForExport`, and serves other requests meanwhile: a full list takes seconds. */
+export async function serializeListsWithoutBlocking(
   lists: readonly ListData[],
   format: ExportFormat,
   language: Language
 ): Promise<string> {
-  const parts: string[] = []
-  for (const part of iterateParts(lists, format, language)) {
-    if (parts.push(part) % PARTS_PER_TURN === 0) await yieldToEventLoop()
+  const chunks: string[] = []
+  for (const chunk of iterateChunks(lists, format, language)) {
+    if (chunks.push(chunk) % CHUNKS_PER_TURN === 0) await yieldToEventLoop()
   }
-  return parts.join('')
+  return chunks.join('')
 }
 
 /** Converts a list to the JSON of exports and import previews, which has the API's field names. */
