@@ -85,7 +85,8 @@ function casesFor(
       validValues: { email: client.account.email },
       isSignedIn: false
     },
-    { form: itemFieldsForm, page: '/carrinho/novo', action: '/carrinho/', validValues: item },
+    // Only the form of an item with a unit has an input for the quantity that its price buys.
+    { form: itemFieldsForm, page: '/carrinho/novo?entry=1+l+leite', action: '/carrinho/', validValues: item },
     { form: quickEntryForm, page: '/carrinho/', action: '/carrinho/', validValues: { entry: 'leite' } },
     { form: itemFieldsForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, validValues: item },
     { form: listNameForm, page: '/listas/', action: '/listas/', validValues: { name: 'Festa' } },

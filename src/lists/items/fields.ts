@@ -172,7 +172,14 @@ export const ITEM_FIELDS = {
   },
   price: {
     default: null,
-    form: optionalTextField({ field: 'price', label: 'label.price' }),
+    form: integerField({
+      field: 'price',
+      label: 'label.price',
+      default: '',
+      minimum: 0,
+      maximum: MAX_PRICE,
+      errorKey: 'field.price'
+    }),
     parse: parsePriceField,
     format: (cents: number | null, language: Language) => (cents === null ? '' : formatPriceNumber(cents, language)),
     apiName: 'price',
@@ -190,7 +197,14 @@ export const ITEM_FIELDS = {
   },
   pricePer: {
     default: null,
-    form: optionalTextField({ field: 'price_per', label: 'label.pricePer' }),
+    form: integerField({
+      field: 'price_per',
+      label: 'label.pricePer',
+      default: '',
+      minimum: 1 / QUANTITY_SCALE,
+      maximum: MAX_QUANTITY,
+      errorKey: 'field.amount'
+    }),
     parse: (raw: unknown = ''): FieldValidationResult<number | null> =>
       typeof raw === 'string' && raw.trim() === '' ? { value: null } : parseQuantityField(raw),
     format: (thousandths: number | null, language: Language) =>
