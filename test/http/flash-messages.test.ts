@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
-import { createHmacSigner, deriveSigningKeys } from '../../src/http/auth/signing.ts'
 import type { FlashMessage } from '../../src/http/response/flash.ts'
+import { createHmacSigner, deriveSigningKeys } from '../../src/shared/signing.ts'
 import { createSignedInBrowser, findHtmlTagAttributes, setUpSuiteSite } from '../helper.ts'
 
 const SESSION_SECRET = 'a long random text of these tests'

@@ -2,9 +2,9 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { AuthorizationChecks } from '../../accounts/openid/provider.ts'
 import type { OpenIdIdentity } from '../../accounts/openid/service.ts'
-import { createHmacSigner, deriveSigningKeys } from '../../http/auth/signing.ts'
 import { clearCookie, findCookieNamesByPrefix, setCookie, trustedCookieValues } from '../../http/request/cookies.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
+import { createHmacSigner, deriveSigningKeys } from '../../shared/signing.ts'
 
 /** The options that a user brings from the login page: where to go afterwards, and whether the computer is shared. */
 export interface PostLoginOptions {

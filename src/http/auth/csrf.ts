@@ -3,8 +3,8 @@ import { Tokens } from '@fastify/csrf'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { cookiesRequiredError, crossSiteRequestError, csrfExpiredError } from '../../shared/errors.ts'
+import { deriveSigningKeys } from '../../shared/signing.ts'
 import { cookieValues, setCookie, trustedCookieValues } from '../request/cookies.ts'
-import { deriveSigningKeys } from './signing.ts'
 
 declare module 'fastify' {
   interface FastifyReply {

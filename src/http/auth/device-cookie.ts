@@ -2,10 +2,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Authenticated, ClientInfo, DeviceToken } from '../../accounts/login/device-token.ts'
 import type { Config } from '../../config/config.ts'
 import { generateSecretToken } from '../../shared/crypto.ts'
+import { createHmacSigner, deriveSigningKeys, type HmacSigner } from '../../shared/signing.ts'
 import { getClientNetwork } from '../request/client-network.ts'
 import { clearCookie, setCookie, trustedCookieValues } from '../request/cookies.ts'
 import { getRequestLanguage } from '../request/language.ts'
-import { createHmacSigner, deriveSigningKeys, type HmacSigner } from './signing.ts'
 
 const DEVICE_COOKIE = 'carrinho_known'
 /**

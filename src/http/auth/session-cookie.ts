@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
+import { createHmacSigner, deriveSigningKeys } from '../../shared/signing.ts'
 import { cookieValues, hostCookieValues, isHttps } from '../request/cookies.ts'
-import { createHmacSigner, deriveSigningKeys } from './signing.ts'
 
 export const SESSION_COOKIE_NAME = 'carrinho_session'
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { isMessageKey, type MessageDescriptor, type TranslateFunction, translateMessage } from '../../i18n/index.ts'
-import { createHmacSigner, deriveSigningKeys, type HmacSigner } from '../auth/signing.ts'
+import { createHmacSigner, deriveSigningKeys, type HmacSigner } from '../../shared/signing.ts'
 import { clearCookie, setCookie, trustedCookieValues } from '../request/cookies.ts'
 
 const FLASH_COOKIE = 'carrinho_flash'
