@@ -8,7 +8,7 @@ import { registerDeviceCookie } from './http/auth/device-cookie.ts'
 import { requireLogin } from './http/auth/require-login.ts'
 import { registerSessions } from './http/auth/session.ts'
 import { createLogThrottle } from './http/logging/log-throttle.ts'
-import { type PrometheusMetrics, registerMetrics } from './http/logging/metrics.ts'
+import { registerMetrics } from './http/logging/metrics.ts'
 import { registerRequestLog } from './http/logging/request-log.ts'
 import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body-parser.ts'
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
@@ -25,14 +25,13 @@ import { registerViews } from './http/response/views.ts'
 import {
   registerApiRoutes,
   registerAuthenticatedPageRoutes,
-  registerHealthAndWhoamiRoutes,
+  registerInfrastructureRoutes,
   registerPublicPageRoutes
 } from './routes.ts'
 import { createServices, type ServiceDeps, type Services } from './services.ts'
 import { badRequestError, databaseUnavailableError } from './shared/errors.ts'
 
 interface AppDeps extends ServiceDeps {
-  metrics: PrometheusMetrics
   logger: FastifyServerOptions['logger']
 }
 
@@ -46,7 +45,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   const services = await createServices(app, deps)
 
   // Health, metrics, assets and the API are registered outside the session scope: no session, cookies or pages.
-  registerHealthAndWhoamiRoutes(app, services)
+  registerInfrastructureRoutes(app, services)
   registerMetrics(app, deps)
   await registerStaticAssets(app, assetNames)
   const getOpenApiDocument = await registerApi(app, {

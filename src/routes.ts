@@ -29,7 +29,8 @@ import { registerListOverviewRoutes } from './features/lists/lists-page.ts'
 import { registerMoveItemsRoutes } from './features/lists/move-page.ts'
 import { registerListOptionsRoutes, registerListRestoreRoute } from './features/lists/options-page.ts'
 import { registerPrintRoutes } from './features/lists/print-page.ts'
-import { registerLiveUpdateRoute } from './features/live/stream.ts'
+import { registerHintRoute } from './features/live/hints.ts'
+import { registerEventStreamRoutes } from './features/live/stream.ts'
 import { registerOpenIdSettingsRoutes } from './features/openid/account-page.ts'
 import { registerOpenIdLoginRoutes } from './features/openid/login-pages.ts'
 import { registerPasswordResetRoutes } from './features/password-reset/pages.ts'
@@ -54,10 +55,11 @@ import { registerListPageScopes, requireListAccess } from './http/auth/list-acce
 import { registerSetLanguageRoute } from './http/request/language-choice.ts'
 import type { Services } from './services.ts'
 
-/** Registers the routes for balancers and monitoring, which need no session. */
-export function registerHealthAndWhoamiRoutes(scope: FastifyInstance, services: Services): void {
+/** Registers the routes for balancers, peers and monitoring, which need no session. */
+export function registerInfrastructureRoutes(scope: FastifyInstance, services: Services): void {
   registerHealthRoutes(scope, services)
   registerWhoamiRoute(scope, services)
+  registerHintRoute(scope, services)
 }
 
 /** Registers the routes below `/api/v1`. The scope requires a bearer token. */
@@ -89,7 +91,7 @@ export async function registerPublicPageRoutes(
   await registerGuestLinkRoutes(scope, services)
   registerShareTargetRoute(scope, services)
   registerSetLanguageRoute(scope)
-  registerLiveUpdateRoute(scope, services)
+  await registerEventStreamRoutes(scope, services)
   registerApiDocsRoute(scope, services)
   registerServerInfoPage(scope, services)
   if (services.config.clusterPage) registerClusterDemoPage(scope, services)

@@ -96,7 +96,10 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     }
   })
 
-  const peers = startPeerDiscovery(store, serverState, createBackgroundFailureLogger(app, 'failed to write heartbeat'))
+  const peers = startPeerDiscovery(store, serverState, {
+    isBehindBalancer: config.trustProxy.length > 0,
+    onError: createBackgroundFailureLogger(app, 'failed to write heartbeat')
+  })
   const stopMonitor = startDatabaseMonitor(
     store,
     serverState,

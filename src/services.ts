@@ -4,19 +4,25 @@ import { createLoginThrottle } from './accounts/login/throttle.ts'
 import { createPasswordHasher } from './accounts/passwords/hashing.ts'
 import { createAccountService } from './accounts/service.ts'
 import { createTokenService } from './accounts/tokens/service.ts'
+import { createHintCodec } from './cluster/hints/codec.ts'
+import { createHintSender } from './cluster/hints/sender.ts'
 import type { ServerState } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
 import { createLegacyListJsonPresenter } from './features/items/presenters/legacy-list-json.ts'
 import { createOpenIdDeps } from './features/openid/flow.ts'
 import type { FileStore } from './files/files.ts'
 import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
+import type { PrometheusMetrics } from './http/logging/metrics.ts'
 import { createUploadLimiter } from './http/request/uploads.ts'
 import { createWriteRateLimiter } from './http/request/write-limit.ts'
+import { GUEST_ACTOR_ID } from './lists/access.ts'
 import { createHistoryService } from './lists/history/service.ts'
 import { createImportService } from './lists/import-export/service.ts'
 import { createItemService } from './lists/items/service.ts'
 import { createLastListService } from './lists/last-used/service.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES, MAX_UPLOAD_MB } from './lists/limits.ts'
+import { getChangeTopics } from './lists/live/topics.ts'
+import { createListVersionWatcher } from './lists/live/watcher.ts'
 import { createPictureService } from './lists/pictures/service.ts'
 import { createSearchService } from './lists/search/service.ts'
 import { createListService } from './lists/service.ts'
@@ -24,7 +30,6 @@ import { createSharingService } from './lists/sharing/service.ts'
 import { createShopService } from './lists/shops/service.ts'
 import { createListSuggestionService } from './lists/suggestions/list-service.ts'
 import { createSuggestionService } from './lists/suggestions/service.ts'
-import { createListVersionWatcher } from './lists/watcher.ts'
 import type { Store } from './open-store.ts'
 
 const MEGABYTE = 1024 * 1024
@@ -34,13 +39,17 @@ export interface ServiceDeps {
   serverState: ServerState
   store: Store
   files: FileStore
+  metrics: PrometheusMetrics
 }
 
 /** Everything that routes depend on. Each route module receives all of it, and declares the members that it uses. */
 export type Services = Awaited<ReturnType<typeof createServices>>
 
 /** Creates the services. `app` provides their log, and waits for their background work when it closes. */
-export async function createServices(app: FastifyInstance, { config, serverState, store, files }: ServiceDeps) {
+export async function createServices(
+  app: FastifyInstance,
+  { config, serverState, store, files, metrics }: ServiceDeps
+) {
   const { log, logThrottled } = app
   const suggestionService = createSuggestionService(store, error =>
     logThrottled('not remembered', () => log.warn({ err: error }, 'failed to update suggestions'))
@@ -48,12 +57,30 @@ export async function createServices(app: FastifyInstance, { config, serverState
   const shopService = createShopService(store, error =>
     logThrottled('not learned', () => log.warn({ err: error }, 'failed to update shop order'))
   )
+  const onListenerError = (error: unknown) =>
+    logThrottled('listener failed', () => log.error({ err: error }, 'change listener failed'))
   for (const service of [suggestionService, shopService]) {
-    store.changes.listen(service.listen, error =>
-      logThrottled('listener failed', () => log.error({ err: error }, 'change listener failed'))
-    )
+    store.changes.listen(change => {
+      // These services learn what an account buys, and a guest has no account.
+      if (change.actorId !== GUEST_ACTOR_ID) service.listen(change)
+    }, onListenerError)
     app.addHook('onClose', () => service.whenIdle())
   }
+
+  const watcher = createListVersionWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions'))
+  const hintCodec = createHintCodec(config.sessionSecrets, serverState.instance)
+  const hintSender = createHintSender({
+    getPeers: () => serverState.peers,
+    encode: hintCodec.encode,
+    onResult: metrics.countSentHint
+  })
+  store.changes.listen(change => {
+    const topics = getChangeTopics(change)
+    watcher.refresh(topics)
+    hintSender.send(topics)
+  }, onListenerError)
+  app.addHook('onClose', async () => hintSender.stop())
+
   const itemService = createItemService(store)
   const listService = createListService(store)
 
@@ -61,6 +88,7 @@ export async function createServices(app: FastifyInstance, { config, serverState
     config,
     serverState,
     store,
+    metrics,
     logThrottled,
     accountService: createAccountService(store, createPasswordHasher(), createLoginThrottle(store), config),
     accountDataService: createAccountDataService(store),
@@ -77,7 +105,8 @@ export async function createServices(app: FastifyInstance, { config, serverState
     pictureService: createPictureService(store, files),
     searchService: createSearchService(store),
     sharingService: createSharingService(store, config.sessionSecrets),
-    watcher: createListVersionWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions')),
+    watcher,
+    hintCodec,
     legacyListJson: createLegacyListJsonPresenter({ itemService, serverName: serverState.serverName }),
     countWrite: await createWriteRateLimiter(app, config.writeLimit),
     importUploadLimiter: createUploadLimiter({

@@ -1,7 +1,12 @@
 import { get } from 'node:http'
 import { json } from 'node:stream/consumers'
-import { getServerHeartbeatIntervalMs, PEER_SERVER_EXPIRY_MS } from '../config/heartbeat-intervals.ts'
+import {
+  getServerHeartbeatIntervalMs,
+  HEARTBEAT_INTERVAL_MS,
+  PEER_SERVER_EXPIRY_MS
+} from '../config/heartbeat-intervals.ts'
 import type { Database } from '../store/database.ts'
+import type { DbSession } from '../store/db-session.ts'
 import type { WebServerRow, webServerQueries } from './queries.ts'
 import type { ServerState } from './server-state.ts'
 
@@ -29,12 +34,12 @@ export interface PeerRegistry {
 
 /**
  * Writes this server's heartbeat to the `servers` table at intervals, and reads the other servers' rows to discover its
- * peers.
+ * peers. Only a server behind a balancer queries them about the database, because nothing else would retry its requests.
  */
 export function startPeerDiscovery(
   store: Database & { servers: typeof webServerQueries },
   serverState: ServerState,
-  onError: (error: unknown) => void
+  { isBehindBalancer, onError }: { isBehindBalancer: boolean; onError: (error: unknown) => void }
 ): PeerRegistry {
   /** Restarts leave several rows for one address; the peer's response shows which is current. */
   let peersByAddress = new Map<string, WebServerRow[]>()
@@ -42,42 +47,55 @@ export function startPeerDiscovery(
   let timer: NodeJS.Timeout | undefined
   let pendingHeartbeat: Promise<void> = Promise.resolve()
 
+  /** How long a written row needs no update. It is zero except on the embedded database. */
+  const rowLifetimeMs = getServerHeartbeatIntervalMs(store.dialect.engine) - HEARTBEAT_INTERVAL_MS
+  let written: { address: string; at: number } | undefined
+
+  const writeOwnRowIfDue = async (db: DbSession) => {
+    const { instance: id, serverName: name, address, version: release } = serverState
+    if (written?.address === address && performance.now() - written.at < rowLifetimeMs) return
+    const row = { id, name, address, release, seenAt: Date.now() }
+    await db.withRetry(async () => {
+      try {
+        await store.servers.heartbeat(db, row)
+      } catch (error) {
+        if (!db.isDuplicate(error)) throw error
+      }
+    })
+    written = { address, at: performance.now() }
+  }
+  const readPeers = async (db: DbSession) => {
+    const recentServers = await store.servers.findSeenSince(db, Date.now() - PEER_SERVER_EXPIRY_MS)
+    const grouped = groupByAddress(
+      recentServers.filter(
+        ({ id, address }) => id !== serverState.instance && address !== '' && address !== serverState.address
+      )
+    )
+    serverState.peers = Array.from(grouped, ([address, [latest]]) => ({
+      address,
+      instance: (latest as WebServerRow).id
+    }))
+    if (isBehindBalancer) peersByAddress = grouped
+    serverState.peerCount = peersByAddress.size
+  }
   const sendHeartbeat = async () => {
     if (!serverState.isSchemaCompatible) return
     const db = store.createJobSession('heartbeat', HEARTBEAT_TIMEOUT_MS)
-    const { instance: id, serverName: name, address, version: release } = serverState
-    const now = Date.now()
-    const row = { id, name, address, release, seenAt: now }
-    const failure = await db
-      .withRetry(async () => {
-        try {
-          await store.servers.heartbeat(db, row)
-        } catch (error) {
-          if (!db.isDuplicate(error)) throw error
-        }
-      })
-      .then(
-        () => undefined,
-        error => ({ error })
-      )
-    // The peers are read even if the heartbeat failed: a server that cannot write has to know which peer can.
-    const recentServers = await store.servers.findSeenSince(db, now - PEER_SERVER_EXPIRY_MS)
-    peersByAddress = groupByAddress(
-      recentServers.filter(other => other.id !== id && other.address !== '' && other.address !== address)
-    )
-    serverState.peerCount = peersByAddress.size
-    if (failure) throw failure.error
+    // The peers are read even if the write failed: a server that cannot write has to know which peer can.
+    await writeOwnRowIfDue(db).finally(() => readPeers(db))
   }
-  const intervalMs = getServerHeartbeatIntervalMs(store.dialect.engine)
   const schedule = (delayMs: number) => {
     timer = setTimeout(() => {
       // A failure keeps the known peers, because they are needed most while the database is unavailable.
       pendingHeartbeat = sendHeartbeat()
         .then(
-          () => (serverState.isSchemaCompatible ? intervalMs * (0.75 + Math.random() / 2) : SCHEMA_WAIT_INTERVAL_MS),
+          () =>
+            serverState.isSchemaCompatible
+              ? HEARTBEAT_INTERVAL_MS * (0.75 + Math.random() / 2)
+              : SCHEMA_WAIT_INTERVAL_MS,
           error => {
             onError(error)
-            return intervalMs / RETRY_SPEEDUP
+            return getServerHeartbeatIntervalMs(store.dialect.engine) / RETRY_SPEEDUP
           }
         )
         .then(nextMs => {

@@ -25,6 +25,12 @@ interface Readiness {
  */
 type DatabaseReachability = 'reachable' | 'unknown' | 'down' | 'peerOnly'
 
+/** Another web server's process, and its host and port. */
+export interface Peer {
+  instance: string
+  address: string
+}
+
 /**
  * This web server's identity, lifecycle phase and view of the database, from which its readiness is derived. Created by
  * server.ts.
@@ -36,6 +42,8 @@ export class ServerState {
   readonly instance = randomBytes(16).toString('base64url')
   /** The number of peers that can be queried about the database, as of the last heartbeat. */
   peerCount = 0
+  /** The latest process at each peer's address. */
+  peers: readonly Peer[] = []
   readonly #readyGraceMs: number
   #phase: 'starting' | 'serving' | 'draining' = 'starting'
   #schema: SchemaCompatibility | undefined
@@ -141,12 +149,12 @@ export class ServerState {
     return this.#peerWithDatabase
   }
 
-  /** The address at which balancers and peers reach this server; empty until a balancer has connected. */
+  /** The address at which balancers and peers reach this server; empty until `learnAddress` is called. */
   get address(): string {
     return this.#address
   }
 
-  /** Learns this server's address from a connection of a trusted balancer. */
+  /** Learns this server's address from an incoming connection. Only the first call counts. */
   learnAddress({
     localAddress,
     localPort

@@ -1,4 +1,5 @@
-const HEARTBEAT_INTERVAL_MS = 3000
+/** The time between a web server's heartbeats on a database server, and between its reads of the peers on any engine. */
+export const HEARTBEAT_INTERVAL_MS = 3000
 /**
  * The time between a web server's heartbeats on the embedded database. It is long, so that an idle computer's disk can
  * sleep.

@@ -1,19 +1,5 @@
-import {
-  and,
-  asc,
-  count,
-  desc,
-  eq,
-  getTableColumns,
-  gte,
-  inArray,
-  isNotNull,
-  isNull,
-  or,
-  type SQL,
-  sql
-} from 'drizzle-orm'
-import { type Db, padSqlParamsToPowerOfTwo } from '../store/db.ts'
+import { and, asc, count, desc, eq, getTableColumns, gte, isNotNull, isNull, or, type SQL, sql } from 'drizzle-orm'
+import type { Db } from '../store/db.ts'
 import { lockAccountRow } from '../store/lock-account.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
 import { itemListIdSql, type ListRef, matchesListSql } from './access.ts'
@@ -64,25 +50,6 @@ export const listQueries = {
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))
       .where(isNull(lists.removedAt))
       .orderBy(asc(members.joinedAt), asc(lists.id)),
-
-  /** Returns the version of each list that one of these accounts owns or is a member of. */
-  findVersions: async (
-    db: Db,
-    accountIds: readonly number[]
-  ): Promise<{ accountId: number; list: number; version: number }[]> => {
-    const paddedIds = padSqlParamsToPowerOfTwo(accountIds)
-    return db
-      .select({ accountId: lists.ownerId, list: lists.id, version: lists.version })
-      .from(lists)
-      .where(and(inArray(lists.ownerId, paddedIds), isNull(lists.removedAt)))
-      .unionAll(
-        db
-          .select({ accountId: members.accountId, list: lists.id, version: lists.version })
-          .from(members)
-          .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
-          .where(inArray(members.accountId, paddedIds))
-      )
-  },
 
   /** Returns undefined for a deleted list, and for a first list that has no row yet. */
   find: (db: Db, list: ListRef): Promise<ListRowWithItemCounts | undefined> => findWithCounts(db, matchesListSql(list)),

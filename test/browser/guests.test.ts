@@ -59,6 +59,17 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translateToPortuguese('linkClosed.title')).waitFor()
   })
 
+  for (const blocksEventStream of [false, true]) {
+    test(`shows a change without ${blocksEventStream ? 'its event stream' : 'waiting for a timer'}`, async t => {
+      const ana = await createSignedInBrowser(t, site.server)
+      const page = await openIsolatedPage(t, site, { blocksEventStream })
+      if (!blocksEventStream) await page.addInitScript('window.setTimeout = () => 0')
+      await page.goto(await createInvitationLinkViaForm(ana, { guest: '1' }))
+      await ana.addItem({ tipo: 'Chá' })
+      await locateItemCheckbox(page, 'Chá').waitFor()
+    })
+  }
+
   test('saves each tick, retries failed ticks across a reload, and reports a tick of a removed item', async t => {
     const ana = await createSignedInBrowser(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })

@@ -101,6 +101,30 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(await row.isChecked())
   })
 
+  test('fetches the list again if it is older than the live update', async t => {
+    const { ana, rui, base, page } = await openSharedList(t, 1)
+    const { text: body } = await ana.get('/carrinho/')
+    await page.route('**/carrinho/', async route => route.fulfill({ response: await route.fetch(), body }), {
+      times: 1
+    })
+    await add(rui, base, 'Sal')
+    await locateItemCheckbox(page, 'Sal').waitFor()
+  })
+
+  test('shows changes that follow each other faster than the list loads', async t => {
+    const { rui, base, page } = await openSharedList(t, 1)
+    await page.route('**/carrinho/', async route => {
+      await sleep(700)
+      await route.continue()
+    })
+    await eventually(async () => {
+      await add(rui, base, 'Sal')
+      assert.ok(await locateItemCheckbox(page, 'Sal').isVisible())
+    })
+    await add(rui, base, 'Chá')
+    await locateItemCheckbox(page, 'Chá').waitFor()
+  })
+
   test('closes for a member who is removed', async t => {
     const { ana, rui, base } = await openSharedList(t, 1)
     const page = await openIsolatedPage(t, site, { as: rui })

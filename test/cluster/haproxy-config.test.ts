@@ -181,6 +181,6 @@ test('web.cfg: an event stream stays open through a pause of several seconds', {
   await once(server, 'listening')
   registerTestCleanup(t, () => server.close())
   const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', (server.address() as AddressInfo).port)
-  const reply = await sendTestRequest(`${site}/eventos`)
-  assert.match(reply.text, /event: alive[\s\S]*event: list/)
+  const replies = await Promise.all(['/eventos', '/p/token/eventos'].map(path => sendTestRequest(site + path)))
+  for (const reply of replies) assert.match(reply.text, /event: alive[\s\S]*event: list/)
 })

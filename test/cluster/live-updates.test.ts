@@ -1,50 +1,38 @@
 import assert from 'node:assert/strict'
-import http from 'node:http'
+import { join } from 'node:path'
 import { before, test } from 'node:test'
-import { shareFirstListViaForms } from '../helper/invitations.ts'
+import { pathToFileURL } from 'node:url'
+import { createConnection } from 'mysql2/promise'
+import { countHints, openEventStream, waitForHints } from '../helper/event-stream.ts'
+import { startTestGaleraCluster } from '../helper/galera.ts'
+import { createInvitationLinkViaForm, setFirstListRoleViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
   createSignedInBrowser,
   createSuiteCleanupScope,
   createTestDatabase,
   eventually,
   forEachEngine,
+  REPO_ROOT,
+  registerTestCleanup,
   sendTestRequest,
+  skipUnlessInCi,
+  sleepMs,
   startTestServerProcess,
-  type TestBrowser,
+  TestBrowser,
   type TestCleanupScope,
   type TestDatabase,
   type TestServer
 } from '../helper.ts'
 
-interface ListUpdate {
-  list: number
-  version: number | null
-}
+const NO_POLL = { NODE_OPTIONS: `--import ${pathToFileURL(join(REPO_ROOT, 'test/helper/no-version-poll.mjs'))}` }
 
-/** Opens the event stream as a browser's EventSource would. Returns the updates received and the stream's state. */
-async function listen(t: TestCleanupScope & { after(callback: () => void): void }, client: TestBrowser) {
-  const updates: ListUpdate[] = []
-  const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
-  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
-    const headers = { accept: 'text/event-stream', cookie }
-    const outgoing = http.get(`${client.url}/eventos`, { headers, agent: false }, resolve).on('error', reject)
-    t.after(() => outgoing.destroy())
-  })
-  const state = { isOpen: true }
-  let text = ''
-  response.on('error', () => {})
-  response.on('close', () => {
-    state.isOpen = false
-  })
-  response.setEncoding('utf8').on('data', (chunk: string) => {
-    text += chunk
-    for (let end = text.indexOf('\n\n'); end >= 0; end = text.indexOf('\n\n')) {
-      const [, data] = /^event: list\ndata: (.*)$/s.exec(text.slice(0, end)) ?? []
-      if (data !== undefined) updates.push(JSON.parse(data))
-      text = text.slice(end + 2)
-    }
-  })
-  return { updates, state, status: response.statusCode, headers: response.headers }
+/** Shares Ana's list with Rui, who listens on the second server. */
+async function shareList(t: TestCleanupScope, first: TestServer, second: TestServer) {
+  const [ana, rui] = [await createSignedInBrowser(t, first), await createSignedInBrowser(t, second)]
+  await ana.addItem({ tipo: 'Maçãs' })
+  const list = Number(/\d+/.exec(await shareFirstListViaForms(ana, rui))?.[0])
+  const stream = await openEventStream(t, rui)
+  return { ana, rui, list, stream, version: Number(stream.getVersion(list)) }
 }
 
 forEachEngine('live updates', engine => {
@@ -54,48 +42,115 @@ forEachEngine('live updates', engine => {
 
   before(async () => {
     database = await createTestDatabase(scope, engine)
-    ;[serverA, serverB] = await Promise.all([
-      startTestServerProcess(scope, database.env),
-      startTestServerProcess(scope, database.env)
-    ])
+    const start = () => startTestServerProcess(scope, { ...database.env, ...NO_POLL })
+    ;[serverA, serverB] = await Promise.all([start(), start()])
+    await waitForHints(await createSignedInBrowser(scope, serverA), serverB)
   })
 
-  test('reach a member on another web server, and stop when the member is removed', async t => {
-    const [ana, rui] = [await createSignedInBrowser(t, serverA), await createSignedInBrowser(t, serverB)]
-    await ana.addItem({ tipo: 'Maçãs' })
-    const list = Number(/\d+/.exec(await shareFirstListViaForms(ana, rui))?.[0])
-    assert.ok(list > 0)
-
-    const stream = await listen(t, rui)
-    assert.equal(stream.status, 200)
-    assert.equal(stream.headers['x-served-by'], serverB.name)
-    const latestVersion = (id: number) => stream.updates.findLast(update => update.list === id)?.version
-    await eventually(() => assert.ok(Number(latestVersion(list)) > 0))
-    const before = Number(latestVersion(list))
-    const startedAt = performance.now()
+  test('reach the same and another web server without a poll, and stop when the member is removed', async t => {
+    const { ana, rui, list, stream, version } = await shareList(t, serverA, serverB)
+    assert.equal(stream.response.headers['x-served-by'], serverB.name)
+    const ownStream = await openEventStream(t, ana)
     await ana.addItem({ tipo: 'Pão' })
-    await eventually(() => assert.equal(latestVersion(list), before + 1))
-    t.diagnostic(`received after ${Math.round(performance.now() - startedAt)} ms`)
+    for (const each of [ownStream, stream]) await each.expectVersion(list, version + 1)
 
-    await ana.get('/carrinho/partilhar')
-    const [row] = await database.query(`select account_id from list_members where list_id = ${list}`)
-    await ana.post('/carrinho/partilhar/papel', { id: String(row?.account_id), role: 'none', operation: 'fora' })
-    await eventually(() => assert.equal(latestVersion(list), null))
-    const count = stream.updates.length
+    await setFirstListRoleViaForm(ana, rui, 'none')
+    await stream.expectVersion(list, null)
     await ana.addItem({ tipo: 'Sal' })
-    const polled = await rui.getJson('/eventos')
-    assert.ok(!(polled.json() as { lists: ListUpdate[] }).lists.some(update => update.list === list))
-    assert.equal(stream.updates.length, count, 'no updates after removal from the list')
+    // The event for Rui's own list, which this creates, follows any for Ana's change.
+    await rui.addItem({ tipo: 'Chá' })
+    await eventually(() => assert.ok(stream.getUpdates().some(update => update.list !== list)))
+    const received = stream.getUpdates().flatMap(update => (update.list === list ? [update.version] : []))
+    assert.deepEqual(received, [version, version + 1, null])
+    assert.ok(!(await rui.getJson('/eventos')).text.includes(`"list":${list},`))
   })
 
-  test('require a login, and the stream closes when the server shuts down', async t => {
-    assert.equal((await sendTestRequest(`${serverA.url}/eventos`)).status, 401)
-    const ownServer = await startTestServerProcess(t, database.env)
-    const ana = await createSignedInBrowser(t, ownServer)
-    const { state } = await listen(t, ana)
-    assert.ok(state.isOpen)
-    const ended = ownServer.stop()
-    await eventually(() => assert.equal(state.isOpen, false))
-    assert.equal(await ended, 0)
+  test('report a guest’s change, and reach guests until their link is revoked', async t => {
+    const { ana, list, stream, version } = await shareList(t, serverA, serverB)
+    const link = await createInvitationLinkViaForm(ana, { guest: '1' })
+    const guestStream = await openEventStream(t, new TestBrowser(t, serverB), `${link}/eventos`)
+    const guest = new TestBrowser(t, serverA)
+    await guest.get(link)
+    await guest.post(link, { entry: 'gelado' })
+    for (const each of [stream, guestStream]) await each.expectVersion(list, version + 1)
+
+    await database.query(`update invitations set revoked_at = 1 where list_id = ${list}`)
+    await ana.addItem({ tipo: 'Sal' })
+    await guestStream.expectVersion(list, null)
+    assert.deepEqual(
+      guestStream.getUpdates().map(update => update.version),
+      [version, version + 1, null]
+    )
   })
+
+  test('report both lists of a move', async t => {
+    const { ana, list, stream, version } = await shareList(t, serverA, serverB)
+    const other = String((await ana.post('/listas/', { name: 'Festa' })).headers.location)
+    await ana.post(other, { entry: 'velas' })
+    const [item] = await database.query(`select id_compras from compras where list_id = ${/\d+/.exec(other)?.[0]}`)
+    const moved = await ana.post(`${other}mover`, { id: String(item?.id_compras), to: String(list), do: 'mover' })
+    assert.equal(moved.status, 303)
+    await stream.expectVersion(list, version + 1)
+  })
+
+  test('fall back to the poll for a change without a hint, and end when the server shuts down', async t => {
+    const polling = await startTestServerProcess(t, database.env)
+    const { ana, list, stream, version } = await shareList(t, serverA, polling)
+    const withoutPoll = await openEventStream(t, ana)
+    // A restored backup lowers the version.
+    for (const next of [version + 1, version - 1]) {
+      await database.query(`update lists set version = ${next} where id = ${list}`)
+      await stream.expectVersion(list, next)
+    }
+    assert.equal(withoutPoll.getVersion(list), version, 'the other tests’ servers do not poll')
+
+    assert.equal(await polling.stop(), 0)
+    await eventually(() => assert.ok(stream.response.closed))
+  })
+
+  test('require a login', async () => {
+    assert.equal((await sendTestRequest(`${serverA.url}/eventos`)).status, 401)
+  })
+})
+
+test('web servers without a balancer exchange hints, and resume after one was frozen', async t => {
+  const database = await createTestDatabase(t, 'sqlite')
+  const start = () => startTestServerProcess(t, { ...database.env, ...NO_POLL, TRUST_PROXY: '' })
+  const [first, second] = await Promise.all([start(), start()])
+  await openEventStream(t, await createSignedInBrowser(t, second))
+  await waitForHints(await createSignedInBrowser(t, first), second)
+  assert.match((await sendTestRequest(`${first.url}/metrics`)).text, /^carrinho_siblings\{.*\} 0$/m)
+  const { ana, list, stream, version } = await shareList(t, first, second)
+
+  second.process.kill('SIGSTOP')
+  assert.equal((await ana.addItem({ tipo: 'Pão' })).status, 303)
+  await eventually(async () => assert.ok((await countHints(first, 'failed')) > 0))
+  second.process.kill('SIGCONT')
+  await ana.addItem({ tipo: 'Sal' })
+  await stream.expectVersion(list, version + 2)
+})
+
+test('a hint that arrives before a Galera node has applied the write still leads to its event', async t => {
+  const nodes = await startTestGaleraCluster(t)
+  const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera')
+  if (!nodes) return t.skip(skipReason)
+  const database = await createTestDatabase(t, 'mariadb', { server: nodes[0] })
+  const [first, second] = await Promise.all([
+    startTestServerProcess(t, database.env),
+    startTestServerProcess(t, database.envWithPort(Number(new URL(nodes[1]).port)))
+  ])
+  await waitForHints(await createSignedInBrowser(t, first), second)
+  const { ana, list, stream, version } = await shareList(t, first, second)
+
+  // While it holds this lock, the second node receives writes but does not apply them.
+  const admin = await createConnection(nodes[1])
+  registerTestCleanup(t, () => admin.end())
+  await admin.query('flush tables with read lock')
+  const hintsBefore = await countHints(second, 'accepted')
+  await ana.addItem({ tipo: 'Sal' })
+  await eventually(async () => assert.ok((await countHints(second, 'accepted')) > hintsBefore))
+  await sleepMs(200)
+  assert.equal(stream.getVersion(list), version, 'no event precedes the data')
+  await admin.query('unlock tables')
+  await stream.expectVersion(list, version + 1)
 })

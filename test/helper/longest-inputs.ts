@@ -169,8 +169,8 @@ export async function forEachWorstCaseInput(
 
   for (const { method, url, config } of pageRoutes) {
     const path = toPath(url)
-    // The event stream never ends and takes no input.
-    if (url === '/eventos') continue
+    // An event stream never ends and takes no input.
+    if (url.endsWith('/eventos')) continue
     if (method === 'GET') {
       await anonymous.get(path)
       await member.get(path)

@@ -46,6 +46,7 @@ const ROUTES_BY_ACCESS = {
     GET POST /login/openid/join
     GET POST /logout
     GET /metrics
+    POST /peers/hint
     GET /receber
     GET POST /recuperar
     GET /sem-ligacao
@@ -57,6 +58,7 @@ const ROUTES_BY_ACCESS = {
   'link holder': `
     GET POST /convite/:token
     GET POST /p/:token
+    GET /p/:token/eventos
     POST /p/:token/marcar
     GET POST /recuperar/:token`,
   'signed in': `
@@ -427,6 +429,8 @@ forEachEngine('authorisation of every route', engine => {
       if (path === undefined) continue
       const page = await client.get(path)
       assert.deepEqual([page.status, page.text.includes(SECRET)], [getStatus, getStatus === 200], label)
+      const stream = await sendTestRequest(`${site.url}${path}/eventos`, { method: 'HEAD' })
+      assert.equal(stream.status, getStatus, label)
       assert.equal((await client.post(path, { entry: 'sal' })).status, postStatus, label)
     }
     const { items } = (await getItems(owner, shared)) as { items: { name: string }[] }

@@ -7,6 +7,7 @@ import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
 import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
+import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { findLastPrices, storeLastPrices } from '../../src/lists/prices/last-prices.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
 import { getPruneCutoffs } from '../../src/pruning.ts'
@@ -233,7 +234,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await pictures.findByHashes(db, id, [hash])
   await search.findSharedItems(db, id, undefined, 10)
   await lists.findShared(db, id)
-  await lists.findVersions(db, [id, id + 1])
+  await findReadableVersions(db, [id, id + 1, 'link'])
   await pictures.setUnusedSince(db, { accountId: id, hash, unnamedSince: null }, now)
   await pictures.remove(db, { accountId: id, hash, unnamedSince: now })
   await pictures.findReferencedHashes(db, [hash])

@@ -40,15 +40,17 @@ forEachEngine('a guest', engine => {
     assert.equal((await deviceB.itemService.addItems(deviceB.db, onOtherList, [buildItem('Pão')])).status, 'noList')
   })
 
-  test('does not trigger the change listeners that learn suggestions', async () => {
+  test('reaches the change listeners as a guest’s change', async () => {
     const { access } = await createAccountWithItems('Leite')
     const { guest } = await admitGuest(access, 'writer')
     const notifications: ListChangeEvent[] = []
     site.stores[0].changes.listen(change => notifications.push(change))
     const itemService = createItemService(site.stores[0])
     await itemService.addItems(deviceA.db, guest, [buildItem('Pão')])
-    assert.deepEqual(notifications, [])
     await itemService.addItems(deviceA.db, access, [buildItem('Sal')])
-    assert.equal(notifications.length, 1)
+    assert.deepEqual(
+      notifications.map(({ actorId }) => actorId),
+      [guest.actorId, access.actorId]
+    )
   })
 })

@@ -3,8 +3,10 @@ import { createOutboxEntry, isCompletedOutboxEntry } from '../outbox/entry.ts'
 import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/optimistic-row-states.ts'
 import { onOutboxChange, pageOutbox, pageRequestedAt, pruneCompletedOutboxEntries } from '../outbox/page-outbox.ts'
 import { copyAttributes, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
+import { followEventStream } from '../shared/event-stream.ts'
 import { fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
+import { throttle } from '../shared/throttle.ts'
 import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
@@ -18,10 +20,12 @@ const SEND_TIMEOUT_MS = 3_000
 const POLL_INTERVAL_MS = 5_000
 /** The poll delay while the site is unavailable or rate-limits this network. */
 const RETRY_DELAY_MS = 30_000
+/** The minimum time between two refreshes for live updates. The guests of a link share a rate limit. */
+const LIVE_PAUSE_MS = 1_000
 
 /**
- * The list as shown to a guest. Ticks go through the outbox. A guest has no session and so no event stream; the page
- * polls instead.
+ * The list as shown to a guest. Ticks go through the outbox. The page refreshes on each live update, and
+ * also polls, because a link has a limited number of event streams.
  */
 class GuestList extends HTMLElement {
   private timer?: number
@@ -46,6 +50,15 @@ class GuestList extends HTMLElement {
     void pruneCompletedOutboxEntries(this.copy)
     document.addEventListener('visibilitychange', () => void this.poll())
     this.schedulePoll(POLL_INTERVAL_MS)
+    const refresh = throttle(
+      async () => (this.holdMs > 0 ? this.schedulePoll(this.holdMs) : this.poll()),
+      LIVE_PAUSE_MS
+    )
+    followEventStream(`${this.basePath}/eventos`, {
+      onUpdate: ({ version }) => {
+        if (version !== this.copy.version) refresh()
+      }
+    })
   }
 
   private toListCopy(list: Element, requestedAt: number): RenderedListStamp {
@@ -120,11 +133,11 @@ class GuestList extends HTMLElement {
     )
       return location.reload()
     const fresh = response?.ok ? parseHtmlPage(response.text).querySelector('guest-list') : null
-    if (fresh && performance.now() - this.touchedAt >= TAP_PAUSE_MS && requestedAt >= this.copy.requestedAt) {
+    if (fresh && this.holdMs === 0 && requestedAt >= this.copy.requestedAt) {
       this.copy = this.toListCopy(fresh, requestedAt)
       this.show(fresh)
     }
-    this.schedulePoll(fresh || isLinkInvalid ? POLL_INTERVAL_MS : RETRY_DELAY_MS)
+    this.schedulePoll(fresh || isLinkInvalid ? this.holdMs || POLL_INTERVAL_MS : RETRY_DELAY_MS)
   }
 
   private show(fresh: Element): void {
@@ -142,6 +155,11 @@ class GuestList extends HTMLElement {
     announceRemoteChanges(changes)
     document.querySelector('unseen-changes')?.add(changes)
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
+  }
+
+  /** The time until the rows may change. */
+  private get holdMs(): number {
+    return Math.max(0, Math.ceil(this.touchedAt + TAP_PAUSE_MS - performance.now()))
   }
 
   private get basePath(): string {

@@ -14,6 +14,7 @@ import type { ListIdAndVersion } from '../shared/connectivity-check.ts'
 import { copyAttributes, createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
 import { sleep, withJitter } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
+import { throttle } from '../shared/throttle.ts'
 import { createAuthorFinder, findSeenVersion } from './change-authors.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
 import { ItemActionsPanel } from './item-panel.ts'
@@ -39,6 +40,10 @@ import { MovingRowTapGuard, TAP_PAUSE_MS } from './tap-guard.ts'
 const MORPH_TIMEOUT_MS = 10_000
 const INITIAL_RETRY_MS = 500
 const MAX_RETRY_MS = 5_000
+/** The minimum time between two refreshes for live updates. */
+const LIVE_PAUSE_MS = 100
+/** The delay before a page that came from a lagging database node is fetched again. */
+const STALE_RETRY_MS = 1_000
 
 /**
  * The custom element of a shopping list: the server's HTML with the pending outbox entries applied to it. Rows stay in
@@ -71,6 +76,8 @@ export class ItemListElement extends HTMLElement {
   private refreshing?: Promise<void>
   /** The version of this page's own latest change. */
   private ownVersion = 0
+  /** The latest live update. While this list has no id yet, it may concern any list. */
+  private announced = { list: 0, version: 0 }
 
   connectedCallback(): void {
     this.serverHtml = this.outerHTML
@@ -107,10 +114,18 @@ export class ItemListElement extends HTMLElement {
     if (version === null) {
       if (ownListId > 0) void this.refresh()
     } else {
-      // A lower version also needs a refresh: the database may have been restored.
-      if (this.isOffline || (version !== this.version && version !== this.ownVersion)) this.refreshWhenQuiet()
+      this.announced = { list, version }
+      this.catchUp()
     }
   }
+
+  private readonly catchUp = throttle(async () => {
+    // A lower version also needs a refresh: the database may have been restored.
+    if (!this.isOffline && [this.version, this.ownVersion].includes(this.announced.version)) return
+    // The update may be that of a pending entry, whose response causes a refresh anyway.
+    if (this.isOffline || this.holdMs > 0 || this.pendingKeys.size > 0) this.refreshWhenQuiet()
+    else await this.refresh()
+  }, LIVE_PAUSE_MS)
 
   /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
   async refresh(highlightNew = false): Promise<void> {
@@ -124,7 +139,7 @@ export class ItemListElement extends HTMLElement {
 
   private async fetchPage(): Promise<void> {
     this.refreshCount += 1
-    const refreshId = this.refreshCount
+    const { refreshCount: refreshId, announced } = this
     const fetched = await fetchListHtmlPage(this.sourceUrl, findSeenVersion(this.version, this.ownEntries))
     const morph = await this.getMorph()
     // A newer refresh has started, so the caller waits for that one.
@@ -149,6 +164,8 @@ export class ItemListElement extends HTMLElement {
     this.requestedAt = fetched.requestedAt
     delete document.body.dataset.saved
     this.show(fetched.page, morph)
+    const isStale = announced.list === this.listId && announced.version > this.version
+    if (isStale && !document.hidden) this.refreshWhenQuiet(STALE_RETRY_MS)
     if (location.pathname + location.search !== this.sourceUrl) history.replaceState(null, '', this.sourceUrl)
   }
 

@@ -1,42 +1,49 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { ServerState } from '../../cluster/server-state.ts'
+import type { Config } from '../../config/config.ts'
 import { authenticateBearer } from '../../http/api/bearer.ts'
+import { requireGuestAccess } from '../../http/auth/list-access.ts'
+import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
 import { wantsJson } from '../../http/request/language.ts'
-import type { ListVersionWatcher, WatchedListVersion } from '../../lists/watcher.ts'
+import type { SubscriberId } from '../../lists/live/queries.ts'
+import type { ListVersionWatcher, WatchedListVersion } from '../../lists/live/watcher.ts'
+import type { SharingService } from '../../lists/sharing/service.ts'
 
 /**
- * The interval of keep-alive events. A page drops a stream after 8 s of silence (web/shared/live-updates.ts), and load
+ * The interval of keep-alive events. A page drops a stream after 8 s of silence (web/shared/event-stream.ts), and load
  * balancers after 20 s.
  */
 const HEARTBEAT_INTERVAL_MS = 3000
 /** The approximate time after which a stream ends. The browser reconnects, and its session is checked again. */
 const STREAM_LIFETIME_MS = 5 * 60_000
-/** The limit of event streams per account and server. Opening one more ends the oldest. */
+/** The limit of event streams on this server for each account, and for each guest link. */
 const MAX_STREAMS = 20
 
 interface Stream {
   response: ServerResponse
-  accountId: number
+  subscriber: SubscriberId
   endAt: number
   end: () => void
 }
 
 interface LiveUpdateDeps {
+  config: Config
   serverState: ServerState
+  sharingService: SharingService
   tokenService: TokenService
   watcher: ListVersionWatcher
 }
 
 /**
- * Registers `/eventos`, a server-sent event stream of list versions, without list contents. Clients whose stream is cut
- * in transit can request the same URL as JSON.
+ * Registers the server-sent event streams of list versions, without list contents: `/eventos` for an account, and
+ * `/p/:token/eventos` for a guest. Clients whose stream is cut in transit can request `/eventos` as JSON.
  */
-export function registerLiveUpdateRoute(
+export async function registerEventStreamRoutes(
   scope: FastifyInstance,
-  { serverState, tokenService, watcher }: LiveUpdateDeps
-): void {
+  { config, serverState, sharingService, tokenService, watcher }: LiveUpdateDeps
+): Promise<void> {
   const streams = new Set<Stream>()
 
   const findAccountId = async (request: FastifyRequest): Promise<number | undefined> => {
@@ -45,24 +52,25 @@ export function registerLiveUpdateRoute(
     return caller && 'account' in caller ? caller.account.id : undefined
   }
 
-  scope.get('/eventos', { compress: false }, async (request, reply) => {
-    const accountId = await findAccountId(request)
-    reply.header('cache-control', 'no-store')
-    // Browsers do not reconnect after any status other than 200.
-    if (accountId === undefined) return reply.status(401).send({ error: 'unauthenticated' })
-    if (wantsJson(request)) return { lists: await watcher.getVersions(request.db, accountId) }
+  const findStreams = (subscriber: SubscriberId) => [...streams].filter(stream => stream.subscriber === subscriber)
 
+  const openStream = (request: FastifyRequest, reply: FastifyReply, subscriber: SubscriberId): void => {
+    // Peers need an address for their hints, also where no balancer reveals it.
+    if (config.trustProxy.length === 0) serverState.learnAddress(request.socket)
     // Without the second header nginx buffers the stream.
     reply.headers({ 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' })
     reply.hijack()
     const response = reply.raw
     response.writeHead(200, reply.getHeaders() as OutgoingHttpHeaders)
-    if (request.method === 'HEAD') return void response.end()
+    if (request.method === 'HEAD') {
+      response.end()
+      return
+    }
     // The delay is random, so that the browsers of a server that stops do not all reconnect at once.
     response.write(`retry: ${Math.round(200 + Math.random() * 800)}\n\n`)
     let isReady = false
-    const stopWatching = watcher.watch(accountId, updates => {
-      // `ready` follows the first updates, which cover every list of the account.
+    const stopWatching = watcher.watch(subscriber, updates => {
+      // `ready` follows the first updates, which cover every list of the subscriber.
       response.write(updates.map(formatListEvent).join('') + (isReady ? '' : formatSignalEvent('ready')))
       isReady = true
     })
@@ -74,14 +82,35 @@ export function registerLiveUpdateRoute(
     }
     const stream: Stream = {
       response,
-      accountId,
+      subscriber,
       end,
       endAt: performance.now() + STREAM_LIFETIME_MS * (0.8 + Math.random() * 0.4)
     }
-    const accountStreams = [...streams].filter(other => other.accountId === accountId)
-    if (accountStreams.length >= MAX_STREAMS) accountStreams[0]?.end()
+    const earlier = findStreams(subscriber)
+    if (earlier.length >= MAX_STREAMS) earlier[0]?.end()
     streams.add(stream)
     response.once('close', end)
+  }
+
+  scope.get('/eventos', { compress: false }, async (request, reply) => {
+    const accountId = await findAccountId(request)
+    reply.header('cache-control', 'no-store')
+    // Browsers do not reconnect after any status other than 200.
+    if (accountId === undefined) return reply.status(401).send({ error: 'unauthenticated' })
+    if (wantsJson(request)) return { lists: await watcher.getVersions(request.db, accountId) }
+    return openStream(request, reply, accountId)
+  })
+
+  await scope.register(async guestScope => {
+    await registerPublicLinkGuards(guestScope)
+    requireGuestAccess(guestScope, sharingService)
+    guestScope.get('/p/:token/eventos', { compress: false }, async (request, reply) => {
+      const linkId = request.list.guestLink as string
+      reply.header('cache-control', 'no-store')
+      // Further guests rely on their page's poll. If they replaced the oldest stream, all would keep reconnecting.
+      if (findStreams(linkId).length >= MAX_STREAMS) return reply.status(429).send({ error: 'rate_limited' })
+      return openStream(request, reply, linkId)
+    })
   })
 
   const timer = setInterval(() => {

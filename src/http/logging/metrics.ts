@@ -84,7 +84,14 @@ export function createPrometheusMetrics(serverName: string) {
     )
   }
 
-  return { registry, durations, pruned, events }
+  const countSentHint = createLabelledCounter('result', 'carrinho_hints_sent_total', 'Hints sent to peers, by result')
+  const countReceivedHint = createLabelledCounter(
+    'result',
+    'carrinho_hints_received_total',
+    'Hints received, by result'
+  )
+
+  return { registry, durations, pruned, events, countSentHint, countReceivedHint }
 }
 
 export function registerMetrics(

@@ -4,7 +4,7 @@ import { dailyHistoryQuotaError } from '../../shared/errors.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { changes, type ListChangeKind } from '../../store/tables.ts'
-import { GUEST_ACTOR_ID, type ListRef } from '../access.ts'
+import type { ListRef } from '../access.ts'
 import { parseChangeDetail, serializeChangeDetail } from '../frozen-formats.ts'
 import type { ChangeDetail, ItemContent } from './diff.ts'
 import { createHistoryQuotaEnforcer, HistoryQuotaExceededError } from './history-limit.ts'
@@ -56,7 +56,7 @@ export interface ChangeDraft {
 
 /** A committed change, as passed to change listeners. For a move, `detail.pair` identifies the other list. */
 export interface ListChangeEvent extends RecordedChange, Required<Omit<ChangeDraft, 'isExempt'>> {
-  /** The account that requested the change. */
+  /** The account that requested the change, or `GUEST_ACTOR_ID`. */
   actorId: number
 }
 
@@ -243,8 +243,6 @@ export function createChangeLogQueries(historyLimitBytes: number) {
 
   const listeners: { listener: ChangeListener; onError: (error: unknown) => void }[] = []
   const notifyListeners = (actorId: number, change: RecordedChange, { kind, added = [] }: ChangeDraft): void => {
-    // Listeners learn what an account buys, and a guest has no account.
-    if (actorId === GUEST_ACTOR_ID) return
     const { listId, version, detail } = change
     for (const { listener, onError } of listeners) {
       try {
@@ -315,7 +313,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
       }),
 
     /**
-     * Registers a listener that is called once after each change, but not for a retried request or a guest's change.
+     * Registers a listener that is called once after each change, but not for a retried request.
      * @param onError receives errors that the listener throws; the change stays committed
      */
     listen(listener: ChangeListener, onError: (error: unknown) => void = () => {}): void {
