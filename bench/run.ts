@@ -55,6 +55,12 @@ if (args[0] === 'inputs') {
   printBenchResults()
   process.exit(areAllBenchTargetsMet() ? 0 : 1)
 }
+if (args[0] === 'live' || args[0] === 'hints') {
+  const { runLiveBenchmark } = await import('./live-run.ts')
+  await runLiveBenchmark(args[0])
+  printBenchResults()
+  process.exit(areAllBenchTargetsMet() ? 0 : 1)
+}
 if (args[0] === 'aisles') {
   const { benchmarkAisles } = await import('./aisles.ts')
   benchmarkAisles(args.slice(1))
@@ -76,7 +82,7 @@ if (args[0] === 'before') {
 for (const name of args) {
   if (!BENCHMARKS.some(benchmark => benchmark === name))
     throw new Error(
-      `unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, aisles, recipes, before, scale`
+      `unknown benchmark ${name}: expected one of ${BENCHMARKS.join(', ')}, lists, inputs, live, hints, aisles, recipes, before, scale`
     )
 }
 const isSelected = (benchmark: (typeof BENCHMARKS)[number]) => args.length === 0 || args.includes(benchmark)
