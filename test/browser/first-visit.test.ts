@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { createSignedInBrowser, eventually } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
@@ -10,7 +11,8 @@ import {
   locateQuickEntryField,
   openIsolatedPage,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium
+  setUpSuiteSiteWithChromium,
+  translateToPortuguese
 } from './browser.ts'
 
 const STYLES = /\/static\/main\.\w+\.css$/
@@ -37,6 +39,12 @@ async function measureVisit(page: Page): Promise<{ bytes: number; files: string[
   return { bytes, files }
 }
 
+/** Returns the tag name of each stylesheet that has loaded. */
+const findAppliedStyles = (page: Page) =>
+  page.evaluate(
+    '[...document.styleSheets].filter(sheet => sheet.cssRules.length > 0).map(sheet => sheet.ownerNode.tagName)'
+  )
+
 describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSiteWithChromium()
 
@@ -48,20 +56,47 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
     for (const [n, { bytes }] of visits.entries())
       assert.ok(bytes > 2_000 && bytes < MAX_TRANSFER_BYTES, `${n}: ${bytes} bytes`)
     const [first = [], second] = visits.map(({ files }) => files.filter(file => file.includes('/static/')))
-    assert.equal(
-      first.filter(file => STYLES.test(file)).length,
-      1,
-      'the style sheet is linked twice but must be fetched once'
-    )
+    assert.ok(!first.some(file => STYLES.test(file)), 'the embedded stylesheet was also fetched')
     assert.ok(!first.some(file => MORPH.test(file)), 'the morph script was fetched before any interaction')
     assert.deepEqual(second, [])
   })
 
-  test('ticking, adding and live updates work when the deferred styles and scripts fail to load', async t => {
+  test('is styled without a second request and without scripts, and the next page links the stylesheet', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    const page = await openIsolatedPage(t, site, { as: client, javaScriptEnabled: false })
+    await page.goto('/carrinho/')
+    assert.deepEqual(await findAppliedStyles(page), ['STYLE'])
+    await page
+      .getByRole('link', { name: translateToPortuguese('nav.account') })
+      .first()
+      .click()
+    await page.waitForURL('**/conta')
+    assert.deepEqual(await findAppliedStyles(page), ['LINK'])
+  })
+
+  test('leaves a styled copy for offline use, and later visits get no embedded stylesheet', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    const proxy = await startInterceptingHttpProxy(t, site.server.port)
+    const page = await openIsolatedPage(t, site, {
+      as: client,
+      baseURL: proxy.url,
+      serviceWorkers: 'allow',
+      allowsNetworkErrors: true
+    })
+    await page.goto('/carrinho/')
+    await eventually(async () => assert.ok(await page.evaluate(`caches.match('/sem-ligacao').then(Boolean)`)))
+    for (const isOffline of [true, false]) {
+      proxy.intercept(() => (isOffline ? 'drop' : undefined))
+      await page.goto('/carrinho/')
+      assert.deepEqual(await findAppliedStyles(page), ['LINK'])
+    }
+  })
+
+  test('ticking, adding and live updates work when the deferred scripts fail to load', async t => {
     const client = await createSignedInBrowser(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const page = await openIsolatedPage(t, site, { as: client, allowsNetworkErrors: true })
-    for (const file of [STYLES, MORPH, HINTS]) await page.route(file, route => route.abort())
+    for (const file of [MORPH, HINTS]) await page.route(file, route => route.abort())
     await page.goto('/carrinho/')
     await setNoReloadMarker(page)
     // Tick first, because a tap on a row that has just moved is ignored.

@@ -17,7 +17,9 @@ export async function registerServiceWorker(loadLazyScripts: () => Promise<unkno
     active?.postMessage('claim')
     await controllerChanged
   }
-  await loadLazyScripts()
+  // A page that embeds the stylesheet has not fetched the file, which its cached copy links.
+  const stylesheet = document.querySelector<HTMLElement>('style[data-href]')?.dataset.href
+  await Promise.all([loadLazyScripts(), stylesheet && fetch(stylesheet).then(response => response.text())])
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (page && page.workerStart > 0) return
   // This page and its assets loaded before there was a worker, so a message makes it cache them.

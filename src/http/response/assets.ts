@@ -25,6 +25,8 @@ export type AssetManifest = ReadonlyMap<string, string>
 export const readAssetManifest = (): AssetManifest =>
   new Map(Object.entries(JSON.parse(readFileSync(`${STATIC_FOLDER}/manifest.json`, 'utf8')) as Record<string, string>))
 
+export const readAssetText = (hashedName: string): string => readFileSync(`${STATIC_FOLDER}/${hashedName}`, 'utf8')
+
 interface Asset {
   type: string
   content: Buffer

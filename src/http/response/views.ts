@@ -21,6 +21,7 @@ import { getRequestLanguage } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
 import { consumeFlashMessage, type FlashMessage, translateFlashButton } from './flash.ts'
+import { createStylesheetChooser } from './stylesheet.ts'
 
 declare module 'fastify' {
   interface FastifyReply {
@@ -111,8 +112,7 @@ export async function registerViews(
   // The login starts on the host that the provider redirects back to, because its cookie is stored for that host.
   const openId = config.openId ? { name: config.openId.name, url: `${config.openId.siteUrl}/login/openid` } : null
 
-  // Lets the browser request the stylesheet before it parses the page.
-  const preload = `</static/${assetNames.get('main.css')}>; rel=preload; as=style`
+  const chooseStylesheet = createStylesheetChooser(assetNames)
 
   app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
     const { request } = this
@@ -120,9 +120,11 @@ export async function registerViews(
     const t = getTranslatorForLanguage(lang)
     const flash = consumeFlashMessage(request, this)
     const account = request.account
-    this.headers({ 'cache-control': 'no-store', link: preload })
+    const { inlineCss, headers } = chooseStylesheet(request)
+    this.header('cache-control', 'no-store').headers(headers)
     return this.viewAsync(name, {
       lang,
+      inlineCss,
       languages: languageChoices[lang],
       t,
       scriptTexts: scriptTextsByLanguage[lang],
