@@ -30,6 +30,7 @@ async function connectTo(scope: TestCleanupScope, site: { url: string }, user: T
 }
 
 async function measureEvents(scope: TestCleanupScope, label: string, writer: TestBrowser, reader: TestBrowser) {
+  const [item] = await writer.items()
   const { response } = await openEventStream(scope, reader)
   let onEvent = (_at: number) => {}
   response.on('data', (text: string) => text.includes('event: list') && onEvent(performance.now()))
@@ -41,9 +42,9 @@ async function measureEvents(scope: TestCleanupScope, label: string, writer: Tes
       onEvent = resolve
     })
     const startedAt = performance.now()
-    const { status } = await writer.post('/carrinho/', { entry: ITEM_NAMES[n % ITEM_NAMES.length] as string })
+    const { status } = await writer.postJson('/carrinho/marcar', { [n % 2 ? 'open' : 'done']: [item?.id] })
     const respondedAt = performance.now()
-    if (status !== 303) throw new Error(`adding returned ${status}`)
+    if (status !== 200) throw new Error(`ticking returned ${status}`)
     writes.push(respondedAt - startedAt)
     delays.push((await event) - respondedAt)
   }
@@ -51,7 +52,7 @@ async function measureEvents(scope: TestCleanupScope, label: string, writer: Tes
   const ratio = median(delays) / median(writes)
   const [delay, write, slowest] = [median(delays), median(writes), quantile(delays, 0.99)].map(formatBenchNumber)
   recordBenchResult(
-    `from a write's response to its event, relative to the write: ${label}`,
+    `from a tick's response to its event, relative to the tick: ${label}`,
     `${formatBenchNumber(ratio)} (${delay} to ${write} ms; 99th percentile ${slowest} ms)`,
     'at most 4',
     ratio <= 4
@@ -99,14 +100,10 @@ export async function benchmarkLiveUpdates(scope: TestCleanupScope, engine: Test
   const { env } = await createTestDatabase(scope, engine)
   const [first, second] = [await startTestServerProcess(scope, env), await startTestServerProcess(scope, env)]
   const [ana, rui] = [await createSignedInBrowser(scope, first), await createSignedInBrowser(scope, second)]
-  await Promise.all([waitForHints(ana, second), waitForHints(rui, first)])
+  await Promise.all([waitForHints(await createSignedInBrowser(scope, first), second), waitForHints(rui, first)])
   const base = await shareFirstListViaForms(ana, rui)
 
-  await measureEvents(scope, `${engine}, same server`, ana, await connectTo(scope, first, rui))
-  await measureEvents(scope, `${engine}, another server`, ana, rui)
-  const balancer = await startTestHaproxy(scope, buildWebHaproxyConfig([first, second], { isChecked: false }))
-  const [writer, reader] = [await connectTo(scope, balancer, ana), await connectTo(scope, balancer, rui)]
-  await measureEvents(scope, `${engine}, through HAProxy`, writer, reader)
+  for (const tipo of ITEM_NAMES) await ana.addItem({ tipo })
 
   const executablePath = process.env.CARRINHO_TEST_CHROMIUM
   const browser = await chromium.launch({ executablePath, args: ['--disable-background-networking'] })
@@ -115,4 +112,10 @@ export async function benchmarkLiveUpdates(scope: TestCleanupScope, engine: Test
   } finally {
     await browser.close()
   }
+
+  await measureEvents(scope, `${engine}, same server`, ana, await connectTo(scope, first, rui))
+  await measureEvents(scope, `${engine}, another server`, ana, rui)
+  const balancer = await startTestHaproxy(scope, buildWebHaproxyConfig([first, second], { isChecked: false }))
+  const [writer, reader] = [await connectTo(scope, balancer, ana), await connectTo(scope, balancer, rui)]
+  await measureEvents(scope, `${engine}, through HAProxy`, writer, reader)
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { shareFirstListViaForms } from '../helper/invitations.ts'
@@ -117,8 +118,9 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
       await sleep(700)
       await route.continue()
     })
+    await add(rui, base, 'Sal')
     await eventually(async () => {
-      await add(rui, base, 'Sal')
+      await add(rui, base, `Outro-${randomUUID()}`)
       assert.ok(await locateItemCheckbox(page, 'Sal').isVisible())
     })
     await add(rui, base, 'Chá')

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import http from 'node:http'
 import type { TestBrowser } from './client.ts'
 import { sendTestRequest } from './requests.ts'
@@ -38,14 +39,14 @@ export async function openEventStream(t: TestCleanupScope, client: TestBrowser, 
 /** Returns how many hints a server has sent or received with this result. */
 export async function countHints({ url }: { url: string }, result: string): Promise<number> {
   const { text } = await sendTestRequest(`${url}/metrics`)
-  return Number(new RegExp(`^carrinho_hints_\\w+\\{result="${result}".*\\} (\\d+)$`, 'm').exec(text)?.[1] ?? 0)
+  return Number(new RegExp(`^carrinho_hints_\\w+\\{.*result="${result}".*\\} (\\d+)$`, 'm').exec(text)?.[1] ?? 0)
 }
 
 /** Adds items until the writer's server has discovered `peer`, and its hints arrive there. */
 export const waitForHints = (writer: TestBrowser, peer: { url: string }): Promise<void> =>
   eventually(
     async () => {
-      await writer.addItem({ tipo: 'Água' })
+      await writer.addItem({ tipo: randomUUID() })
       assert.ok((await countHints(peer, 'accepted')) > 0)
     },
     { intervalMs: 250 }

@@ -6,8 +6,8 @@ import { createInvitationLinkViaForm } from '../helper/invitations.ts'
 import { createSignedInBrowser, eventually, sendTestRequest, setUpSuiteSite, TestBrowser } from '../helper.ts'
 
 const [SECRET, EARLIER_SECRET] = [
-  'the current secret, long enough to be used',
-  'the earlier secret, long enough to be used'
+  'the current secret is long enough to be used',
+  'the earlier secret is long enough to be used'
 ]
 
 describe('live updates', () => {
@@ -73,7 +73,7 @@ describe('live updates', () => {
     await guest.get(link)
     assert.equal((await guest.post(link, { entry: 'gelado' })).status, 303)
     await ana.addItem({ tipo: 'Sal' })
-    const readSuggestions = async () => JSON.stringify(await site.database.query('select * from suggestions'))
+    const readSuggestions = async () => JSON.stringify(await site.database.query('select * from remembered'))
     await eventually(async () => assert.match(await readSuggestions(), /Sal/))
     assert.doesNotMatch(await readSuggestions(), /gelado/)
   })
