@@ -46,7 +46,7 @@ describe('guest links', () => {
 
   test('the guest page shows the list by shop, without personal data or links to other pages', async t => {
     const { ana, guest, link, createdPage } = await setUpGuest(t, { role: 'reader' })
-    assert.match(createdPage, /class="code"[^>]*>\s*<svg/, 'the page shows a QR code')
+    assert.match(createdPage, /role="img"[^>]*><svg/, 'the page shows a QR code')
     const page = await guest.get(link)
     assert.equal(page.status, 200)
     assert.match(extractVisibleText(page.text), /Mercado.*Maçãs.*Padaria.*Pão/s)

@@ -3,7 +3,14 @@ import { describe, test } from 'node:test'
 import { createHintCodec } from '../../src/cluster/hints/codec.ts'
 import { countHints, openEventStream } from '../helper/event-stream.ts'
 import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { createSignedInBrowser, eventually, sendTestRequest, setUpSuiteSite, TestBrowser } from '../helper.ts'
+import {
+  createSignedInBrowser,
+  createTestApiToken,
+  eventually,
+  sendTestRequest,
+  setUpSuiteSite,
+  TestBrowser
+} from '../helper.ts'
 
 const [SECRET, EARLIER_SECRET] = [
   'the current secret is long enough to be used',
@@ -49,6 +56,15 @@ describe('live updates', () => {
 
   test('reject a hint of more than 8 KB', async () => {
     assert.equal((await postHint('a'.repeat(8193))).status, 413)
+  })
+
+  test('are sent in chunks, which HAProxy delays by default, only to API clients', async t => {
+    const ana = await createSignedInBrowser(t, site.server)
+    assert.equal((await openEventStream(t, ana)).response.headers['transfer-encoding'], undefined)
+    const authorization = `Bearer ${await createTestApiToken(site, ana.account.email, 'read')}`
+    const { headers, body } = await fetch(`${site.server.url}/eventos`, { headers: { authorization } })
+    await body?.cancel()
+    assert.equal(headers.get('transfer-encoding'), 'chunked')
   })
 
   test('give a guest link 20 streams, of its own list only', async t => {

@@ -43,6 +43,6 @@ describe('GET /eventos', () => {
     await eventually(() => assert.match(newest.text, /event: alive/))
     await eventually(() => assert.match(newest.text, /event: alive.*event: alive/s))
     assert.equal((await sendTestRequest(`${site.server.url}/health/live`)).status, 200)
-    assert.match(oldest.text, /\r\n0\r\n\r\n$/)
+    assert.ok(oldest.socket.readableEnded)
   })
 })

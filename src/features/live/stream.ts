@@ -61,6 +61,12 @@ export async function registerEventStreamRoutes(
     reply.headers({ 'content-type': 'text/event-stream; charset=utf-8', 'x-accel-buffering': 'no' })
     reply.hijack()
     const response = reply.raw
+    // By default, HAProxy holds each event of a chunked response for 200 ms. API clients still get chunks, without which
+    // some HTTP libraries wait for a full buffer.
+    if (request.method === 'GET' && !/^bearer /i.test(request.headers.authorization ?? '')) {
+      response.removeHeader('transfer-encoding')
+      reply.header('connection', 'close')
+    }
     response.writeHead(200, reply.getHeaders() as OutgoingHttpHeaders)
     if (request.method === 'HEAD') {
       response.end()
