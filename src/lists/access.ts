@@ -58,7 +58,7 @@ export const hasRole = (role: ListRole, required: ListRole): boolean =>
 /** Returns whether an id stands for the list that every account starts with, and that `/carrinho` shows. */
 export const isFirstListId = (list: ListId | Placeholder): list is 'first' | 0 => list === 'first' || list === 0
 
-type ListRefParams = { [K in 'ownerId' | 'id']: ListRef[K] | Placeholder }
+export type ListRefParams = { [K in keyof ListRef]: ListRef[K] | Placeholder }
 
 /** Builds the SQL condition that selects the referenced list from `lists`. Deleted lists do not match. */
 export const matchesListSql = ({ ownerId, id }: ListRefParams): SQL | undefined =>
@@ -67,7 +67,7 @@ export const matchesListSql = ({ ownerId, id }: ListRefParams): SQL | undefined 
     : and(eq(lists.id, id), eq(lists.ownerId, ownerId), isNull(lists.removedAt))
 
 /** Builds the SQL condition that an invitation or guest link is not revoked, expired or used up. */
-export const isInvitationValidSql = (now: number): SQL | undefined =>
+export const isInvitationValidSql = (now: number | Placeholder): SQL | undefined =>
   and(
     isNull(invitations.revokedAt),
     gt(invitations.expiresAt, now),
@@ -78,7 +78,11 @@ export const isInvitationValidSql = (now: number): SQL | undefined =>
  * Builds the SQL condition that the actor may write to the current row of `lists`; undefined for the owner. The writing
  * transaction checks this again, because a member may have been removed or a link revoked since the request began.
  */
-export function canWriteListSql(tx: Db, { ownerId, actorId = ownerId, guestLink }: ListRef): SQL | undefined {
+export function canWriteListSql(
+  tx: Db,
+  { ownerId, actorId = ownerId, guestLink }: ListRefParams,
+  now: number | Placeholder = Date.now()
+): SQL | undefined {
   if (actorId === ownerId) return undefined
   if (guestLink !== undefined) {
     const isWriterLink = and(
@@ -86,7 +90,7 @@ export function canWriteListSql(tx: Db, { ownerId, actorId = ownerId, guestLink 
       eq(invitations.listId, lists.id),
       eq(invitations.role, 'writer')
     )
-    const isValid = and(isWriterLink, isInvitationValidSql(Date.now()))
+    const isValid = and(isWriterLink, isInvitationValidSql(now))
     return exists(tx.select({ role: invitations.role }).from(invitations).where(isValid))
   }
   const isWriter = and(eq(members.listId, lists.id), eq(members.accountId, actorId), eq(members.role, 'writer'))

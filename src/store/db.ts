@@ -1,10 +1,20 @@
-import { fillPlaceholders, type Query, type SQL, type SQLWrapper } from 'drizzle-orm'
-import type { PgDatabase, PgInsertValue, PgQueryResultHKT, PgTable, PgUpdateSetSource } from 'drizzle-orm/pg-core'
+import { is, Param, Placeholder, type Query, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
+import type {
+  PgColumn,
+  PgDatabase,
+  PgInsertValue,
+  PgQueryResultHKT,
+  PgTable,
+  PgUpdateSetSource
+} from 'drizzle-orm/pg-core'
 import type { QueryResult } from './connection.ts'
 
 interface WriteOutcome {
   affectedRows: number
 }
+
+type WriteStatement = PromiseLike<WriteOutcome> & SQLWrapper
+type TableWithId = PgTable & { id: PgColumn }
 
 export type SqlRunnerFn = (sql: string, params: unknown[], isSelect: boolean) => Promise<QueryResult>
 
@@ -13,7 +23,8 @@ export interface EngineSpecificSql<Builder = object> {
   /** Creates a drizzle query builder that executes its statements through `run`. */
   createBuilder(run: SqlRunnerFn): Builder
   insertIfAbsent(db: Builder, table: never, row: never): unknown
-  insertReturningId(db: Builder, table: never, row: never): Promise<number | undefined>
+  /** Makes an INSERT report the id that it generates, as a row or as `insertId`. */
+  returningId(insert: never, id: never): SQLWrapper
   deleteWithLimit(db: Builder, table: never, condition: SQL, limit: number): unknown
   forUpdate(select: never): unknown
   /**
@@ -27,13 +38,11 @@ export interface EngineSpecificSql<Builder = object> {
 /** The methods that drizzle's query builders for all three engines have in common. */
 interface Builder {
   select: PgDatabase<PgQueryResultHKT>['select']
-  insert<T extends PgTable>(
-    table: T
-  ): { values(rows: PgInsertValue<T> | PgInsertValue<T>[]): PromiseLike<WriteOutcome> }
+  insert<T extends PgTable>(table: T): { values(rows: PgInsertValue<T> | PgInsertValue<T>[]): WriteStatement }
   update<T extends PgTable>(
     table: T
-  ): { set(values: PgUpdateSetSource<T>): { where(condition: SQL | undefined): PromiseLike<WriteOutcome> } }
-  delete(table: PgTable): { where(condition: SQL | undefined): PromiseLike<WriteOutcome> }
+  ): { set(values: PgUpdateSetSource<T>): { where(condition: SQL | undefined): WriteStatement } }
+  delete(table: PgTable): { where(condition: SQL | undefined): WriteStatement }
 }
 
 /** The base class for building and running queries on any engine: a request's session, or a transaction within it. */
@@ -47,7 +56,7 @@ export abstract class Db {
 
   protected abstract run(sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult>
 
-  /** Created lazily: it takes 12 µs, and a page needs none. */
+  /** Created lazily: it takes 12 µs, and prebuilt statements need none. */
   get #builder(): Builder {
     this.#cachedBuilder ??= this.flavor.createBuilder((...statement) => this.run(...statement)) as Builder
     return this.#cachedBuilder
@@ -76,8 +85,8 @@ export abstract class Db {
   }
 
   /** Inserts a row and returns its generated id. Must be called in a transaction. */
-  insertReturningId<T extends PgTable>(table: T, row: PgInsertValue<T>): Promise<number> {
-    return this.flavor.insertReturningId(this.#builder, table as never, row as never) as Promise<number>
+  async insertReturningId<T extends TableWithId>(table: T, row: PgInsertValue<T>): Promise<number> {
+    return getInsertedId(await this.runRaw(this.toQuery(buildInsertReturningId(this, table, row)), true))
   }
 
   /** Deletes up to `limit` matching rows. In SQLite the table must have row ids. */
@@ -94,11 +103,16 @@ export abstract class Db {
     return this.flavor.toQuery(query.getSQL())
   }
 
-  /** Runs a SELECT that is already compiled to SQL, and returns each row as an array of column values. */
-  async selectRaw({ sql, params }: Query): Promise<unknown[][]> {
-    return (await this.run(sql, params, true)).rows
+  /** Runs a statement that is already compiled to SQL. Each row is an array of column values. */
+  runRaw({ sql, params }: Query, isSelect: boolean): Promise<QueryResult> {
+    return this.run(sql, params, isSelect)
   }
 }
+
+const buildInsertReturningId = <T extends TableWithId>(db: Db, table: T, row: PgInsertValue<T>): SQLWrapper =>
+  db.flavor.returningId(db.insert(table).values(row) as never, table.id as never)
+
+const getInsertedId = ({ insertId, rows }: QueryResult): number => insertId ?? (rows[0]?.[0] as number)
 
 export class Transaction extends Db {
   protected readonly run: SqlRunnerFn
@@ -109,19 +123,78 @@ export class Transaction extends Db {
   }
 }
 
-/**
- * Returns a function that runs a query whose SQL is built only once. Drizzle takes 30 µs or more to build a query and
- * map its result, a tenth of the time for a page. The query must use placeholders for its values, and returns raw row
- * arrays.
- */
-export function definePrebuiltSqlQuery(build: (db: Db) => SQLWrapper) {
-  /** Tests have several databases in one process. */
-  const byFlavor = new Map<EngineSpecificSql, Query>()
-  return (db: Db, values: Record<string, unknown>): Promise<unknown[][]> => {
-    const built = byFlavor.get(db.flavor) ?? db.toQuery(build(db))
-    byFlavor.set(db.flavor, built)
-    return db.selectRaw({ sql: built.sql, params: fillPlaceholders(built.params, values) })
+/** The values of a prebuilt statement's placeholders, by name. */
+type PlaceholderValues = Readonly<Record<string, unknown>>
+type ParamReader = (values: PlaceholderValues) => unknown
+type StatementBuilder<Variant> = (db: Db, variant: Variant) => SQLWrapper
+type PrebuiltStatement<Variant, Result> = (db: Db, values: PlaceholderValues, variant: Variant) => Promise<Result>
+
+/** Creates a placeholder for each element of the array `name`. */
+export const createArrayPlaceholders = (name: string, length: number): Placeholder[] =>
+  Array.from({ length }, (_, index) => sql.placeholder(`${name}.${index}`))
+
+/** Creates a row to insert or assign, whose columns are placeholders named `prefix` and the column's key. */
+export const createRowPlaceholders = <K extends string>(keys: readonly K[], prefix = ''): Record<K, SQL> =>
+  Object.fromEntries(keys.map(key => [key, sql`${sql.placeholder(prefix + key)}`])) as Record<K, SQL>
+
+function createParamReader(param: unknown): ParamReader {
+  const placeholder = is(param, Param) ? param.value : param
+  if (!is(placeholder, Placeholder)) return () => param
+  const path: string[] = placeholder.name.split('.')
+  return values => {
+    let value: unknown = values
+    for (const key of path) value = (value as PlaceholderValues | undefined)?.[key]
+    if (value === undefined) throw new Error(`no value for the placeholder ${placeholder.name}`)
+    return value
   }
+}
+
+function definePrebuiltStatement<Variant, Result>(
+  build: StatementBuilder<Variant>,
+  isSelect: boolean,
+  toResult: (result: QueryResult) => Result
+): PrebuiltStatement<Variant, Result> {
+  /** Tests have several databases in one process. */
+  const byFlavor = new Map<EngineSpecificSql, Map<Variant, { sql: string; readers: ParamReader[] }>>()
+  return async (db, values, variant) => {
+    let built = byFlavor.get(db.flavor)?.get(variant)
+    if (!built) {
+      const query = db.toQuery(build(db, variant))
+      built = { sql: query.sql, readers: query.params.map(createParamReader) }
+      byFlavor.set(db.flavor, (byFlavor.get(db.flavor) ?? new Map()).set(variant, built))
+    }
+    return toResult(await db.runRaw({ sql: built.sql, params: built.readers.map(read => read(values)) }, isSelect))
+  }
+}
+
+/**
+ * Returns a function that runs a SELECT whose SQL is built only once, and returns raw row arrays. Drizzle takes 30 µs or
+ * more to build a query and map its result. Only the text is cached: the driver decides whether to prepare it.
+ *
+ * The query must use placeholders for its values; a name with dots is a path, such as `list.ownerId`. If its text varies,
+ * as with the length of an array, it is built once for each `variant`: a primitive with few possible values.
+ */
+export const definePrebuiltSqlQuery = <Variant = void>(
+  build: StatementBuilder<Variant>
+): PrebuiltStatement<Variant, unknown[][]> => definePrebuiltStatement(build, true, ({ rows }) => rows)
+
+/** Like `definePrebuiltSqlQuery`, but for a write. The function returns the number of affected rows. */
+export const definePrebuiltSqlWrite = <Variant = void>(
+  build: StatementBuilder<Variant>
+): PrebuiltStatement<Variant, number> => definePrebuiltStatement(build, false, ({ affectedRows }) => affectedRows)
+
+/** Like `definePrebuiltSqlQuery`, but for `Db.insertReturningId`. The function must be called in a transaction. */
+export const definePrebuiltSqlInsert = <T extends TableWithId>(
+  table: T,
+  row: PgInsertValue<T>
+): PrebuiltStatement<void, number> =>
+  definePrebuiltStatement(db => buildInsertReturningId(db, table, row), true, getInsertedId)
+
+/** Builds an object from a raw row's values. drizzle's own mapping takes 100 µs for a page of 20 rows. */
+export function mapRawRow<R>(keys: readonly string[], row: readonly unknown[], offset = 0): R {
+  const result: Record<string, unknown> = {}
+  for (let index = 0; index < keys.length; index++) result[keys[index] as string] = row[offset + index]
+  return result as R
 }
 
 /**

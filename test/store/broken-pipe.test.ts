@@ -18,7 +18,7 @@ forEachEngine(
         .withRetry(() =>
           db.transaction(tx => {
             restored ??= proxy.cut().then(proxy.restore)
-            return tx.selectRaw({ sql, params: [] })
+            return tx.runRaw({ sql, params: [] }, true)
           })
         )
         .finally(() => restored)

@@ -73,12 +73,12 @@ function failWith(...errors: Error[]): DbConnection['run'] {
 test('causal reads are counted and timed, but writes and non-causal reads are not', async t => {
   const slow: DbConnection['run'] = () => new Promise(resolve => setTimeout(() => resolve(emptyResult), 20))
   const { db, pooled } = createSession(t, slow)
-  await db.selectRaw(read)
+  await db.runRaw(read, true)
   await write(db)
   assert.equal(pooled.causalReads.total, 1)
   assert.ok(pooled.causalReads.ms >= 15)
   const nonCausal = createSession(t, slow, { hasCausalReads: false })
-  await nonCausal.db.selectRaw(read)
+  await nonCausal.db.runRaw(read, true)
   assert.equal(nonCausal.pooled.causalReads.total, 0)
 })
 
@@ -88,13 +88,13 @@ test("only a session's first read on a node is a causal read", async t => {
     caughtUp.push(options?.isCaughtUp)
     return emptyResult
   })
-  await db.selectRaw(read)
-  await db.selectRaw(read)
+  await db.runRaw(read, true)
+  await db.runRaw(read, true)
   assert.deepEqual(caughtUp, [false, true])
   assert.equal(pooled.causalReads.total, 1)
   // Simulate an earlier read on another node.
   db.caughtUpNode = 'node2'
-  await db.selectRaw(read)
+  await db.runRaw(read, true)
   assert.deepEqual(caughtUp.at(-1), false)
   assert.equal(db.caughtUpNode, 'node1')
   assert.equal(pooled.causalReads.total, 2)
@@ -108,11 +108,11 @@ test('a read is causal again after a write, which may have gone to another node,
     return emptyResult
   })
   const countCausalWaits = async (action: () => unknown) => {
-    await db.selectRaw(read)
-    await db.selectRaw(read)
+    await db.runRaw(read, true)
+    await db.runRaw(read, true)
     const before = pooled.causalReads.total
     await action()
-    await db.selectRaw(read)
+    await db.runRaw(read, true)
     return pooled.causalReads.total - before
   }
   assert.equal(await countCausalWaits(() => undefined), 0)
@@ -126,7 +126,7 @@ test('a read is causal again after a write, which may have gone to another node,
 
 test('a causal read timeout is reported with the request id, and retried', async t => {
   const { db, eventLog } = createSession(t, failWith(causalTimeout))
-  await db.selectRaw(read)
+  await db.runRaw(read, true)
   assert.deepEqual(eventLog, [
     ['causalReadTimedOut', 'node1', 'request-1'],
     ['retried', 'Error', 'request-1']
@@ -136,7 +136,7 @@ test('a causal read timeout is reported with the request id, and retried', async
 test('a retried write resolves an unknown commit, but a retried read does not', async t => {
   const lost = () => new ConnectionLost(new Error('gone'))
   const reading = createSession(t, failWith(lost()))
-  await reading.db.selectRaw(read)
+  await reading.db.runRaw(read, true)
   assert.deepEqual(reading.eventLog, [['retried', 'ConnectionLost', 'request-1']])
   const writing = createSession(t, failWith(lost()))
   await writing.db.withRetry(() => write(writing.db))
@@ -153,7 +153,7 @@ test('a statement past its deadline is not sent, and its connection returns to t
     sent++
     return emptyResult
   })
-  await db.selectRaw(read)
+  await db.runRaw(read, true)
   await assert.rejects(
     pooled.run({ ...db, deadline: performance.now() - 1 } as unknown as DbSession, 'select 1', [], true),
     NoConnection

@@ -1,6 +1,7 @@
 import { and, eq } from 'drizzle-orm'
 import { computeSha256Digest, generateRandomId } from '../../shared/crypto.ts'
 import { dailyHistoryQuotaError } from '../../shared/errors.ts'
+import { createRowPlaceholders, definePrebuiltSqlWrite } from '../../store/db.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { changes, type ListChangeKind } from '../../store/tables.ts'
@@ -145,6 +146,25 @@ const toRecordedChange = (row: Pick<typeof changes.$inferSelect, keyof typeof CH
   detail: parseChangeDetail(row)
 })
 
+const insertChange = definePrebuiltSqlWrite(db =>
+  db
+    .insert(changes)
+    .values(
+      createRowPlaceholders([
+        'listId',
+        'version',
+        'accountId',
+        'key',
+        'digest',
+        'textDigest',
+        'kind',
+        'at',
+        'itemId',
+        'detail'
+      ])
+    )
+)
+
 const findByKey = async (db: Db, accountId: number, key: string) => {
   const [found] = await db
     .select({ ...CHANGE_COLUMNS, digest: changes.digest, textDigest: changes.textDigest })
@@ -232,9 +252,18 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     const text = isEmpty ? null : serializeChangeDetail(detail)
     if (!isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes: Buffer.byteLength(text ?? '') })
     try {
-      await tx
-        .insert(changes)
-        .values({ listId, version, accountId: actorId, key, digest, textDigest, kind, at, itemId, detail: text })
+      await insertChange(tx, {
+        listId,
+        version,
+        accountId: actorId,
+        key,
+        digest,
+        textDigest: textDigest ?? null,
+        kind,
+        at,
+        itemId,
+        detail: text
+      })
     } catch (error) {
       throw db.isDuplicate(error, 'change') ? new KeyAlreadyUsed(undefined) : error
     }

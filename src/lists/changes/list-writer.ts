@@ -1,8 +1,25 @@
-import { and, asc, count, eq, getTableColumns, inArray, type SQL, sql } from 'drizzle-orm'
-import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { and, asc, count, eq, getTableColumns, inArray, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import {
+  chunkSqlParams,
+  createArrayPlaceholders,
+  createRowPlaceholders,
+  type Db,
+  definePrebuiltSqlInsert,
+  definePrebuiltSqlQuery,
+  definePrebuiltSqlWrite,
+  mapRawRow,
+  padSqlParamsToPowerOfTwo
+} from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { items, lists } from '../../store/tables.ts'
-import { canWriteListSql, isFirstListId, type ListRef, matchesListSql } from '../access.ts'
+import {
+  canWriteListSql,
+  GUEST_ACTOR_ID,
+  isFirstListId,
+  type ListRef,
+  type ListRefParams,
+  matchesListSql
+} from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../items/quantity.ts'
@@ -85,18 +102,83 @@ const MAX_FIRST_LIST_ATTEMPTS = 5
 const INSERT_BATCH_SIZE = 500
 
 const toListColumns = ({ ownerId, itemListId }: LockedList) => ({ accountId: ownerId, listId: itemListId })
-const isOnList = ({ ownerId, itemListId }: LockedList) =>
+const isOnList = ({ ownerId, itemListId }: Record<'ownerId' | 'itemListId', number | Placeholder>) =>
   and(eq(items.accountId, ownerId), eq(items.listId, itemListId))
 
-/** Reads and locks items of a list. */
-const selectForUpdate = async (tx: Db, list: LockedList, condition?: SQL): Promise<Item[]> => {
-  const query = tx
-    .select(ITEM_SELECT_COLUMNS)
-    .from(items)
-    .where(and(isOnList(list), condition))
-    .orderBy(asc(items.id))
-  return (await tx.forUpdate(query)).map(rowToItem)
+/** The condition of a prebuilt statement that an item is on the `LockedList` in its value `list`. */
+export const isOnLockedListSql: SQL | undefined = isOnList({
+  ownerId: sql.placeholder('list.ownerId'),
+  itemListId: sql.placeholder('list.itemListId')
+})
+
+const ITEM_KEYS = Object.keys(ITEM_SELECT_COLUMNS)
+const LIST_KEYS = Object.keys(getTableColumns(lists))
+const STORED_KEYS = [...CONTENT_KEYS, 'quantity', 'version'] as const
+
+const createListPlaceholders = (isFirst: boolean): ListRefParams => ({
+  ownerId: sql.placeholder('ref.ownerId'),
+  id: isFirst ? 'first' : sql.placeholder('ref.id')
+})
+
+const defineVersionIncrement = (actor: Pick<ListRefParams, 'actorId' | 'guestLink'>) =>
+  definePrebuiltSqlWrite((db, isFirst: boolean) => {
+    const ref = { ...createListPlaceholders(isFirst), ...actor }
+    const isWritable = and(matchesListSql(ref), canWriteListSql(db, ref, sql.placeholder('now')))
+    return db
+      .update(lists)
+      .set({ version: sql`${lists.version} + 1` })
+      .where(isWritable)
+  })
+
+const versionIncrements = {
+  owner: defineVersionIncrement({}),
+  member: defineVersionIncrement({ actorId: sql.placeholder('ref.actorId') }),
+  guest: defineVersionIncrement({ actorId: GUEST_ACTOR_ID, guestLink: sql.placeholder('ref.guestLink') })
 }
+
+/** Returns false if the list has no row, or the actor may not write to it. */
+async function incrementVersion(tx: Db, ref: ListRef): Promise<boolean> {
+  const { id, ownerId, actorId = ownerId, guestLink } = ref
+  const actor = actorId === ownerId ? 'owner' : guestLink === undefined ? 'member' : 'guest'
+  return (await versionIncrements[actor](tx, { ref, now: Date.now() }, isFirstListId(id))) > 0
+}
+
+const selectList = definePrebuiltSqlQuery((db, isFirst: boolean) =>
+  db
+    .select()
+    .from(lists)
+    .where(matchesListSql(createListPlaceholders(isFirst)))
+)
+
+const hasIds = (length: number): SQL => inArray(items.id, createArrayPlaceholders('ids', length))
+
+/** Builds a query that reads and locks items of a list. */
+const buildItemsQuery = (db: Db, condition?: SQL) =>
+  db.forUpdate(
+    db.select(ITEM_SELECT_COLUMNS).from(items).where(and(isOnLockedListSql, condition)).orderBy(asc(items.id))
+  )
+
+const selectAllItems = definePrebuiltSqlQuery(db => buildItemsQuery(db))
+const selectItemsByIds = definePrebuiltSqlQuery((db, length: number) => buildItemsQuery(db, hasIds(length)))
+const selectItemsByUids = definePrebuiltSqlQuery((db, length: number) =>
+  buildItemsQuery(db, inArray(items.uid, createArrayPlaceholders('uids', length)))
+)
+const toItems = (rows: readonly unknown[][]): Item[] => rows.map(row => rowToItem(mapRawRow(ITEM_KEYS, row)))
+
+const countItems = definePrebuiltSqlQuery(db => db.select({ n: count() }).from(items).where(isOnLockedListSql))
+const insertItem = definePrebuiltSqlInsert(items, createRowPlaceholders([...STORED_KEYS, 'accountId', 'listId']))
+const updateItem = definePrebuiltSqlWrite(db =>
+  db
+    .update(items)
+    .set(createRowPlaceholders(STORED_KEYS, 'row.'))
+    .where(and(eq(items.id, sql.placeholder('id')), isOnLockedListSql))
+)
+const tickItems = definePrebuiltSqlWrite((db, length: number) =>
+  db
+    .update(items)
+    .set(createRowPlaceholders(['doneAt', 'version']))
+    .where(and(hasIds(length), isOnLockedListSql))
+)
 
 const toStoredColumns = ({ version }: LockedList, content: ItemContent) => ({
   ...content,
@@ -123,28 +205,23 @@ export const listWriter = {
    */
   async lock(tx: Db, refs: readonly ListRef[], at: number): Promise<LockedList[]> {
     const numericId = ({ id }: ListRef) => (isFirstListId(id) ? 0 : id)
-    const incrementVersion = async (ref: ListRef) => {
-      const incremented = { version: sql`${lists.version} + 1` }
-      const isWritable = and(matchesListSql(ref), canWriteListSql(tx, ref))
-      return (await tx.update(lists).set(incremented).where(isWritable)).affectedRows > 0
-    }
     // Lock in a fixed order, so that two transactions that need the same lists cannot deadlock.
     for (const ref of refs.toSorted((a, b) => a.ownerId - b.ownerId || numericId(a) - numericId(b))) {
-      let isLocked = await incrementVersion(ref)
+      let isLocked = await incrementVersion(tx, ref)
       // When Galera's membership changes, a node may assign an id that is already taken, and an INSERT that ignores
       // duplicates does not report it. The next id is free.
       // https://mariadb.com/kb/en/galera-cluster-system-variables/#wsrep_drupal_282555_workaround
       for (let attempt = 0; !isLocked && isFirstListId(ref.id) && attempt < MAX_FIRST_LIST_ATTEMPTS; attempt++) {
         await insertFirstList(tx, ref.ownerId, at)
-        isLocked = await incrementVersion(ref)
+        isLocked = await incrementVersion(tx, ref)
       }
       if (!isLocked) throw new Rollback({ status: 'noList' })
     }
     const locked: LockedList[] = []
     for (const ref of refs) {
       // The row exists, because its version has just been incremented.
-      const [found] = (await tx.select().from(lists).where(matchesListSql(ref))) as [ListRow]
-      locked.push(toLockedList(found))
+      const [row] = (await selectList(tx, { ref }, isFirstListId(ref.id))) as [unknown[]]
+      locked.push(toLockedList(mapRawRow(LIST_KEYS, row)))
     }
     return locked
   },
@@ -186,28 +263,28 @@ export const listWriter = {
     await tx.insert(lists).values({ ...first, version: list.version + 1, createdAt: at })
   },
 
-  findAll: (tx: Db, list: LockedList): Promise<Item[]> => selectForUpdate(tx, list),
+  findAll: async (tx: Db, list: LockedList): Promise<Item[]> => toItems(await selectAllItems(tx, { list })),
 
   async findByIds(tx: Db, list: LockedList, ids: readonly number[]): Promise<Map<number, Item>> {
     const found = new Map<number, Item>()
-    for (const chunk of chunkSqlParams(ids)) {
-      for (const item of await selectForUpdate(tx, list, inArray(items.id, padSqlParamsToPowerOfTwo(chunk))))
+    for (const chunk of chunkSqlParams(ids).map(padSqlParamsToPowerOfTwo)) {
+      for (const item of toItems(await selectItemsByIds(tx, { list, ids: chunk }, chunk.length)))
         found.set(item.id, item)
     }
     return found
   },
 
   async count(tx: Db, list: LockedList): Promise<number> {
-    const [found] = await tx.select({ n: count() }).from(items).where(isOnList(list))
-    return found?.n ?? 0
+    const [row] = await countItems(tx, { list })
+    return Number(row?.[0])
   },
 
   /** Finds items by id or uid. The keys of the result are the refs that were found. */
   async find(tx: Db, list: LockedList, refs: readonly ItemRef[]): Promise<Map<ItemRef, Item>> {
     const found = new Map<ItemRef, Item>(await listWriter.findByIds(tx, list, refs.filter(isItemId)))
-    const uids = refs.filter(isItemUid)
+    const uids = padSqlParamsToPowerOfTwo(refs.filter(isItemUid))
     if (uids.length === 0) return found
-    for (const item of await selectForUpdate(tx, list, inArray(items.uid, padSqlParamsToPowerOfTwo(uids))))
+    for (const item of toItems(await selectItemsByUids(tx, { list, uids }, uids.length)))
       found.set(item.uid as string, item)
     return found
   },
@@ -220,7 +297,7 @@ export const listWriter = {
     const rows = contents.map(content => ({ ...toStoredColumns(list, content), ...toListColumns(list) }))
     const [only] = rows
     if (!only) return []
-    if (rows.length === 1) return [await tx.insertReturningId(items, only)]
+    if (rows.length === 1) return [await insertItem(tx, only)]
     await insertAll(tx, rows)
     const isNew = and(isOnList(list), eq(items.version, list.version))
     const added = await tx.select({ id: items.id }).from(items).where(isNew).orderBy(asc(items.id))
@@ -248,15 +325,12 @@ export const listWriter = {
   },
 
   async update(tx: Db, list: LockedList, id: number, content: ItemContent): Promise<void> {
-    await tx
-      .update(items)
-      .set(toStoredColumns(list, content))
-      .where(and(eq(items.id, id), isOnList(list)))
+    await updateItem(tx, { list, id, row: toStoredColumns(list, content) })
   },
 
   async tick(tx: Db, list: LockedList, ids: readonly number[], doneAt: number | null): Promise<void> {
-    for (const condition of chunkConditions(list, ids))
-      await tx.update(items).set({ doneAt, version: list.version }).where(condition)
+    for (const chunk of chunkSqlParams(ids).map(padSqlParamsToPowerOfTwo))
+      await tickItems(tx, { list, ids: chunk, doneAt, version: list.version }, chunk.length)
   },
 
   /** Ticks the items whose ids are in `done`, and unticks the others. Returns an entry for each, changed or not. */

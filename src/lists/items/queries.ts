@@ -1,5 +1,5 @@
 import { and, desc, eq, getTableColumns, gt, gte, inArray, lt, ne, type Placeholder, type SQL, sql } from 'drizzle-orm'
-import { type Db, definePrebuiltSqlQuery, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { type Db, definePrebuiltSqlQuery, mapRawRow, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,
@@ -110,9 +110,9 @@ export function createItemQueries() {
       let viewer: ViewerState = { lastListId: null, mayHaveInvitations: false }
       for (const row of rows) {
         if (row[0] !== null) {
-          listRow = mapRow<ListRow>(listKeys, row, 0)
+          listRow = mapRawRow<ListRow>(listKeys, row, 0)
           isShared = Boolean(row.at(-1))
-        } else if (row[listKeys.length] !== null) found.push(rowToItem(mapRow(itemKeys, row, listKeys.length)))
+        } else if (row[listKeys.length] !== null) found.push(rowToItem(mapRawRow(itemKeys, row, listKeys.length)))
         else if (row.at(-2) !== null) orders.push(row.at(-2) as string)
         else viewer = toViewerState(row)
       }
@@ -227,13 +227,6 @@ const buildPageQuery = (id: 'first' | Placeholder) =>
     // drizzle's own union would wrap the first two queries in a derived table.
     return sql`${listQuery.getSQL()} union all ${itemsQuery.getSQL()} union all ${ordersQuery.getSQL()} union all ${viewerQuery}`
   })
-
-/** Builds an object from a row's values. drizzle's own mapping takes 100 µs for a page of 20 rows. */
-function mapRow<R>(keys: readonly string[], row: readonly unknown[], offset: number): R {
-  const result: Record<string, unknown> = {}
-  for (let index = 0; index < keys.length; index++) result[keys[index] as string] = row[offset + index]
-  return result as R
-}
 
 const tickAuthorsQuery = definePrebuiltSqlQuery(db =>
   db

@@ -66,7 +66,7 @@ const flavor: EngineSpecificSql<MySqlRemoteDatabase> = {
       return method === 'all' ? result : { rows: Object.assign([result], result) }
     }),
   insertIfAbsent: (db, table, row) => db.insert(table).ignore().values(row),
-  insertReturningId: async (db, table, row) => (await db.insert(table).values(row))[0].insertId,
+  returningId: insert => insert,
   deleteWithLimit: (db, table, condition, limit) => db.delete(table).where(condition).limit(limit),
   forUpdate: (select: MySqlSelect) => select.for('update'),
   castToBinary: column => sql`cast(${column} as binary)`,

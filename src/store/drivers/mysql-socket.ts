@@ -115,7 +115,7 @@ export const runUnpreparedMysqlQuery = (
   awaitMysqlResultWithTimeout(
     timeoutMs,
     destroy,
-    done => connection.query({ sql, values }, done),
+    done => connection.query(sql, values, done),
     ROW_RETURNING_SQL_PATTERN.test(sql)
   )
 

@@ -1,5 +1,5 @@
 import { sql } from 'drizzle-orm'
-import { PgDialect, PgPreparedQuery, type PgSelect } from 'drizzle-orm/pg-core'
+import { PgDialect, type PgInsert, PgPreparedQuery, type PgSelect } from 'drizzle-orm/pg-core'
 import { drizzle, type PgRemoteDatabase } from 'drizzle-orm/pg-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
@@ -66,10 +66,7 @@ const flavor: EngineSpecificSql<PgRemoteDatabase> = {
       return method === 'all' ? result : { rows: result as never }
     }),
   insertIfAbsent: (db, table, row) => db.insert(table).values(row).onConflictDoNothing(),
-  insertReturningId: async (db, table, row) => {
-    const [inserted] = (await db.insert(table).values(row).returning()) as { id: number }[]
-    return inserted?.id
-  },
+  returningId: (insert: PgInsert, id) => insert.returning({ id }),
   deleteWithLimit: (db, table, condition, limit) =>
     db.delete(table).where(sql`ctid = any (array(select ctid from ${table} where ${condition} limit ${limit}))`),
   forUpdate: (select: PgSelect) => select.for('update'),

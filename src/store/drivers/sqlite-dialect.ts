@@ -1,5 +1,5 @@
 import { sql } from 'drizzle-orm'
-import { SQLiteAsyncDialect, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core'
+import { SQLiteAsyncDialect, type SQLiteInsert, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core'
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { EmbeddedDatabaseConfig } from '../../config/database-url.ts'
@@ -122,10 +122,7 @@ const dialect = new SQLiteAsyncDialect()
 const flavor: EngineSpecificSql<SqliteRemoteDatabase> = {
   createBuilder: run => drizzle((sql, params, method) => run(sql, params, method !== 'run')),
   insertIfAbsent: (db, table, row) => db.insert(table).values(row).onConflictDoNothing(),
-  insertReturningId: async (db, table, row) => {
-    const [inserted] = (await db.insert(table).values(row).returning()) as { id: number }[]
-    return inserted?.id
-  },
+  returningId: (insert: SQLiteInsert, id) => insert.returning({ id }),
   deleteWithLimit: (db, table, condition, limit) =>
     db.delete(table).where(sql`rowid in (select rowid from ${table} where ${condition} limit ${limit})`),
   // SQLite needs no row locks, as its write transactions run one at a time.
