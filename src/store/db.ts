@@ -25,6 +25,10 @@ export interface EngineSpecificSql<Builder = object> {
   insertIfAbsent(db: Builder, table: never, row: never): unknown
   /** Makes an INSERT report the id that it generates, as a row or as `insertId`. */
   returningId(insert: never, id: never): SQLWrapper
+  /** Makes an INSERT update each row whose primary key exists. */
+  onConflictUpdate(insert: never, primaryKey: never, set: never): SQLWrapper
+  /** Refers to a column of the row that could not be inserted, in the assignments of `onConflictUpdate`. */
+  excluded(column: PgColumn): SQL
   deleteWithLimit(db: Builder, table: never, condition: SQL, limit: number): unknown
   forUpdate(select: never): unknown
   /**
@@ -87,6 +91,19 @@ export abstract class Db {
   /** Inserts a row and returns its generated id. Must be called in a transaction. */
   async insertReturningId<T extends TableWithId>(table: T, row: PgInsertValue<T>): Promise<number> {
     return getInsertedId(await this.runRaw(this.toQuery(buildInsertReturningId(this, table, row)), true))
+  }
+
+  /**
+   * Builds an INSERT that applies `set` to the rows whose primary key exists. The rows must have distinct keys, and the
+   * table no other unique key.
+   */
+  buildUpsert<T extends PgTable>(
+    table: T,
+    rows: PgInsertValue<T>[],
+    primaryKey: PgColumn[],
+    set: PgUpdateSetSource<T>
+  ): SQLWrapper {
+    return this.flavor.onConflictUpdate(this.insert(table).values(rows) as never, primaryKey as never, set as never)
   }
 
   /** Deletes up to `limit` matching rows. In SQLite the table must have row ids. */

@@ -282,7 +282,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await remembered.findByPrefix(db, id, 'l', 10)
   await remembered.findByNames(db, id, ['leite', '19 crimes'])
   await remembered.findByWordPrefix(db, id, 'l', 10)
-  await remembered.add(db, { accountId: id, folded: 'pao', ...suggestion })
+  await remembered.add(db, [{ accountId: id, folded: 'pao', ...suggestion }])
   await remembered.addIfExists(db, { accountId: id, folded: 'pao', ...suggestion })
   await remembered.subtractLatest(db, id, 'pao')
   await remembered.has(db, id, 'pao')

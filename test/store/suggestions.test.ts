@@ -181,6 +181,36 @@ forEachEngine('suggestions', engine => {
     for (const { score } of scores) assert.equal(Number(score), 2 * getPurchaseRecencyScore(now))
   })
 
+  test('are written in one statement for the new and known names of a change', async t => {
+    const account = newAccountId()
+    await remember(account, 'Leite')
+    const db = store.createSession()
+    // Rules out a trim.
+    t.mock.method(Math, 'random', () => 0.5)
+    const service = createSuggestionService({ ...store, createJobSession: () => db }, error => failures.push(error))
+    service.recordAdded(account, [purchase('Sal'), purchase('LEITE'), purchase('Alho')], now)
+    await service.whenIdle()
+    assert.equal(db.roundTrips, 1)
+    assert.deepEqual(await suggestNames(account, ''), ['LEITE', 'Sal', 'Alho'])
+  })
+
+  test('apply queued additions and removals in order, each to its own account', async () => {
+    const [ana, rui] = [newAccountId(), newAccountId()]
+    suggestions.recordAdded(ana, [purchase('Pão'), purchase('pao', { shop: 'Padaria' }), purchase('Sal')], now)
+    suggestions.recordAdded(rui, [purchase('PÃO'), purchase('-')], now)
+    const detail = { items: [{ id: 1, before: purchase('Sal'), after: null }] }
+    suggestions.listen({ actorId: ana, listId: 1, version: 1, kind: 'remove', detail, added: [] })
+    suggestions.recordAdded(rui, [purchase('Sal')], now)
+    await suggestions.whenIdle()
+    assert.deepEqual(failures, [])
+    const readPurchases = async (account: number) =>
+      (await store.suggestions.findTop(store.createSession(), account, 10)).map(
+        ({ name, shop, score }) => `${score / getPurchaseRecencyScore(now)} ${name} @${shop}`
+      )
+    assert.deepEqual(await readPurchases(ana), ['2 pao @Padaria'])
+    assert.deepEqual(await readPurchases(rui), ['1 Sal @Mercado', '1 PÃO @Mercado'])
+  })
+
   test('have scores that halve every 30 days and stay finite until 2100', () => {
     const twice = 2 * getPurchaseRecencyScore(now - 30 * DAY_MS)
     assert.ok(Math.abs(twice / getPurchaseRecencyScore(now) - 1) < 1e-12)

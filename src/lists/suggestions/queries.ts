@@ -1,5 +1,27 @@
-import { and, desc, eq, gte, inArray, lt, lte, not, or, type SQL, sql } from 'drizzle-orm'
-import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import {
+  and,
+  desc,
+  eq,
+  getTableColumns,
+  gte,
+  inArray,
+  lt,
+  lte,
+  not,
+  or,
+  type Placeholder,
+  type SQL,
+  sql
+} from 'drizzle-orm'
+import {
+  createArrayPlaceholders,
+  createRowPlaceholders,
+  type Db,
+  definePrebuiltSqlQuery,
+  definePrebuiltSqlWrite,
+  mapRawRow,
+  padSqlParamsToPowerOfTwo
+} from '../../store/db.ts'
 import { rememberedItems } from '../../store/tables.ts'
 
 const HALF_LIFE_MS = 30 * 24 * 60 * 60_000
@@ -14,7 +36,7 @@ const EPOCH = Date.UTC(2026, 0, 1)
  */
 export const getPurchaseRecencyScore = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
 
-type SuggestionRecord = typeof rememberedItems.$inferSelect
+export type SuggestionRecord = typeof rememberedItems.$inferSelect
 type SuggestionRow = Omit<SuggestionRecord, 'accountId'>
 
 const { folded, score, boughtAt } = rememberedItems
@@ -30,7 +52,7 @@ const columns = {
 const bestFirst = [desc(score), desc(folded)]
 
 /** Every statement filters by account first, matching the table's indexes. */
-const matchesAccount = (accountId: number) => eq(rememberedItems.accountId, accountId)
+const matchesAccount = (accountId: number | Placeholder) => eq(rememberedItems.accountId, accountId)
 const matchesName = (accountId: number, name: string) => and(matchesAccount(accountId), eq(folded, name))
 
 /** The upper bound of a prefix range: no text has a higher character. */
@@ -46,6 +68,27 @@ const selectTop = async (db: Db, condition: SQL | undefined, limit: number): Pro
     .orderBy(...bestFirst)
     .limit(limit)
 
+const selectByNames = definePrebuiltSqlQuery((db, length: number) =>
+  db
+    .select({ name: columns.name, shop: columns.shop })
+    .from(rememberedItems)
+    .where(and(matchesAccount(sql.placeholder('accountId')), inArray(folded, createArrayPlaceholders('names', length))))
+)
+
+const upsertPurchases = definePrebuiltSqlWrite((db, length: number) => {
+  const keys = Object.keys(getTableColumns(rememberedItems)) as (keyof SuggestionRecord)[]
+  const rows = Array.from({ length }, (_, index) => createRowPlaceholders(keys, `purchases.${index}.`))
+  const { excluded } = db.flavor
+  return db.buildUpsert(rememberedItems, rows, [rememberedItems.accountId, folded], {
+    name: excluded(columns.name),
+    shop: excluded(columns.shop),
+    unit: excluded(columns.unit),
+    thousandths: excluded(columns.thousandths),
+    score: sql`${score} + ${excluded(score)}`,
+    boughtAt: excluded(boughtAt)
+  })
+})
+
 /** Queries on the `remembered` table, which holds the item names that each account has bought, with their scores. */
 export const suggestionQueries = {
   /** Returns the names with the highest scores. */
@@ -55,14 +98,16 @@ export const suggestionQueries = {
   findByPrefix: (db: Db, accountId: number, prefix: string, limit: number) =>
     selectTop(db, and(matchesAccount(accountId), beginsWith(prefix)), limit),
 
-  /** Returns the account's suggestion rows for these folded names. */
-  findByNames: async (db: Db, accountId: number, names: readonly string[]): Promise<SuggestionRow[]> =>
-    names.length === 0
-      ? []
-      : db
-          .select(columns)
-          .from(rememberedItems)
-          .where(and(matchesAccount(accountId), inArray(folded, padSqlParamsToPowerOfTwo(names)))),
+  /** Returns the latest spelling and shop of each of these folded names that the account has bought. */
+  async findByNames(
+    db: Db,
+    accountId: number,
+    foldedNames: readonly string[]
+  ): Promise<Pick<SuggestionRow, 'name' | 'shop'>[]> {
+    if (foldedNames.length === 0) return []
+    const names = padSqlParamsToPowerOfTwo(foldedNames)
+    return (await selectByNames(db, { accountId, names }, names.length)).map(row => mapRawRow(['name', 'shop'], row))
+  },
 
   /** Returns the names with a word that begins with `prefix`. Matches on the first word come first. */
   async findByWordPrefix(db: Db, accountId: number, prefix: string, limit: number): Promise<SuggestionRow[]> {
@@ -90,11 +135,13 @@ export const suggestionQueries = {
   },
 
   /**
-   * Adds to a name's score and replaces its other fields, or inserts it.
-   * @throws an error of class `duplicate` if another server has just inserted it
+   * Adds to each name's score and replaces its other fields, or inserts it, in one statement. An account's names must be
+   * distinct. The database caches a prepared statement for each number of rows.
    */
-  async add(db: Db, purchase: SuggestionRecord): Promise<void> {
-    if (!(await suggestionQueries.addIfExists(db, purchase))) await db.insert(rememberedItems).values(purchase)
+  async add(db: Db, records: readonly SuggestionRecord[]): Promise<void> {
+    // Lock in a fixed order, so that two servers that write the same names cannot deadlock.
+    const purchases = records.toSorted((a, b) => a.accountId - b.accountId || (a.folded < b.folded ? -1 : 1))
+    await upsertPurchases(db, { purchases }, purchases.length)
   },
 
   /** Updates a name like `add`, but never inserts. Returns whether the name existed. */

@@ -6,7 +6,7 @@ import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../items/known-names.ts'
 import { inflectUnit } from '../items/quantity.ts'
 import type { ListStore } from '../store.ts'
-import { getPurchaseRecencyScore } from './queries.ts'
+import { getPurchaseRecencyScore, type SuggestionRecord } from './queries.ts'
 
 /** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
 const MAX_NAMES_PER_ACCOUNT = 10_000
@@ -20,6 +20,8 @@ export const MIN_WORD_PREFIX_LENGTH = 3
 const TRIM_EVERY = 100
 /** The limit of queued score updates. Further ones are dropped, as they are while the database is unavailable. */
 const MAX_QUEUE_LENGTH = 500
+/** The most additions in one statement. It is small, because each number of rows is another prepared statement. */
+const MAX_BATCH_SIZE = 16
 const JOB_TIMEOUT_MS = 2000
 /** The pause between two queued writes, which leaves the database to the requests that users wait for. */
 const PAUSE_MS = 5
@@ -49,6 +51,22 @@ const REMOVING_KINDS: readonly ListChangeKind[] = ['add', 'remove', 'clear', 'un
  */
 type ItemEvent = 'added' | 'deleted' | { boughtOnListId: number }
 
+interface ScoreUpdate {
+  event: ItemEvent
+  row: SuggestionRecord
+}
+
+/** Returns the additions at the head of the queue that one statement can write. It cannot write a row twice. */
+function selectLeadingAdditions(queue: readonly ScoreUpdate[]): SuggestionRecord[] {
+  const rows: SuggestionRecord[] = []
+  for (const { event, row } of queue.slice(0, MAX_BATCH_SIZE)) {
+    const isRepeated = rows.some(({ accountId, folded }) => accountId === row.accountId && folded === row.folded)
+    if (event !== 'added' || isRepeated) break
+    rows.push(row)
+  }
+  return rows
+}
+
 export type SuggestionService = ReturnType<typeof createSuggestionService>
 
 export const isSameFoldedItemName = (a: string, b: string): boolean => foldItemName(a) === foldItemName(b)
@@ -62,13 +80,6 @@ export const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: ItemSu
   boughtAt
 })
 
-const toPurchasedItem = ({ name, shop, unit, thousandths }: ItemContent): PurchasedItem => ({
-  name,
-  shop,
-  unit,
-  thousandths
-})
-
 /**
  * Creates the service that learns what each account buys and suggests item names. Its writes run in the background.
  * @param onError receives the error of a failed background write
@@ -77,45 +88,35 @@ export function createSuggestionService(
   { suggestions, members, createJobSession }: ListStore,
   onError: (error: unknown) => void
 ) {
-  const queue: [accountId: number, item: PurchasedItem, at: number, event: ItemEvent][] = []
+  const queue: ScoreUpdate[] = []
   let running = Promise.resolve()
 
-  const applyEvent = async (
-    accountId: number,
-    { name, shop, unit, thousandths }: PurchasedItem,
-    at: number,
-    event: ItemEvent
-  ) => {
-    const folded = foldItemName(name)
-    if (folded === '') return
-    const db = createJobSession('remembering', JOB_TIMEOUT_MS)
-    if (event === 'deleted') {
-      await db.withRetry(() => suggestions.subtractLatest(db, accountId, folded))
-      return
+  const addPurchases = async (db: DbSession, rows: readonly SuggestionRecord[]): Promise<void> => {
+    await db.withRetry(() => suggestions.add(db, rows))
+    for (const { accountId } of rows) {
+      if (Math.random() * TRIM_EVERY < 1)
+        await db.withRetry(() => suggestions.trim(db, accountId, MAX_NAMES_PER_ACCOUNT))
     }
-    const row = { accountId, folded, name, shop, unit, thousandths, score: getPurchaseRecencyScore(at), boughtAt: at }
-    if (event !== 'added') {
-      if (await db.withRetry(() => suggestions.addIfExists(db, row))) return
-      // On a list without members the account added the item itself, so it has dismissed the name since.
-      if ((await db.withRetry(() => members.findNames(db, [event.boughtOnListId]))).length === 0) return
-    }
-    await db.withRetry(async () => {
-      try {
-        await suggestions.add(db, row)
-      } catch (error) {
-        if (!db.isDuplicate(error)) throw error
-        await suggestions.add(db, row)
-      }
-    })
-    if (Math.random() * TRIM_EVERY < 1) await db.withRetry(() => suggestions.trim(db, accountId, MAX_NAMES_PER_ACCOUNT))
+  }
+
+  const countBought = async (db: DbSession, row: SuggestionRecord, listId: number): Promise<void> => {
+    if (await db.withRetry(() => suggestions.addIfExists(db, row))) return
+    // On a list without members the account added the item itself, so it has dismissed the name since.
+    if ((await db.withRetry(() => members.findNames(db, [listId]))).length > 0) await addPurchases(db, [row])
   }
 
   const drainQueue = async () => {
     for (let next = queue[0]; next; next = queue[0]) {
+      const { event, row } = next
+      const rows = event === 'added' ? selectLeadingAdditions(queue) : [row]
       try {
-        await applyEvent(...next)
+        const db = createJobSession('remembering', JOB_TIMEOUT_MS)
+        if (event === 'added') await addPurchases(db, rows)
+        else if (event === 'deleted')
+          await db.withRetry(() => suggestions.subtractLatest(db, row.accountId, row.folded))
+        else await countBought(db, row, event.boughtOnListId)
         await sleep(PAUSE_MS)
-        queue.shift()
+        queue.splice(0, rows.length)
       } catch (error) {
         // The database is unavailable, or busy with requests that users wait for.
         queue.length = 0
@@ -127,7 +128,12 @@ export function createSuggestionService(
   const enqueue = (accountId: number, items: readonly PurchasedItem[], at: number, event: ItemEvent): void => {
     if (items.length === 0) return
     const isIdle = queue.length === 0
-    for (const item of items.slice(0, MAX_QUEUE_LENGTH - queue.length)) queue.push([accountId, item, at, event])
+    const score = getPurchaseRecencyScore(at)
+    for (const { name, shop, unit, thousandths } of items.slice(0, MAX_QUEUE_LENGTH - queue.length)) {
+      const folded = foldItemName(name)
+      if (folded !== '')
+        queue.push({ event, row: { accountId, folded, name, shop, unit, thousandths, score, boughtAt: at } })
+    }
     if (isIdle) running = drainQueue()
   }
 
@@ -158,7 +164,7 @@ export function createSuggestionService(
     /** Queues score updates for the items that a list change added or removed. Returns at once. */
     listen({ actorId, listId, kind, detail, added }: ListChangeEvent): void {
       const record = (items: readonly (Partial<ItemContent> | null)[], event: ItemEvent) =>
-        enqueue(actorId, (items as ItemContent[]).map(toPurchasedItem), Date.now(), event)
+        enqueue(actorId, items as ItemContent[], Date.now(), event)
       if (kind === 'edit') {
         const oldNames = detail.items.flatMap(({ before }) => (before?.name === undefined ? [] : before))
         record(oldNames, 'deleted')

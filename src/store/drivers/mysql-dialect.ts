@@ -1,5 +1,5 @@
 import { sql } from 'drizzle-orm'
-import { MySqlDialect, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/mysql-core'
+import { MySqlDialect, type MySqlInsert, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/mysql-core'
 import { drizzle, type MySqlRemoteDatabase } from 'drizzle-orm/mysql-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
@@ -67,6 +67,8 @@ const flavor: EngineSpecificSql<MySqlRemoteDatabase> = {
     }),
   insertIfAbsent: (db, table, row) => db.insert(table).ignore().values(row),
   returningId: insert => insert,
+  onConflictUpdate: (insert: MySqlInsert, _primaryKey, set) => insert.onDuplicateKeyUpdate({ set }),
+  excluded: ({ name }) => sql`values(${sql.identifier(name)})`,
   deleteWithLimit: (db, table, condition, limit) => db.delete(table).where(condition).limit(limit),
   forUpdate: (select: MySqlSelect) => select.for('update'),
   castToBinary: column => sql`cast(${column} as binary)`,

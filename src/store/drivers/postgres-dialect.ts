@@ -67,6 +67,8 @@ const flavor: EngineSpecificSql<PgRemoteDatabase> = {
     }),
   insertIfAbsent: (db, table, row) => db.insert(table).values(row).onConflictDoNothing(),
   returningId: (insert: PgInsert, id) => insert.returning({ id }),
+  onConflictUpdate: (insert: PgInsert, target, set) => insert.onConflictDoUpdate({ target, set }),
+  excluded: ({ name }) => sql`excluded.${sql.identifier(name)}`,
   deleteWithLimit: (db, table, condition, limit) =>
     db.delete(table).where(sql`ctid = any (array(select ctid from ${table} where ${condition} limit ${limit}))`),
   forUpdate: (select: PgSelect) => select.for('update'),

@@ -123,6 +123,8 @@ const flavor: EngineSpecificSql<SqliteRemoteDatabase> = {
   createBuilder: run => drizzle((sql, params, method) => run(sql, params, method !== 'run')),
   insertIfAbsent: (db, table, row) => db.insert(table).values(row).onConflictDoNothing(),
   returningId: (insert: SQLiteInsert, id) => insert.returning({ id }),
+  onConflictUpdate: (insert: SQLiteInsert, target, set) => insert.onConflictDoUpdate({ target, set }),
+  excluded: ({ name }) => sql`excluded.${sql.identifier(name)}`,
   deleteWithLimit: (db, table, condition, limit) =>
     db.delete(table).where(sql`rowid in (select rowid from ${table} where ${condition} limit ${limit})`),
   // SQLite needs no row locks, as its write transactions run one at a time.
