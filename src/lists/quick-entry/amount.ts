@@ -406,15 +406,14 @@ export function findParsesWithNumberInName(text: string): NamedAmount[] {
     { amount: words.slice(0, count), name: words.slice(count) },
     { amount: words.slice(-count), name: words.slice(0, -count) }
   ])
-  const candidates = parts.map(({ amount, name }) => ({
-    parsed: parseAmountOnlyText(amount.join(' ')),
-    name: name.join(' ')
-  }))
-  return [{ parsed: { thousandths: QUANTITY_SCALE, unit: '' }, name: text }, ...candidates].flatMap(
-    ({ parsed, name }) =>
-      parsed && (/^\d.*\p{L}/u.test(name) || (name === text && ENDS_WITH_NUMBER.test(name)))
-        ? { ...parsed, name: name.replace(OUTER_SEPARATORS, '') }
-        : []
+  const hasNumber = (name: string): boolean =>
+    /^\d.*\p{L}/u.test(name) || (name === text && ENDS_WITH_NUMBER.test(name))
+  const candidates = parts
+    .filter(({ name }) => hasNumber(name.join(' ')))
+    .map(({ amount, name }) => ({ parsed: parseAmountOnlyText(amount.join(' ')), name: name.join(' ') }))
+  if (hasNumber(text)) candidates.unshift({ parsed: { thousandths: QUANTITY_SCALE, unit: '' }, name: text })
+  return candidates.flatMap(({ parsed, name }) =>
+    parsed ? { ...parsed, name: name.replace(OUTER_SEPARATORS, '') } : []
   )
 }
 

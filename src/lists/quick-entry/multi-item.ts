@@ -143,9 +143,11 @@ export interface MultiItemLineSplit {
   mayBeOne: boolean
 }
 
+const NOT_SPLIT: MultiItemLineSplit = { parts: [], isCertain: false, mayBeOne: true }
+
 /**
  * Splits a text into items at commas and a final "and", each with its own shops. A part that is not an item describes
- * the previous one. Returns no parts if the text does not start with an item.
+ * the previous one. Returns no parts if the text has no separator, or does not start with an item.
  */
 export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): MultiItemLineSplit {
   const segments = text
@@ -154,6 +156,7 @@ export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): 
     .map(segment => segment.trim().replace(LEADING_AND, ''))
     .filter(segment => stripInvisible(segment) !== '')
   const pieces = segments.flatMap((segment, index) => splitAtAnd(segment, index === segments.length - 1, knownShops))
+  if (pieces.length < 2) return NOT_SPLIT
   const parts: string[] = []
   let isAnyUncertain = false
   for (const part of pieces) {
@@ -166,7 +169,7 @@ export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): 
       isAnyUncertain ||= previous !== undefined && mayContinue(previous, part, text)
       parts.push(part)
     } else if (previous !== undefined) parts[parts.length - 1] = appendDescription(previous, part)
-    else return { parts: [], isCertain: false, mayBeOne: true }
+    else return NOT_SPLIT
   }
   const [first = '', second = ''] = parts
   const isPair = parts.length === 2
