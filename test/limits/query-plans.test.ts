@@ -6,6 +6,7 @@ import { aisleCorrectionQueries } from '../../src/lists/aisles/corrections.ts'
 import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
 import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
+import { readNamesakes } from '../../src/lists/items/namesakes.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
 import { findLastPrices, storeLastPrices } from '../../src/lists/prices/last-prices.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
@@ -289,6 +290,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await remembered.remove(db, id, 'pao', now)
   await remembered.trim(db, id, 1)
   await hiddenSuggestions.findAll(db, id)
+  await aisleCorrections.findByStems(db, id, ['leite'])
   await aisleCorrections.findForNames(db, id, ['Leite', 'Pão'])
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }
@@ -366,6 +368,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     const priced = { ...item, price: 100 }
     await storeLastPrices(tx, { ...list, currency: 'EUR' }, [priced])
     await findLastPrices(tx, list, [priced], [])
+    await readNamesakes(tx, list, ['Leite', 'Pão'])
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)

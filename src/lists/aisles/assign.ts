@@ -2,6 +2,7 @@
 
 import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import type { Db } from '../../store/db.ts'
+import { toStoredNameStem } from '../items/name-stems.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import type { Aisle } from './aisle.ts'
 import { aisleCorrectionQueries } from './corrections.ts'
@@ -37,20 +38,19 @@ export const withGuessedAisle = <I extends NamedItem>(item: I, language?: Langua
 /**
  * Gives items the aisle that the list remembers for their names.
  * @param replacesAisles whether a correction also replaces the aisle that an item has, as one from another list does
+ * @param loaded the list's corrections for these names by stem, if they are already loaded
  */
 export async function applyAisleCorrections<I extends NamedItem>(
   db: Db,
   listId: number,
   items: readonly I[],
-  replacesAisles = false
+  replacesAisles = false,
+  loaded?: ReadonlyMap<string, Aisle>
 ): Promise<I[]> {
-  const corrections = await aisleCorrectionQueries.findForNames(
-    db,
-    listId,
-    items.map(({ name }) => name)
-  )
+  const stems = items.map(({ name }) => toStoredNameStem(name))
+  const corrections = loaded ?? (await aisleCorrectionQueries.findByStems(db, listId, stems))
   return items.map((item, index) => {
-    const aisle = corrections[index]
+    const aisle = corrections.get(stems[index] as string)
     return aisle && (replacesAisles || item.aisle === '') ? { ...item, aisle } : item
   })
 }

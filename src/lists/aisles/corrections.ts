@@ -1,7 +1,13 @@
 // The aisles that a list's users chose for item names (table `aisle_corrections`). They change only under the list's lock.
 
-import { and, desc, eq, inArray, lte } from 'drizzle-orm'
-import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { and, desc, eq, inArray, lte, sql } from 'drizzle-orm'
+import {
+  chunkSqlParams,
+  createArrayPlaceholders,
+  type Db,
+  definePrebuiltSqlQuery,
+  padSqlParamsToPowerOfTwo
+} from '../../store/db.ts'
 import { aisleCorrections } from '../../store/tables.ts'
 import { toStoredNameStem } from '../items/name-stems.ts'
 import { MAX_AISLE_CORRECTIONS_PER_LIST } from '../limits.ts'
@@ -21,12 +27,18 @@ interface VersionedList {
 
 const { listId, stem, aisle, version } = aisleCorrections
 
+const selectByStems = definePrebuiltSqlQuery((db, length: number) =>
+  db
+    .select({ stem, aisle })
+    .from(aisleCorrections)
+    .where(and(eq(listId, sql.placeholder('id')), inArray(stem, createArrayPlaceholders('stems', length))))
+)
+
 async function findByStems(db: Db, id: number, stems: readonly string[]): Promise<Map<string, Aisle>> {
   const found = new Map<string, Aisle>()
-  for (const chunk of chunkSqlParams([...new Set(stems)])) {
-    const isWanted = and(eq(listId, id), inArray(stem, padSqlParamsToPowerOfTwo(chunk)))
-    for (const row of await db.select({ stem, aisle }).from(aisleCorrections).where(isWanted))
-      found.set(row.stem, row.aisle as Aisle)
+  for (const chunk of chunkSqlParams([...new Set(stems)]).map(padSqlParamsToPowerOfTwo)) {
+    const rows = (await selectByStems(db, { id, stems: chunk }, chunk.length)) as [string, Aisle][]
+    for (const row of rows) found.set(...row)
   }
   return found
 }
@@ -51,6 +63,8 @@ async function deleteOldestBeyondLimit(tx: Db, id: number): Promise<void> {
 }
 
 export const aisleCorrectionQueries = {
+  findByStems,
+
   /** Returns a list's corrected aisle for each of the names, or undefined where there is none. */
   async findForNames(db: Db, id: number, names: readonly string[]): Promise<(Aisle | undefined)[]> {
     const stems = names.map(toStoredNameStem)

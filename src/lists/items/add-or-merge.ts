@@ -3,12 +3,13 @@
 import type { Language } from '../../i18n/index.ts'
 import type { Db } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
-import { withGuessedAisle } from '../aisles/assign.ts'
+import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
 import { type ChangeDetail, diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { findLastPrices } from '../prices/last-prices.ts'
 import { planItemMerge } from './merge.ts'
+import { readNamesakes } from './namesakes.ts'
 
 /**
  * Checks that a list can hold `count` more items.
@@ -23,8 +24,8 @@ export async function assertCapacity(tx: Db, list: LockedList, count: number, cu
 interface AddOrMergeOptions {
   /** The language for guessing the aisles of new items that have none. */
   language?: Language | undefined
-  /** Leaves existing items in their aisles. Set for copies, whose aisles may be mere guesses. */
-  keepsAisles?: boolean
+  /** Set for copies, whose aisles may be mere guesses: they yield to the list's corrections and existing items. */
+  isCopy?: boolean
   /** Returns whether an addition was sent with no price on purpose. Other new items without one get their last price. */
   refusesLastPrice?: (index: number) => boolean
   /** Called for each existing item that a merge changed. */
@@ -34,9 +35,11 @@ interface AddOrMergeOptions {
    * quantities are summed.
    */
   onDuplicate?: (index: number, item: Item) => void
+  /** The names that `resolveContents` may choose instead of the requested ones, other than their singular or plural. */
+  alternativeNames?: readonly string[]
   /**
-   * Returns the final contents to add, given the existing items. An existing name may show that a leading number is
-   * part of the name.
+   * Returns the final contents to add, given the existing items with a requested or alternative name. An existing name
+   * may show that a leading number is part of the name.
    */
   resolveContents?: (existing: readonly Pick<ItemContent, 'name' | 'unit'>[]) => Promise<readonly ItemContent[]>
 }
@@ -53,27 +56,31 @@ export async function addOrMergeItems(
   shouldMerge: boolean,
   {
     language,
-    keepsAisles,
+    isCopy,
     refusesLastPrice = () => false,
     onMerged = () => {},
     onDuplicate,
+    alternativeNames = [],
     resolveContents = async () => requested
   }: AddOrMergeOptions = {}
 ): Promise<Pick<ChangeDetail, 'items' | 'each'>> {
-  const existing = shouldMerge ? (await listWriter.findAll(tx, list)).toReversed() : []
-  const contents = await resolveContents(existing)
+  const names = [...requested.map(({ name }) => name), ...alternativeNames]
+  const namesakes = shouldMerge ? await readNamesakes(tx, list, names) : undefined
+  const existing = namesakes?.items ?? []
+  const resolved = await resolveContents(existing)
+  const contents = await applyAisleCorrections(tx, list.id, resolved, isCopy, namesakes?.corrections)
   const plan = shouldMerge
     ? planItemMerge(existing, contents, toItemContent, onDuplicate === undefined)
     : { changed: [], newItems: contents, each: undefined, duplicates: [] }
   if (!plan) throw new Rollback({ status: 'outOfBounds' })
   for (const index of plan.duplicates) onDuplicate?.(index, plan.changed[plan.each?.[index] ?? -1]?.item as Item)
-  await assertCapacity(tx, list, plan.newItems.length, shouldMerge ? existing.length : undefined)
+  await assertCapacity(tx, list, plan.newItems.length, namesakes?.itemCount)
   const newItems = plan.newItems.map(content => ({ ...withGuessedAisle(content, language) }))
   const refusing = new Set(
     contents.flatMap((_, index) => (refusesLastPrice(index) ? (plan.each?.[index] ?? index) - plan.changed.length : []))
   )
   const unpriced = newItems.filter(({ price, pricePer }, index) => (price ?? pricePer) === null && !refusing.has(index))
-  await fillLastPrices(tx, list, unpriced, shouldMerge ? existing : undefined)
+  await fillLastPrices(tx, list, unpriced, namesakes?.items)
   // Lists show the newest item first. To keep entered lines in their order, the first line gets the highest id.
   const toInsert = onDuplicate ? newItems.toReversed() : newItems
   const insertedIds = await listWriter.add(tx, list, toInsert)
@@ -82,7 +89,7 @@ export async function addOrMergeItems(
   /** Maps an index in the plan, which includes unchanged items, to the index in `items`. */
   const itemIndexes: number[] = []
   for (const { item, content: merged } of plan.changed) {
-    const content = keepsAisles ? { ...merged, aisle: item.aisle } : merged
+    const content = isCopy ? { ...merged, aisle: item.aisle } : merged
     const change = diffItemContent(toItemContent(item), content)
     itemIndexes.push(change ? items.length : -1)
     if (!change) continue
@@ -100,7 +107,7 @@ export async function addOrMergeItems(
 
 /**
  * Gives each of the `unpriced` items its last price on the list.
- * @param listed the list's items, if they are already loaded
+ * @param listed the list's items with these names, if they are already loaded
  */
 async function fillLastPrices(
   tx: Db,
@@ -110,6 +117,7 @@ async function fillLastPrices(
 ): Promise<void> {
   // A list without a currency has never had a price.
   if (list.currency === '' || unpriced.length === 0) return
-  const prices = await findLastPrices(tx, list, unpriced, listed ?? (await listWriter.findAll(tx, list)))
+  const names = unpriced.map(({ name }) => name)
+  const prices = await findLastPrices(tx, list, unpriced, listed ?? (await readNamesakes(tx, list, names)).items)
   for (const [index, content] of unpriced.entries()) Object.assign(content, prices[index])
 }

@@ -1,13 +1,13 @@
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { applyAisleCorrections } from '../aisles/assign.ts'
 import { type ChangeApplied, type ChangeRejected, createChangeRequest } from '../changes/change-log.ts'
 import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../frozen-formats.ts'
 import { ensureListCurrency, type OtherCurrencyRejection } from '../prices/list-currency.ts'
 import { withCanonicalPricePer } from '../prices/unit-change.ts'
+import { findParsesWithNumberInName } from '../quick-entry/amount.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
 import type { ListStore } from '../store.ts'
 import { addOrMergeItems } from './add-or-merge.ts'
@@ -193,7 +193,8 @@ export function createAddItemOperations(store: ListStore) {
         const present: AlreadyListedItem[] = []
         const { items, each } = await addOrMergeItems(tx, list, contents, merge, {
           language,
-          keepsAisles: isCopy,
+          isCopy,
+          alternativeNames: texts.flatMap(findParsesWithNumberInName).map(({ name }) => name),
           refusesLastPrice: index => added[index]?.price === null,
           onMerged: (id, { shop }) => shops.set(id, shop),
           ...(isWritten && {
@@ -209,7 +210,7 @@ export function createAddItemOperations(store: ListStore) {
               { contents, texts, fillsShops, matchesPlurals: isWritten, language },
               names
             )
-            return applyAisleCorrections(tx, list.id, resolved, isCopy)
+            return resolved
           }
         })
         if (items.length + removed.length === 0 && !alwaysUsesKey)

@@ -1,7 +1,6 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
-import { applyAisleCorrections } from '../aisles/assign.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
@@ -151,9 +150,8 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
         const found = await readItems(tx, toLockedList(from))
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
         const copies = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
-        const contents = await applyAisleCorrections(tx, list.id, copies, true)
         await ensureListCurrency(tx, list, found, from.currency)
-        const result = await addOrMergeItems(tx, list, contents, merge, { keepsAisles: true })
+        const result = await addOrMergeItems(tx, list, copies, merge, { isCopy: true })
         const pictures = collectPictureHashes(result.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })
         const added = result.items.flatMap(({ before, after }) =>

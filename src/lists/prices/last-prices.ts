@@ -1,9 +1,15 @@
 // The last price of each item on a list. While an item is on the list, that is its own price, so that edits and undos
 // need no bookkeeping. When it leaves, its price goes into the table `last_prices`, under the list's lock.
 
-import { and, desc, eq, inArray, lte } from 'drizzle-orm'
+import { and, desc, eq, inArray, lte, sql } from 'drizzle-orm'
 import { computeSha256Digest } from '../../shared/crypto.ts'
-import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import {
+  chunkSqlParams,
+  createArrayPlaceholders,
+  type Db,
+  definePrebuiltSqlQuery,
+  padSqlParamsToPowerOfTwo
+} from '../../store/db.ts'
 import { lastPrices } from '../../store/tables.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
@@ -33,9 +39,16 @@ const indexPricedItems = (items: readonly Item[]): Map<string, Item> =>
 const hasKeys = (list: LockedList, keys: readonly string[]) =>
   and(eq(listId, list.id), inArray(itemKey, padSqlParamsToPowerOfTwo(keys)))
 
+const selectByKeys = definePrebuiltSqlQuery((db, length: number) =>
+  db
+    .select({ itemKey, price, pricePer })
+    .from(lastPrices)
+    .where(and(eq(listId, sql.placeholder('list.id')), inArray(itemKey, createArrayPlaceholders('keys', length))))
+)
+
 /**
  * Returns the last price on the list for each item's name, unit and shop; undefined where there is none.
- * @param listed the items that are on the list
+ * @param listed the items on the list, at least those with one of these names
  */
 export async function findLastPrices(
   tx: Db,
@@ -47,9 +60,9 @@ export async function findLastPrices(
   const stems = new Set(wanted.map(({ name }) => stemItemName(name)))
   const namesakes = listed.filter(item => item.price !== null && stems.has(stemItemName(item.name)))
   const found: Map<string, ItemPrice> = indexPricedItems(namesakes)
-  for (const chunk of chunkSqlParams([...new Set(keys)].filter(key => !found.has(key)))) {
-    for (const row of await tx.select({ itemKey, price, pricePer }).from(lastPrices).where(hasKeys(list, chunk)))
-      found.set(row.itemKey, row)
+  for (const chunk of chunkSqlParams([...new Set(keys)].filter(key => !found.has(key))).map(padSqlParamsToPowerOfTwo)) {
+    const rows = (await selectByKeys(tx, { list, keys: chunk }, chunk.length)) as [string, number, number | null][]
+    for (const [key, price, pricePer] of rows) found.set(key, { price, pricePer })
   }
   return keys.map(key => found.get(key)).map(last => last && { price: last.price, pricePer: last.pricePer })
 }

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { ListAccess } from '../../src/lists/access.ts'
+import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
+import { readNamesakes } from '../../src/lists/items/namesakes.ts'
+import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
+import { forEachEngine } from '../helper.ts'
+
+forEachEngine('the namesakes of an addition', engine => {
+  const { site, deviceA, deviceB, add, createAccountWithItems, createList, describeItems } = twoServerFixture(engine)
+
+  const read = (access: ListAccess, names: readonly string[]) =>
+    deviceA.db.transaction(async tx => {
+      const [list] = (await listWriter.lock(tx, [access], Date.now())) as [LockedList]
+      const { items, corrections, itemCount } = await readNamesakes(tx, list, names)
+      return { names: items.map(({ name }) => name), corrections: Object.fromEntries(corrections), itemCount }
+    })
+  const moveToFrozen = (access: ListAccess, id = 0) =>
+    deviceB.itemService.edit(deviceB.db, access, id, { aisle: { value: 'frozen' } })
+
+  test('are the items and corrections of its list that differ only in spelling or number', async () => {
+    const { access, ids } = await createAccountWithItems('PÃES', 'Sal', 'Weißwurst', 'Pão de forma', 'pao')
+    const other = await createList(access.ownerId, 'Festa')
+    await moveToFrozen(other, ...(await add(other, buildItem('Weisswurst'))))
+    for (const id of ids.slice(0, 2)) await moveToFrozen(access, id)
+    assert.deepEqual(await read(access, ['Pão', 'weisswurst']), {
+      names: ['pao', 'Weißwurst', 'PÃES'],
+      corrections: { pao: 'frozen' },
+      itemCount: 5
+    })
+    assert.deepEqual(await read(other, []), { names: [], corrections: {}, itemCount: 1 })
+  })
+
+  test('are found among more names than fit one statement', async () => {
+    const { access, ids } = await createAccountWithItems('Sal')
+    await moveToFrozen(access, ids[0])
+    const names = [...Array.from({ length: 17_000 }, (_, n) => `a${n}`), 'sal']
+    assert.deepEqual(await read(access, names), { names: ['Sal'], corrections: { sal: 'frozen' }, itemCount: 1 })
+  })
+
+  test('include an item whose name starts with the number that was typed', async () => {
+    const { access } = await createAccountWithItems('19 Crimes')
+    const typed = buildItem('Crimes', { thousandths: 19_000, written: '19 Crimes' })
+    await deviceA.itemService.addItems(deviceA.db, access, [typed], { merge: true })
+    assert.deepEqual(await describeItems(access), ['19 Crimes 3'])
+  })
+
+  test('include an item that was renamed without a change since the last addition', async () => {
+    const { access, ids } = await createAccountWithItems('Sal')
+    await deviceA.itemService.addItems(deviceA.db, access, [buildItem('Sal')], { merge: true })
+    await site.database.query(`update compras set tipo = 'Alho' where id_compras = ${ids[0]}`)
+    await deviceA.itemService.addItems(deviceA.db, access, [buildItem('alho')], { merge: true })
+    assert.deepEqual(await describeItems(access), ['Alho 6'])
+  })
+
+  test('include an item that another server adds concurrently', async () => {
+    const { access } = await createAccountWithItems()
+    const names = ['Alho', 'Sal', 'Ovos', 'Leite', 'Arroz']
+    for (const name of names) {
+      await Promise.all(
+        [deviceA, deviceB].map(({ itemService, db }) =>
+          itemService.addItems(db, access, [buildItem(name)], { merge: true })
+        )
+      )
+    }
+    assert.deepEqual(await describeItems(access), names.map(name => `${name} 4`).reverse())
+  })
+})
