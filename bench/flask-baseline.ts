@@ -15,6 +15,9 @@ const folder = fileURLToPath(new URL('guide', import.meta.url))
 const PACKAGES =
   'gunicorn python3-flask python3-flask-sqlalchemy python3-flask-login python3-flaskext.wtf python3-pymysql python3-email-validator'
 
+/** `BENCH_PASSWORD` as a PBKDF2 hash. The Flask application cannot verify argon2 hashes; carrinho verifies both. */
+export const BENCH_WERKZEUG_HASH = `pbkdf2:sha256:1000$salt$${pbkdf2Sync(BENCH_PASSWORD, 'salt', 1000, 32, 'sha256').toString('hex')}`
+
 /**
  * Starts the Flask application on a carrinho database, so that it can log in as `BENCH_ACCOUNT_EMAIL`. Returns
  * undefined if its Python packages are missing.
@@ -37,13 +40,8 @@ export async function startFlaskBaseline(databaseUrl: string): Promise<BenchServ
   return spawnServerUntilReady(port, '/login', () => spawn('gunicorn', args, { cwd: folder, env, stdio: 'ignore' }))
 }
 
-/** Stores the password as a PBKDF2 hash. The Flask application cannot verify argon2 hashes; carrinho verifies both. */
 async function storeWerkzeugHash(databaseUrl: string): Promise<void> {
   const db = await mysql.createConnection(databaseUrl)
-  const hash = pbkdf2Sync(BENCH_PASSWORD, 'salt', 1000, 32, 'sha256').toString('hex')
-  await db.execute('update clientes set password = ? where email = ?', [
-    `pbkdf2:sha256:1000$salt$${hash}`,
-    BENCH_ACCOUNT_EMAIL
-  ])
+  await db.execute('update clientes set password = ? where email = ?', [BENCH_WERKZEUG_HASH, BENCH_ACCOUNT_EMAIL])
   await db.end()
 }

@@ -27,6 +27,7 @@ import { areAllBenchTargetsMet, formatBenchNumber, median, printBenchResults, re
 import { openMariadbSeeder } from './scale-fill.ts'
 import { benchmarkSharedLists } from './shared-lists.ts'
 import { BenchHttpClient } from './visitor.ts'
+import { benchmarkWrites } from './writes.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 4)
@@ -35,7 +36,18 @@ const PAGES = 2000
 const OTHER_ACCOUNTS_ITEMS = 1_000_000
 const LIST_PAGE_LABEL = 'a signed-in page of 20 items: CPU time of the web server'
 /** The benchmarks of a default run. `npm run bench -- list login` runs only the named ones. */
-const BENCHMARKS = ['list', 'together', 'imports', 'login', 'memory', 'visit', 'phone', 'others', 'postgres'] as const
+const BENCHMARKS = [
+  'list',
+  'writes',
+  'together',
+  'imports',
+  'login',
+  'memory',
+  'visit',
+  'phone',
+  'others',
+  'postgres'
+] as const
 const args = process.argv.slice(2)
 // These benchmarks only run on their own, because they fill databases for minutes.
 if (args[0] === 'scale') {
@@ -126,6 +138,7 @@ async function main() {
         await baseline?.stop()
       }
     }
+    if (isSelected('writes')) await benchmarkWrites(app, mariadb)
     if (isSelected('together')) await benchmarkSharedLists(app, await serve(mariadb))
     if (isSelected('imports')) await benchmarkFileImports(() => serve(mariadb))
     if (isSelected('login')) await measureLogin(app, visitor)

@@ -1,0 +1,182 @@
+/**
+ * `npm run bench -- writes`: measures the CPU time of an addition and a tick, relative to an addition in the guide's
+ * Flask application. Each user writes to their own list, with the requests that the page sends. Rounds alternate between
+ * the cases, and end when the background work has finished.
+ */
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import mysql, { type Connection, type RowDataPacket } from 'mysql2/promise'
+import { getCpuMsBetween, readThreadCpuTimes } from './cpu.ts'
+import { BENCH_PASSWORD } from './fill.ts'
+import { BENCH_WERKZEUG_HASH, startFlaskBaseline } from './flask-baseline.ts'
+import type { BenchServerProcess } from './processes.ts'
+import { formatBenchNumber, median, recordBenchResult } from './results.ts'
+import { openMariadbSeeder } from './scale-fill.ts'
+import { BENCH_ITEM_NAMES, BenchHttpClient } from './visitor.ts'
+
+const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
+/** The number of concurrent users; by default that of the page's benchmark. */
+const USERS = Number(process.env.BENCH_USERS ?? 16)
+/** V8 takes some thousand requests to optimise the write path. */
+const WARM_UP_ROUNDS = 4
+/** After this many writes to each list, the added items are deleted, so that the lists keep their size. */
+const WRITES_PER_BURST = 8
+const BURSTS_PER_ROUND = Math.ceil(80 / USERS)
+const BACKGROUND_POLL_INTERVAL_MS = 50
+
+interface User {
+  visitor: BenchHttpClient
+  accountId: number
+  itemId: number
+  writeCount: number
+}
+
+interface CpuCost {
+  webMs: number
+  /** Includes the database, if it runs on this machine. */
+  totalMs: number
+}
+
+interface WriteCase {
+  server: BenchServerProcess
+  users: User[]
+  write(user: User): Promise<void>
+  /** The cost of one write in each round. */
+  costs: CpuCost[]
+}
+
+async function post(
+  { visitor, accountId }: User,
+  path: string,
+  fields: Record<string, string>,
+  status: number
+): Promise<void> {
+  const response = await fetch(visitor.url + path, {
+    method: 'POST',
+    redirect: 'manual',
+    headers: { cookie: visitor.cookie, accept: 'application/json', 'x-account': String(accountId) },
+    body: new URLSearchParams({ csrf_token: visitor.csrfToken, operation: randomUUID(), ...fields })
+  })
+  await response.arrayBuffer()
+  const isLoginRequired = response.headers.get('location')?.includes('/login')
+  if (response.status !== status || isLoginRequired) throw new Error(`${path} returned ${response.status}`)
+}
+
+const getNextName = ({ writeCount }: User): string => BENCH_ITEM_NAMES[writeCount % BENCH_ITEM_NAMES.length] ?? ''
+
+const addItem = (user: User): Promise<void> => post(user, '/carrinho/', { entry: `2 ${getNextName(user)}` }, 201)
+const addFlaskItem = (user: User): Promise<void> =>
+  post(user, '/carrinho/', { product_type: getNextName(user), quantity: '2', local: 'Mercado' }, 302)
+const toggleItem = (user: User): Promise<void> =>
+  post(user, '/carrinho/marcar', { [user.writeCount % 2 === 0 ? 'done' : 'open']: String(user.itemId) }, 200)
+
+async function selectNumber(db: Connection, sql: string): Promise<number> {
+  const [rows] = await db.query<RowDataPacket[]>({ sql, rowsAsArray: true })
+  return Number(rows[0]?.[0])
+}
+
+/** Creates a signed-in user whose list has `itemCount` items on average during a burst of additions. */
+async function createUser(db: Connection, server: BenchServerProcess, itemCount: number): Promise<User> {
+  const email = `${randomUUID()}@example.org`
+  await db.query('insert into clientes (nome, email, password, email_key) values (?)', [
+    ['Ana Martins', email, BENCH_WERKZEUG_HASH, email]
+  ])
+  const accountId = await selectNumber(db, 'select last_insert_id()')
+  const rows = Array.from({ length: itemCount - WRITES_PER_BURST / 2 }, (_, n) => [
+    accountId,
+    `Produto número ${n}`,
+    1,
+    'Mercado'
+  ])
+  await db.query('insert into compras (id_cliente, tipo, quantidade, local) values ?', [rows])
+  const visitor = new BenchHttpClient(server.url)
+  await visitor.logIn(email, BENCH_PASSWORD)
+  return { visitor, accountId, itemId: await selectNumber(db, 'select last_insert_id()'), writeCount: 0 }
+}
+
+async function waitForSuggestionWrites(db: Connection): Promise<void> {
+  const readScores = () => selectNumber(db, 'select sum(score) from remembered')
+  for (;;) {
+    const before = await readScores()
+    await sleep(BACKGROUND_POLL_INTERVAL_MS)
+    if ((await readScores()) === before) return
+  }
+}
+
+async function measureRound(
+  db: Connection,
+  databasePid: number | undefined,
+  { server, users, write }: WriteCase
+): Promise<CpuCost> {
+  const lastItemId = await selectNumber(db, 'select max(id_compras) from compras')
+  const pids = databasePid === undefined ? [server.pid] : [server.pid, databasePid]
+  const before = pids.map(readThreadCpuTimes)
+  for (let burst = 0; burst < BURSTS_PER_ROUND; burst++) {
+    await Promise.all(
+      users.map(async user => {
+        for (let n = 0; n < WRITES_PER_BURST; n++, user.writeCount++) await write(user)
+      })
+    )
+    await db.query('delete from compras where id_compras > ?', [lastItemId])
+  }
+  await waitForSuggestionWrites(db)
+  const writeCount = BURSTS_PER_ROUND * WRITES_PER_BURST * USERS
+  const [webMs = 0, databaseMs = 0] = pids.map(
+    (pid, index) => getCpuMsBetween(before[index] ?? new Map(), readThreadCpuTimes(pid)) / writeCount
+  )
+  return { webMs, totalMs: webMs + databaseMs }
+}
+
+/** Reports the median of the rounds' ratios. The target applies to the web server, as the page's does. */
+function reportRatio(label: string, measured: WriteCase, reference: WriteCase, maxRatio?: number): void {
+  const getRatio = (key: keyof CpuCost) =>
+    median(measured.costs.map((cost, round) => cost[key] / (reference.costs[round] as CpuCost)[key]))
+  const describe = (key: keyof CpuCost) => {
+    const times = [measured, reference].map(({ costs }) => formatBenchNumber(median(costs.map(cost => cost[key]))))
+    return `${formatBenchNumber(getRatio(key))} (${times.join(' to ')} ms)`
+  }
+  recordBenchResult(
+    `${label}: CPU time of the web server`,
+    `${describe('webMs')}; with the database ${describe('totalMs')}`,
+    maxRatio === undefined ? 'no target' : `at most ${maxRatio}`,
+    maxRatio === undefined || getRatio('webMs') <= maxRatio
+  )
+}
+
+/** @param url the MariaDB database that `app` serves */
+export async function benchmarkWrites(app: BenchServerProcess, url: string): Promise<void> {
+  const seeder = await openMariadbSeeder(url)
+  const databasePid = await seeder.findPid()
+  await seeder.end()
+  const db = await mysql.createConnection(url)
+  const baseline = await startFlaskBaseline(url)
+  const createCase = async (
+    server: BenchServerProcess,
+    itemCount: number,
+    write: WriteCase['write']
+  ): Promise<WriteCase> => {
+    const users: User[] = []
+    while (users.length < USERS) users.push(await createUser(db, server, itemCount))
+    return { server, users, write, costs: [] }
+  }
+  try {
+    const addition = await createCase(app, 30, addItem)
+    const longListAddition = await createCase(app, 300, addItem)
+    const tick = await createCase(app, 30, toggleItem)
+    const flaskAddition = baseline && (await createCase(baseline, 30, addFlaskItem))
+    for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+      for (const writeCase of [longListAddition, addition, ...(flaskAddition ? [flaskAddition] : []), tick]) {
+        const cost = await measureRound(db, databasePid, writeCase)
+        if (round >= 0) writeCase.costs.push(cost)
+      }
+    }
+    if (flaskAddition) {
+      reportRatio("an addition to 30 items, relative to the guide's Flask application", addition, flaskAddition, 0.5)
+      reportRatio("a tick, relative to that application's addition", tick, flaskAddition)
+    } else reportRatio('a tick, relative to an addition', tick, addition)
+    reportRatio('an addition to 300 items, relative to 30', longListAddition, addition, 2)
+  } finally {
+    await baseline?.stop()
+    await db.end()
+  }
+}
