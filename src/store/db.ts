@@ -151,7 +151,7 @@ export const createArrayPlaceholders = (name: string, length: number): Placehold
   Array.from({ length }, (_, index) => sql.placeholder(`${name}.${index}`))
 
 /** Creates a row to insert or assign, whose columns are placeholders named `prefix` and the column's key. */
-export const createRowPlaceholders = <K extends string>(keys: readonly K[], prefix = ''): Record<K, SQL> =>
+export const createRowPlaceholders = <K extends string>(keys: readonly K[], prefix = ''): Record<NoInfer<K>, SQL> =>
   Object.fromEntries(keys.map(key => [key, sql`${sql.placeholder(prefix + key)}`])) as Record<K, SQL>
 
 function createParamReader(param: unknown): ParamReader {
