@@ -16,9 +16,9 @@ forEachEngine(
       let restored: Promise<void> | undefined
       const rows = await db
         .withRetry(() =>
-          db.transaction(tx => {
+          db.transaction(async tx => {
             restored ??= proxy.cut().then(proxy.restore)
-            return tx.runRaw({ sql, params: [] }, true)
+            return (await tx.runRaw({ sql, params: [] }, true)).rows
           })
         )
         .finally(() => restored)
