@@ -44,7 +44,7 @@ async function readAllRows(database: TestDatabase): Promise<string[]> {
 forEachEngine(
   'round trips to the database',
   engine => {
-    test('the list page makes at most 2, adding an item at most 10, and deleting one at most 9', async t => {
+    test('the list page makes at most 2, adding an item 9 or 10, ticking one 8, and deleting one 9', async t => {
       const database = await createTestDatabase(t, engine)
       const counter = await startDbRoundTripCounter(t, database)
       // Use a single connection, so that the warm-up prepares every statement on it.
@@ -56,9 +56,12 @@ forEachEngine(
       }
       let shopCount = 0
       // A known name in a new shop creates a new item. The last round trip updates the suggestions, after the response.
-      // An addition makes one more than a deletion, to read the list's aisle corrections.
+      // A name that is on the list takes one more to read its items, and a line without a shop to find its usual one.
       const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
+      const newName = () => `Artigo n${shopCount++}`
       const addForms = {
+        'the full form with a new name': [() => buildAddItemFormFields(client, { tipo: newName(), local: 'Lidl' }), 9],
+        'quick entry of a new name without a shop': [() => buildQuickEntryFormFields(client, `2 ${newName()}`), 10],
         'the full form': [() => buildAddItemFormFields(client, itemInNewShop()), 10],
         'merging into an existing item': [() => buildAddItemFormFields(client, { tipo: 'Leite', local: 'Loja 0' }), 10],
         'quick entry': [() => buildQuickEntryFormFields(client, `2 Leite @Loja ${shopCount++}`), 10],
@@ -94,6 +97,12 @@ forEachEngine(
         const adding = await minRoundTrips(() => send(form()))
         assert.ok(adding > 0 && adding <= max, `round trips for adding by ${formName}: ${adding}`)
       }
+      let tickCount = 0
+      const ticking = await minRoundTrips(async () => {
+        const fields = { [tickCount++ % 2 === 0 ? 'done' : 'open']: String(items.at(-1)?.id) }
+        assert.equal((await client.postJson('/carrinho/marcar', fields)).status, 200)
+      })
+      assert.ok(ticking > 0 && ticking <= 8, `round trips for ticking: ${ticking}`)
       const deletions: number[] = []
       for (const { id } of items.slice(1, 6)) {
         await remove(id)
