@@ -6,6 +6,7 @@ import { aisleCorrectionQueries } from '../../src/lists/aisles/corrections.ts'
 import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
 import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
+import { readNamesakes } from '../../src/lists/items/namesakes.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { findLastPrices, storeLastPrices } from '../../src/lists/prices/last-prices.ts'
@@ -283,13 +284,14 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await remembered.findByPrefix(db, id, 'l', 10)
   await remembered.findByNames(db, id, ['leite', '19 crimes'])
   await remembered.findByWordPrefix(db, id, 'l', 10)
-  await remembered.add(db, { accountId: id, folded: 'pao', ...suggestion })
+  await remembered.add(db, [{ accountId: id, folded: 'pao', ...suggestion }])
   await remembered.addIfExists(db, { accountId: id, folded: 'pao', ...suggestion })
   await remembered.subtractLatest(db, id, 'pao')
   await remembered.has(db, id, 'pao')
   await remembered.remove(db, id, 'pao', now)
   await remembered.trim(db, id, 1)
   await hiddenSuggestions.findAll(db, id)
+  await aisleCorrections.findByStems(db, id, ['leite'])
   await aisleCorrections.findForNames(db, id, ['Leite', 'Pão'])
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }
@@ -367,6 +369,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     const priced = { ...item, price: 100 }
     await storeLastPrices(tx, { ...list, currency: 'EUR' }, [priced])
     await findLastPrices(tx, list, [priced], [])
+    await readNamesakes(tx, list, ['Leite', 'Pão'])
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)

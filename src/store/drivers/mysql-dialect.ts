@@ -1,5 +1,5 @@
 import { sql } from 'drizzle-orm'
-import { MySqlDialect, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/mysql-core'
+import { MySqlDialect, type MySqlInsert, MySqlPreparedQuery, type MySqlSelect } from 'drizzle-orm/mysql-core'
 import { drizzle, type MySqlRemoteDatabase } from 'drizzle-orm/mysql-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
@@ -66,7 +66,9 @@ const flavor: EngineSpecificSql<MySqlRemoteDatabase> = {
       return method === 'all' ? result : { rows: Object.assign([result], result) }
     }),
   insertIfAbsent: (db, table, row) => db.insert(table).ignore().values(row),
-  insertReturningId: async (db, table, row) => (await db.insert(table).values(row))[0].insertId,
+  returningId: insert => insert,
+  onConflictUpdate: (insert: MySqlInsert, _primaryKey, set) => insert.onDuplicateKeyUpdate({ set }),
+  excluded: ({ name }) => sql`values(${sql.identifier(name)})`,
   deleteWithLimit: (db, table, condition, limit) => db.delete(table).where(condition).limit(limit),
   forUpdate: (select: MySqlSelect) => select.for('update'),
   castToBinary: column => sql`cast(${column} as binary)`,
