@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import http from 'node:http'
+import https from 'node:https'
 import type { TestBrowser } from './client.ts'
 import { sendTestRequest } from './requests.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
@@ -16,7 +17,11 @@ export async function openEventStream(t: TestCleanupScope, client: TestBrowser, 
   const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     const headers = { accept: 'text/event-stream', cookie }
-    const outgoing = http.get(client.url + path, { headers, agent: false }, resolve).on('error', reject)
+    const { get } = client.url.startsWith('https:') ? https : http
+    const outgoing = get(client.url + path, { headers, agent: false, rejectUnauthorized: false }, resolve).on(
+      'error',
+      reject
+    )
     registerTestCleanup(t, () => outgoing.destroy())
   })
   let text = ''

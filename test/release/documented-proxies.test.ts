@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import http2 from 'node:http2'
 import { before, describe, test } from 'node:test'
 import { INSTALL_GUIDE_PROXY_NAMES, startInstallGuideProxy } from '../helper/documented-proxies.ts'
+import { openEventStream } from '../helper/event-stream.ts'
 import {
   ApiClient,
   createSignedInBrowser,
@@ -10,6 +11,7 @@ import {
   createTempFolder,
   createTestApiToken,
   createTestDatabase,
+  eventually,
   extractVisibleText,
   type FaultInjectingTcpProxy,
   forEachEngine,
@@ -89,6 +91,13 @@ forEachEngine(
         before(async () => {
           proxy = await startInstallGuideProxy(scope, name, server)
           proxies.set(name, proxy)
+        })
+
+        test('forwards each event of a stream without waiting for more', async t => {
+          const ana = await createSignedInBrowser(t, proxy)
+          const stream = await openEventStream(t, ana)
+          await ana.addItem()
+          await eventually(() => assert.equal(stream.getUpdates().length, 1))
         })
 
         test('login works, and the site sees TLS and the real IP address despite forged headers', async t => {
