@@ -105,6 +105,8 @@ x-mariadb: &mariadb
   pull_policy: never
   # For the fault `mute`, which misroutes the host's packets to its peers.
   cap_add: [NET_ADMIN]
+  # The agent's state files must not wait for a slow disk, or outlive the server.
+  tmpfs: [/run/lab]
   healthcheck:
     <<: *health
     test: ask 127.0.0.1 | grep -q ^phase=running && ask 127.0.0.1 | grep -q -e ^wsrep_local_state=4 -e ^wsrep_cluster_status=Disconnected
@@ -116,6 +118,8 @@ x-galera: &galera
   GALERA_NODES: ${LAB_NET:-172.30.1}.182 ${LAB_NET:-172.30.1}.186
   GALERA_ARBITRATOR: ${LAB_NET:-172.30.1}.189
   GALERA_OPTIONS_FILE: ${GALERA_OPTIONS_FILE:-lab.options}
+  # A slow node takes itself out of service; meanwhile a commit is on one disk only. See docs/running.md.
+  SLOW_NODE_REMOVAL: ${SLOW_NODE_REMOVAL:-on}
   MARIADB_CONFIG: ${MARIADB_CONFIG:-galera.cnf}
   DB_NAME: carrinho
   DB_USER: carrinho

@@ -308,7 +308,7 @@ function getHealthCommand(host: LabHostName): string[] | undefined {
     return [
       'sh',
       '-c',
-      'state=$(ask 127.0.0.1); case $GALERA in on) echo "$state" | grep -q ^wsrep_local_state=4 && echo "$state" | grep -q status=Primary ;; *) echo "$state" | grep -q ^wsrep_cluster_status ;; esac'
+      'state=$(ask 127.0.0.1); case $GALERA in on) echo "$state" | grep -q ^wsrep_local_state=4 && echo "$state" | grep -q status=Primary && ! echo "$state" | grep -q ^service=out ;; *) echo "$state" | grep -q ^wsrep_cluster_status ;; esac'
     ]
   }
   if (host === 'arbitrator') return ['sh', '-c', 'ask 127.0.0.1 | grep -q ^phase=running']

@@ -7,6 +7,7 @@ RUN apt-get update \
  && mkdir -p /run/mysqld && chown mysql:mysql /run/mysqld
 COPY common/render common/ask common/slow-relay /usr/local/bin/
 COPY mariadb/agent mariadb/position mariadb/galera-options mariadb/galera-answers mariadb/decide mariadb/restore-quorum /usr/local/bin/
+COPY mariadb/watch-slow-node mariadb/SlowNodeRules.pm mariadb/SpeedTest.pm mariadb/throttle-disk /usr/local/bin/
 COPY mariadb/entrypoint.sh /usr/local/bin/entrypoint
 COPY mariadb/arbitrator.sh /usr/local/bin/arbitrator
 ENTRYPOINT ["entrypoint"]

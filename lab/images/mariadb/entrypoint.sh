@@ -77,4 +77,6 @@ phase phase=running ${position:+"$position"} ${arguments:+forms=yes}
 mariadbd --user=mysql $arguments $start &
 server=$!
 [ "${GALERA:-on}" = on ] && restore-quorum "$server" &
+# Restart the watcher if it dies, or the node could stay out of service for ever.
+[ "${GALERA:-on}" = on ] && while :; do watch-slow-node || sleep 1; done &
 wait "$server"
