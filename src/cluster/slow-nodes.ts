@@ -4,23 +4,37 @@ import type { Database } from '../store/database.ts'
 const REFRESH_INTERVAL_MS = 5000
 const MAX_AGE_MS = 15_000
 
-/**
- * Returns a function that lists the database nodes that recently slowed down all writes. The result is cached, and a
- * call refreshes it in the background.
- */
-export function createSlowDbNodeFinder({ dialect }: Database): () => string[] {
-  let slowNodes: string[] = []
+export interface SlowDbNodeReport {
+  /** The nodes that delay all writes. */
+  slowNodes: string[]
+  /** The nodes that are out of service, and that commits no longer wait for. */
+  nodesOut: string[]
+}
+
+const EMPTY_REPORT: SlowDbNodeReport = { slowNodes: [], nodesOut: [] }
+
+/** Takes a second or more. A list is empty if its query fails, as it does for a database user without the privilege. */
+export async function fetchSlowDbNodeReport({ dialect }: Pick<Database, 'dialect'>): Promise<SlowDbNodeReport> {
+  return {
+    slowNodes: await dialect.findSlowNodes().catch(() => []),
+    nodesOut: (await dialect.findNodesOut?.().catch(() => [])) ?? []
+  }
+}
+
+/** Returns a function that returns a recent report. The report is cached, and a call refreshes it in the background. */
+export function createSlowDbNodeFinder(database: Database): () => SlowDbNodeReport {
+  let report = EMPTY_REPORT
   let refreshedAt = Number.NEGATIVE_INFINITY
   let isRefreshing = false
   const refresh = async () => {
     isRefreshing = true
-    slowNodes = await dialect.findSlowNodes().catch(() => [])
+    report = await fetchSlowDbNodeReport(database)
     refreshedAt = performance.now()
     isRefreshing = false
   }
   return () => {
     const ageMs = performance.now() - refreshedAt
     if (ageMs > REFRESH_INTERVAL_MS && !isRefreshing) void refresh()
-    return ageMs < MAX_AGE_MS ? slowNodes : []
+    return ageMs < MAX_AGE_MS ? report : EMPTY_REPORT
   }
 }

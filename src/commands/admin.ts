@@ -10,6 +10,7 @@ import {
   TOKEN_SCOPES
 } from '../accounts/tokens/schema.ts'
 import { createTokenService, MAX_TOKENS_PER_ACCOUNT, revokeAccountApiTokens } from '../accounts/tokens/service.ts'
+import { fetchSlowDbNodeReport } from '../cluster/slow-nodes.ts'
 import { readAdminCommandConfig } from '../config/config.ts'
 import { getServerHeartbeatTimeoutMs } from '../config/heartbeat-intervals.ts'
 import { getTranslatorForLanguage } from '../i18n/index.ts'
@@ -162,9 +163,10 @@ export const printDeploymentStatus = () =>
     print(`node: ${info.node}`)
     print(`role: ${info.role}`)
     print(`cluster size: ${info.clusterSize}`)
-    // A database user without the privilege to see replication waits still gets the rest of the status.
-    const slowNodes = await store.dialect.findSlowNodes().catch(() => [])
+    const { slowNodes, nodesOut } = await fetchSlowDbNodeReport(store)
     if (slowNodes.length > 0) print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see docs/running.md)`)
+    if (nodesOut.length > 0)
+      print(`out of service, so a commit may be on one disk only: ${nodesOut.join(', ')} (see docs/running.md)`)
     const { blockers } = await inspectSchema(store.dialect)
     if (blockers.length > 0) throw new CliError(blockers.join('\n'))
     const { found, known, problem, pendingContracts } = await store.readSchemaVersion(store.createSession())

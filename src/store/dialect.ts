@@ -47,6 +47,8 @@ export interface DatabaseDialect {
    * identified. Takes a second or more.
    */
   findSlowNodes(): Promise<string[]>
+  /** Returns the names of the nodes that were taken out of service, on an engine that has such nodes. */
+  findNodesOut?(): Promise<string[]>
   readonly migrator: EngineMigrationAdapter
   gauges(): DbPoolGauges
   /**

@@ -85,6 +85,26 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
   await Promise.all([throttling, ...writers])
 })
 
+test('status and /cluster name a node while the status table lists it as out of service', async t => {
+  const url = await startPerTestDatabaseServer(t, 'mariadb', await createTempFolder(t))
+  const skipReason = skipUnlessInCi(url ? undefined : 'no MariaDB on this machine')
+  if (!url) return t.skip(skipReason)
+  const database = await createTestDatabase(t, 'mariadb', { server: url })
+  const readStatus = async () => (await runCliInChildProcess(['status'], database.env)).stdout
+  assert.match(await readStatus(), /^cluster size: 1\nschema version/m, 'the table is optional')
+
+  await database.query('create database carrinho_cluster')
+  await database.query(`create table carrinho_cluster.nodes_out select 'two' as name`)
+  assert.match(await readStatus(), /^out of service, so a commit may be on one disk only: two /m)
+  const browser = new TestBrowser(t, await startTestServerProcess(t, database.env))
+  const getNodesOut = async () => ((await browser.getJson('/cluster')).json() as { nodesOut: string[] }).nodesOut
+  await eventually(async () => assert.deepEqual(await getNodesOut(), ['two']))
+  assert.match((await browser.get('/cluster')).text, /role="status">[^<]*fora de serviço: two\. [^<]*num só disco/)
+
+  await database.query('delete from carrinho_cluster.nodes_out')
+  await eventually(async () => assert.deepEqual(await getNodesOut(), []))
+})
+
 test('status names the PostgreSQL standby that commits wait for', async t => {
   const url = await startPerTestDatabaseServer(t, 'postgres', await createTempFolder(t))
   const skipReason = skipUnlessInCi(url ? undefined : 'no PostgreSQL on this machine')

@@ -65,7 +65,13 @@ describe('the /cluster demo page', () => {
   test('reports as JSON on which server the session was created, and when', needsOwnProcess, async t => {
     const anonymous = new TestBrowser(t, site.server)
     const response = await anonymous.getJson('/cluster')
-    assert.deepEqual(response.json(), { server: site.server.name, databaseNode: null, slowNodes: [], session: null })
+    assert.deepEqual(response.json(), {
+      server: site.server.name,
+      databaseNode: null,
+      slowNodes: [],
+      nodesOut: [],
+      session: null
+    })
 
     const client = await createSignedInBrowser(t, site.server)
     const other = await startTestServerProcess(t, { ...site.database.env, SERVER_NAME: 'web-other' })

@@ -27,15 +27,17 @@ export function registerClusterDemoPage(
         return {
           server: serverState.serverName,
           databaseNode: request.db.node ?? null,
-          slowNodes: findSlowNodes(),
+          ...findSlowNodes(),
           session
         }
       },
       page: async () => {
         const { node } = await identifyDatabaseNode(request, store)
+        const { slowNodes, nodesOut } = findSlowNodes()
         return reply.page('site/cluster', {
           node,
-          slowNodes: findSlowNodes().join(', '),
+          slowNodes: slowNodes.join(', '),
+          nodesOut: nodesOut.join(', '),
           sessionKnown: !request.outage,
           session: session && {
             server: session.madeOn,

@@ -69,6 +69,8 @@ export const clusterTexts: Translations<typeof pt> = {
   'cluster.js.noAnswer': 'no answer',
   'cluster.js.heldBy': 'held by {name}',
   'cluster.js.direct': 'Direct: no balancer named itself.',
+  'cluster.js.nodesOut':
+    'A database node is out of service: {names}. Until it returns, a new write may be on one disk only.',
   'cluster.js.slow': 'All writes wait for a slow database node: {names}',
   'cluster.js.session': 'Made on {madeOn}, now served by {server}.',
   'cluster.js.noSession': 'Nobody is signed in on this browser.',

@@ -66,6 +66,8 @@ export const clusterTexts = {
   'cluster.js.noAnswer': 'sem resposta',
   'cluster.js.heldBy': 'nas mãos de {name}',
   'cluster.js.direct': 'Direto: nenhum balanceador se identificou.',
+  'cluster.js.nodesOut':
+    'Um nó da base de dados está fora de serviço: {names}. Até voltar, uma nova escrita pode ficar num só disco.',
   'cluster.js.slow': 'Todas as escritas esperam por um nó lento da base de dados: {names}',
   'cluster.js.session': 'Feita em {madeOn}, agora servida por {server}.',
   'cluster.js.noSession': 'Ninguém tem sessão iniciada neste navegador.',

@@ -7,6 +7,7 @@ import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
 import type { DatabaseDialect } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
 import { findSlowGaleraNodes } from './galera-flow-control.ts'
+import { findGaleraNodesOut } from './galera-nodes-out.ts'
 import { connectMysql } from './mysql-connection.ts'
 import {
   classifyMysqlError,
@@ -51,6 +52,7 @@ export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
       findSlowGaleraNodes(() =>
         connectMysql(database, { ...limits, connectMs: SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS }, false)
       ),
+    findNodesOut: () => findGaleraNodesOut(() => connectMysql(database, limits, false)),
     migrator: createMysqlMigrator(database, limits)
   }
 }
