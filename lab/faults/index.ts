@@ -1,6 +1,7 @@
 import { isLabHostName, type LabHostName } from '../runner/network.ts'
 import { createCpuThrottleFault } from './cpu-throttle.ts'
 import { createHaproxyCrashFault } from './crash-haproxy.ts'
+import { createDesyncFault } from './desync.ts'
 import type { Fault } from './fault.ts'
 import { createDbConnectionLimitFault } from './full-connections.ts'
 import { createHostFreezeFault } from './host-freeze.ts'
@@ -18,9 +19,12 @@ import { createHaproxyReloadFault } from './reload-haproxy.ts'
 import { createRollingRestartFault } from './rolling-restart.ts'
 import { createOomKillFault } from './run-out-of-memory.ts'
 import { createSlowDatabaseFault } from './slow-database.ts'
+import { createSlowDiskFault } from './slow-disk.ts'
+import { createSlowSurvivorFault } from './slow-survivor.ts'
 import { createHaproxyStopFault } from './stop-haproxy.ts'
 import { createKeepalivedStopFault } from './stop-keepalived.ts'
 import { createReleaseSwitchFault } from './switch-release.ts'
+import { createWebPartitionFault } from './web-partition.ts'
 
 export type { Fault } from './fault.ts'
 export {
@@ -29,6 +33,7 @@ export {
   createCpuThrottleFault,
   createDatabaseUnreachableFault,
   createDbConnectionLimitFault,
+  createDesyncFault,
   createHaproxyCrashFault,
   createHaproxyReloadFault,
   createHaproxyStopFault,
@@ -45,7 +50,10 @@ export {
   createRollingRestartFault,
   createServerFirstRolloutFault,
   createSlowDatabaseFault,
-  createStaleSurvivorNodeFault
+  createSlowDiskFault,
+  createSlowSurvivorFault,
+  createStaleSurvivorNodeFault,
+  createWebPartitionFault
 }
 
 interface FaultDefinition {
@@ -68,10 +76,13 @@ const FAULT_DEFINITIONS: Readonly<Record<string, FaultDefinition>> = {
   'full-connections': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: createDbConnectionLimitFault },
   mute: { hosts: 'one', hostPattern: /^(mariadb|pg0)/, create: createOneWayPartitionFault },
   starve: { hosts: 'some', create: createCpuThrottleFault },
+  'slow-disk': { hosts: 'some', hostPattern: /^mariadb/, create: createSlowDiskFault },
+  desync: { hosts: 'one', hostPattern: /^mariadb/, create: createDesyncFault },
   'run-out-of-memory': { hosts: 'some', hostPattern: /^(mariadb|pg0)/, create: createOomKillFault },
   'jump-clock': { hosts: 'some', hostPattern: /^web/, create: createClockJumpFault },
   'reload-haproxy': { hosts: 'some', hostPattern: /^haproxy/, create: createHaproxyReloadFault },
   'lose-database': { hosts: 'some', hostPattern: /^web/, create: createDatabaseUnreachableFault },
+  'partition-web': { hosts: 'none', create: createWebPartitionFault },
   'lose-quorum': { hosts: 'one', hostPattern: /^mariadb/, create: createQuorumLossFault },
   'old-survivor': { hosts: 'one', hostPattern: /^mariadb/, create: createStaleSurvivorNodeFault },
   'next-release': { hosts: 'some', hostPattern: /^web/, create: createMigrateFirstRolloutFault },

@@ -1,9 +1,8 @@
 import type { LabCluster } from '../runner/lab.ts'
-import type { LabHostName } from '../runner/network.ts'
+import { type LabHostName, UNUSED_MAC_ADDRESS } from '../runner/network.ts'
 import { areHostsHealthy, type Fault } from './fault.ts'
 
 const DATABASE_HOSTS = /^(mariadb|arbitrator|pg\d)/
-const UNUSED_MAC_ADDRESS = '02:00:00:00:00:01'
 
 const getPeerAddresses = (lab: LabCluster, host: LabHostName) =>
   lab.hosts.filter(other => other !== host && DATABASE_HOSTS.test(other)).map(other => lab.address(other))

@@ -1,4 +1,5 @@
 import type { ScenarioContext } from '../runner/context.ts'
+import { runDocker } from '../runner/docker.ts'
 import type { LabHostName } from '../runner/network.ts'
 import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 
@@ -23,3 +24,19 @@ export const waitForGaleraClusterSize = (context: ScenarioContext, size: number)
     CLUSTER_STATE_WAIT_TIMEOUT_MS,
     async () => (await readGaleraNodeStatus(context, 'mariadb01')).wsrep_cluster_size === String(size)
   )
+
+export interface SlowNodeRemoval {
+  host: LabHostName
+  reason: string
+}
+
+/** Returns each time that a node took itself out of service since the Unix time, from the nodes' logs. */
+export async function readSlowNodeRemovals({ lab }: ScenarioContext, sinceMs: number): Promise<SlowNodeRemoval[]> {
+  const removals: SlowNodeRemoval[] = []
+  for (const host of lab.hosts.filter(name => name.startsWith('mariadb'))) {
+    const log = await runDocker(['logs', '--since', new Date(sinceMs).toISOString(), lab.container(host)])
+    for (const [, reason = ''] of log.matchAll(/^watch-slow-node: out of service: (.*)$/gm))
+      removals.push({ host, reason })
+  }
+  return removals
+}

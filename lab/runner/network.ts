@@ -32,3 +32,6 @@ export const WEB_VIRTUAL_IP_OCTET = 200
 export const DATABASE_VIRTUAL_IP_OCTET = 250
 
 export const isLabHostName = (name: string): name is LabHostName => Object.hasOwn(LAST_IP_OCTET_BY_HOST, name)
+
+/** No host has this address, so packets that are sent to it are lost without an error. */
+export const UNUSED_MAC_ADDRESS = '02:00:00:00:00:01'

@@ -22,6 +22,7 @@ import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
 import type { LabScenario } from '../runner/scenario.ts'
 import { runConcurrentWritersTrial } from '../trials/concurrent-writers.ts'
+import { checkSlowNodeRemovals, createSlowNodeTrials } from '../trials/slow-node-trials.ts'
 import { type FaultTrial, runFaultTrials } from '../trials/trials.ts'
 import { createVirtualIpHolderFinder, WEB_TIER_FAULT_TRIALS } from '../trials/web-trials.ts'
 
@@ -149,6 +150,7 @@ const trials: FaultTrial[] = [
     fault: createOneWayPartitionFault,
     allowedFailures: 0
   },
+  ...createSlowNodeTrials(findBusiestNode),
   // Losing two of three votes always loses quorum. The requirement is that service resumes when the node returns,
   // without manual steps.
   {
@@ -173,7 +175,10 @@ export const scenario: LabScenario = {
   title: 'Nothing lost: every fault, repeated, on MariaDB Galera with an arbitrator',
   source: 'Not measured in any of the documents',
   run: async context => {
-    if (!context.settings.only) await runConcurrentWritersTrial(context)
+    if (!context.settings.only) {
+      await runConcurrentWritersTrial(context)
+      await checkSlowNodeRemovals(context, 'under heavy load', context.startedAt, [])
+    }
     // Start each fault with a complete cluster: a node serves requests long before the arbitrator has rejoined.
     await runFaultTrials(context, trials, () => waitForGaleraClusterSize(context, 3))
   }

@@ -4,6 +4,7 @@ import {
   describeFailedRequests,
   type FailedRequestAllowance
 } from '../checker/failed-request-allowance.ts'
+import { measureLiveUpdateDelays } from '../checker/live-updates.ts'
 import { checkReadConsistency, describeReadConsistency } from '../checker/reads.ts'
 import { describeWriteCountsByKind, measureSessionContinuity, median } from '../checker/statistics.ts'
 import { checkWriteDurability, hasEnoughItemsToVerify } from '../checker/write-durability.ts'
@@ -243,6 +244,29 @@ export function checkLiveUpdateDelivery(context: ScenarioContext): void {
     `while nothing is broken everybody else on a list is notified of a change within ${LIVE_UPDATE_TARGET_MS / 1000} s`,
     checked > 0 && late === 0,
     checked > 0 ? `of ${checked} half within ${median(ms)} ms, the last after ${ms.at(-1)} ms, ${late} later` : 'none'
+  )
+}
+
+/** Checks that live updates arrive while a fault lasts. Hold it for longer than `DELIVERY_TIMEOUT_MS`. */
+export function checkLiveUpdatesDuringFault(context: ScenarioContext, fault: FaultImpactRecord): void {
+  const [startMs, endMs] = [context.startedAt + fault.struckMs, context.startedAt + fault.healingMs]
+  const measure = (withinMs: number): [holds: boolean, evidence: string] => {
+    const { checked, ms } = measureLiveUpdateDelays(
+      context.history,
+      context.liveUpdates,
+      withinMs,
+      ({ fromMs, toMs }) => startMs <= fromMs && toMs <= endMs
+    )
+    if (checked === 0) return [false, 'no change was made']
+    return [
+      ms.every(delay => delay <= withinMs),
+      `of ${checked} half within ${median(ms)} ms, the last after ${ms.at(-1)} ms`
+    ]
+  }
+  context.check(`${fault.name}: live updates arrive while the fault lasts`, ...measure(DELIVERY_TIMEOUT_MS))
+  context.checkLatency(
+    `${fault.name}: live updates arrive within ${LIVE_UPDATE_TARGET_MS / 1000} s`,
+    ...measure(LIVE_UPDATE_TARGET_MS)
   )
 }
 

@@ -48,6 +48,8 @@ export interface FaultTrial {
    * Limits the number of rounds, for a trial whose rounds take minutes and whose behaviour another trial also checks.
    */
   times?: number
+  /** Records the trial's own checks after each round, once the fault has been healed. */
+  checkRound?: (context: ScenarioContext, round: FaultImpactRecord, host: LabHostName) => Promise<void> | void
 }
 
 /** One round's fault record, plus the machine's longest disk and CPU stalls during it, in milliseconds. */
@@ -144,8 +146,8 @@ async function runTrial(
   const rounds: Round[] = []
   const count = Math.min(times, trial.times ?? (hasLatencyTarget(trial) ? times : ROUNDS_WITHOUT_TARGET))
   for (let round = 0; round < count; round += 1) {
-    const fault = trial.fault((await trial.selectHost?.(context, round)) as LabHostName)
-    const record = await context.runFault(fault, {
+    const host = (await trial.selectHost?.(context, round)) as LabHostName
+    const record = await context.runFault(trial.fault(host), {
       displayName: trial.name,
       holdMs: trial.holdMs ?? 4_000,
       holdUntilServed: isSurvivable(trial),
@@ -155,6 +157,7 @@ async function runTrial(
     context.observe(`machine stalls: disk ${stalls.disk} ms, CPU ${stalls.processor} ms`)
     // Extend the record instead of copying it, because its customer measurements are updated when the workload ends.
     rounds.push(Object.assign(record, stalls, { standstillMs: 0 }))
+    await trial.checkRound?.(context, record, host)
     await betweenRounds?.(context)
   }
   await context.stopWorkload()

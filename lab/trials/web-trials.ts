@@ -10,10 +10,12 @@ import {
   createMigrateFirstRolloutFault,
   createNetworkCutFault,
   createRollingRestartFault,
-  createServerFirstRolloutFault
+  createServerFirstRolloutFault,
+  createWebPartitionFault
 } from '../faults/index.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
+import { checkLiveUpdatesDuringFault } from './common-checks.ts'
 import type { FaultTrial } from './trials.ts'
 
 /** Returns a host selector for a trial, which finds the host that currently holds the virtual IP address. */
@@ -91,6 +93,13 @@ export const WEB_TIER_FAULT_TRIALS: readonly FaultTrial[] = [
     pauseMs: 2_500,
     // Longer than READY_GRACE_MS and than the request deadline.
     holdMs: 12_000
+  },
+  {
+    name: 'web servers: no traffic between them',
+    fault: createWebPartitionFault,
+    allowedFailures: 0,
+    holdMs: 9_000,
+    checkRound: checkLiveUpdatesDuringFault
   },
   {
     name: 'web server: its clock 2 h ahead',

@@ -44,6 +44,9 @@ test('the list of fault names includes every documented fault', () => {
     'old-survivor',
     'starve',
     'run-out-of-memory',
+    'slow-disk',
+    'desync',
+    'partition-web',
     'mute',
     'jump-clock',
     'reload-haproxy'
