@@ -70,7 +70,7 @@ export const clusterTexts: Translations<typeof pt> = {
   'cluster.js.heldBy': 'en manos de {name}',
   'cluster.js.direct': 'Directo: ningún balanceador se identificó.',
   'cluster.js.nodesOut':
-    'Un nodo de la base de datos está fuera de servicio: {names}. Hasta que vuelva, una escritura nueva puede quedar en un solo disco.',
+    'Un nodo de la base de datos está fuera de servicio: {names}. Mientras tanto, una escritura nueva podría quedar en un solo disco.',
   'cluster.js.slow': 'Todas las escrituras esperan a un nodo lento de la base de datos: {names}',
   'cluster.js.session': 'Hecha en {madeOn}, ahora servida por {server}.',
   'cluster.js.noSession': 'Nadie ha entrado en este navegador.',
