@@ -414,7 +414,10 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
       })
       await page.goto(path, { waitUntil: 'networkidle' })
       assert.ok(bytes > 5_000 && bytes < 40_000, `${path}: ${bytes} bytes`)
-      assert.ok(responses.length > 3, 'styles and scripts are separate files')
+      assert.ok(
+        responses.some(([type]) => type === 'script'),
+        'the script is a separate file'
+      )
       for (const [type, caching] of responses) {
         if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')
         else assert.match(caching, /max-age=31536000, immutable/)

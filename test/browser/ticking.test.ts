@@ -70,7 +70,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     })
     await page.goto('/carrinho/', { waitUntil: 'commit' })
     await locateItemCheckbox(page, 'Leite').check()
-    assert.equal(await page.locator('style').count(), 0, 'the page must have no inline style element')
+    assert.equal(await page.locator('style:not([data-href])').count(), 0, 'only the stylesheet may be embedded')
     release()
     await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
     await expectListRows(page, ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'])
