@@ -105,7 +105,11 @@ describe('the /cluster demo page', () => {
       client.moveTo(site.server)
       const getLinks = async () => findHtmlTagAttributes((await client.get(path)).text, 'a').map(({ href }) => href)
       assert.ok(!(await getLinks()).includes('/cluster'), path)
-      assert.ok(!client.page.includes(site.server.name), path)
+      // Outside the footer, /conta names the server of each session.
+      assert.ok(
+        !client.page.slice(path === '/conta' ? client.page.indexOf('<footer') : 0).includes(site.server.name),
+        path
+      )
       client.moveTo(withServerLine)
       assert.ok((await getLinks()).includes('/cluster'), path)
       assert.ok(client.page.includes(withServerLine.name), path)
