@@ -221,7 +221,7 @@ const describeAllowance = (allowance: FailedRequestAllowance): string =>
         ? 'requests fail only with a 503 page that retries'
         : `at most ${allowance} requests fail`
 
-/** The latency target for live updates. The application polls its database once a second. */
+/** The latency target for live updates. Without a hint, the application's poll finds a change within a second. */
 const LIVE_UPDATE_TARGET_MS = 2_000
 /**
  * The time allowed for a live update to arrive. A change that is closer than this to a fault or to the end of the
@@ -231,14 +231,15 @@ const DELIVERY_TIMEOUT_MS = 3 * LIVE_UPDATE_TARGET_MS
 
 /** Checks that, outside of faults, every change reaches the list's other members as a live update. */
 export function checkLiveUpdateDelivery(context: ScenarioContext): void {
-  const { checked, ms } = context.measureLiveUpdates(DELIVERY_TIMEOUT_MS)
-  const missed = ms.filter(delay => !Number.isFinite(delay)).length
+  const expected = context.measureLiveUpdates(DELIVERY_TIMEOUT_MS)
+  const missed = expected.ms.filter(delay => !Number.isFinite(delay)).length
+  // The shorter window leaves changes to check even in a run whose faults follow each other closely.
+  const { checked, ms } = context.measureLiveUpdates(LIVE_UPDATE_TARGET_MS)
   const late = ms.filter(delay => delay > LIVE_UPDATE_TARGET_MS).length
   context.check(
     'while nothing is broken everybody else on a list is notified of each change',
-    // The shorter window leaves changes to check even in a run whose faults follow each other closely.
-    missed === 0 && context.measureLiveUpdates(LIVE_UPDATE_TARGET_MS).checked > 0,
-    `${context.liveUpdates.length} live updates arrived; of ${checked} expected outside of faults, ${missed} did not`
+    missed === 0 && checked > 0,
+    `${context.liveUpdates.length} live updates arrived; of ${expected.checked} expected outside of faults, ${missed} did not`
   )
   context.checkLatency(
     `while nothing is broken everybody else on a list is notified of a change within ${LIVE_UPDATE_TARGET_MS / 1000} s`,
