@@ -1,5 +1,6 @@
 import { and, desc, eq, gt, ne, sql } from 'drizzle-orm'
-import { type Db, definePrebuiltSqlQuery } from '../../store/db.ts'
+import type { Db } from '../../store/db.ts'
+import { definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { accounts, sessions } from '../../store/tables.ts'
 
 /** A row of `sessions`. Times are milliseconds since the Unix epoch. */

@@ -1,13 +1,8 @@
 // The aisles that a list's users chose for item names (table `aisle_corrections`). They change only under the list's lock.
 
 import { and, desc, eq, inArray, lte, sql } from 'drizzle-orm'
-import {
-  chunkSqlParams,
-  createArrayPlaceholders,
-  type Db,
-  definePrebuiltSqlQuery,
-  padSqlParamsToPowerOfTwo
-} from '../../store/db.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections } from '../../store/tables.ts'
 import { toStoredNameStem } from '../items/name-stems.ts'
 import { MAX_AISLE_CORRECTIONS_PER_LIST } from '../limits.ts'

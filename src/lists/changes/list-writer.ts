@@ -1,16 +1,14 @@
 import { and, asc, count, eq, getTableColumns, inArray, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { Rollback } from '../../store/errors.ts'
 import {
-  chunkSqlParams,
   createArrayPlaceholders,
   createRowPlaceholders,
-  type Db,
   definePrebuiltSqlInsert,
   definePrebuiltSqlQuery,
   definePrebuiltSqlWrite,
-  mapRawRow,
-  padSqlParamsToPowerOfTwo
-} from '../../store/db.ts'
-import { Rollback } from '../../store/errors.ts'
+  mapRawRow
+} from '../../store/prebuilt-statements.ts'
 import { items, lists } from '../../store/tables.ts'
 import {
   canWriteListSql,

@@ -2,13 +2,8 @@
 // stem, so all other items are read by name alone. SQL cannot compute stems, and older releases would not store them.
 
 import { and, eq, inArray, sql } from 'drizzle-orm'
-import {
-  chunkSqlParams,
-  createArrayPlaceholders,
-  type Db,
-  definePrebuiltSqlQuery,
-  padSqlParamsToPowerOfTwo
-} from '../../store/db.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections, items } from '../../store/tables.ts'
 import type { Aisle } from '../aisles/aisle.ts'
 import { aisleCorrectionQueries } from '../aisles/corrections.ts'

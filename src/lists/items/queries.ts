@@ -1,5 +1,6 @@
 import { and, desc, eq, getTableColumns, gt, gte, inArray, lt, ne, type Placeholder, type SQL, sql } from 'drizzle-orm'
-import { type Db, definePrebuiltSqlQuery, mapRawRow, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { definePrebuiltSqlQuery, mapRawRow } from '../../store/prebuilt-statements.ts'
 import { accounts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,

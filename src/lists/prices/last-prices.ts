@@ -3,13 +3,8 @@
 
 import { and, desc, eq, inArray, lte, sql } from 'drizzle-orm'
 import { computeSha256Digest } from '../../shared/crypto.ts'
-import {
-  chunkSqlParams,
-  createArrayPlaceholders,
-  type Db,
-  definePrebuiltSqlQuery,
-  padSqlParamsToPowerOfTwo
-} from '../../store/db.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { lastPrices } from '../../store/tables.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'

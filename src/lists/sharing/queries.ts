@@ -1,5 +1,6 @@
 import { and, asc, count, desc, eq, getTableColumns, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
-import { type Db, definePrebuiltSqlQuery, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { accounts, invitations, type ListRole, lists, type MemberRole, members } from '../../store/tables.ts'
 import {
   createOwnerListAccess,

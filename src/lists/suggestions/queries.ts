@@ -13,15 +13,14 @@ import {
   type SQL,
   sql
 } from 'drizzle-orm'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import {
   createArrayPlaceholders,
   createRowPlaceholders,
-  type Db,
   definePrebuiltSqlQuery,
   definePrebuiltSqlWrite,
-  mapRawRow,
-  padSqlParamsToPowerOfTwo
-} from '../../store/db.ts'
+  mapRawRow
+} from '../../store/prebuilt-statements.ts'
 import { rememberedItems } from '../../store/tables.ts'
 
 const HALF_LIFE_MS = 30 * 24 * 60 * 60_000
