@@ -1,13 +1,12 @@
-import { SimulatedBrowser } from './browser.ts'
+import { SimulatedBrowser, type SimulatedBrowserResponse } from './browser.ts'
 import type { RequestRecord, ShopperWorkloadOptions } from './history.ts'
 import { sendAndRecordRequest } from './recorder.ts'
-import { signUpSimulatedBrowser } from './sign-up.ts'
+import { RecordingBrowserSession } from './session.ts'
 
 /**
  * The maximum number of concurrent probes. During an outage, more would only queue up ahead of the customers' requests.
  */
 const MAX_IN_FLIGHT = 50
-const PASSWORD = 'uma palavra-passe de laboratório'
 
 /**
  * Requests its own account's list at a fixed interval, each time on a new connection and without waiting for earlier
@@ -24,11 +23,18 @@ export class AvailabilityProbe {
     this.#browser = new SimulatedBrowser(options.site, false)
   }
 
-  /** Creates the probe's account. These requests are not recorded in the history. Throws if the sign-up fails. */
+  /** Creates the probe's account. These requests are not recorded in the history. Throws if its list is unreadable. */
   async signUp(): Promise<void> {
-    const { prefix, run } = this.#options
-    const email = `${prefix}probe.${run}@example.org`
-    await signUpSimulatedBrowser(this.#browser, { name: `Probe ${run}`, email, password: PASSWORD })
+    const name = `${this.#options.prefix}probe`
+    const session = new RecordingBrowserSession(name, this.#options, () => undefined, this.#browser)
+    await session.signUp()
+    // Without causal reads, a sign-up can fail after creating the account. This read then logs in.
+    const { outcome, status, error } = await session.sendWithRetry('probe', {}, () => this.#readList())
+    if (outcome !== 'ok') throw new Error(`the probe cannot read its list: ${status ?? error}`)
+  }
+
+  #readList(): Promise<SimulatedBrowserResponse> {
+    return this.#browser.get('/carrinho/', { accept: 'application/json' })
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -36,9 +42,7 @@ export class AvailabilityProbe {
     const startedAt = performance.now()
     for (let count = 0; !signal.aborted; count += 1) {
       if (inFlight.size < MAX_IN_FLIGHT) {
-        const pending = sendAndRecordRequest(this.#onRecord, { who: 'probe', what: 'probe' }, () =>
-          this.#browser.get('/carrinho/', { accept: 'application/json' })
-        )
+        const pending = sendAndRecordRequest(this.#onRecord, { who: 'probe', what: 'probe' }, () => this.#readList())
         inFlight.add(pending)
         pending.finally(() => inFlight.delete(pending))
       }

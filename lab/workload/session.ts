@@ -27,8 +27,13 @@ export class RecordingBrowserSession {
   readonly #options: ShopperWorkloadOptions
   readonly #onRecord: (record: RequestRecord) => void
 
-  constructor(name: string, options: ShopperWorkloadOptions, onRecord: (record: RequestRecord) => void) {
-    this.browser = new SimulatedBrowser(options.site)
+  constructor(
+    name: string,
+    options: ShopperWorkloadOptions,
+    onRecord: (record: RequestRecord) => void,
+    browser: SimulatedBrowser = new SimulatedBrowser(options.site)
+  ) {
+    this.browser = browser
     this.#name = name
     this.#options = options
     this.#onRecord = onRecord
