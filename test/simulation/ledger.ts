@@ -211,15 +211,23 @@ export class SimulationActionLedger {
     if (kind === 'clear' || (kind === 'delete' && !change)) {
       // Another user may have removed the items first.
       const remaining = this.site.items().filter(item => item.listId === listId)
-      const isTargeted = (item: SimulationDbItem) =>
-        rows.some(({ id, name }) => (id.includes('_') ? name === item.name : id === String(item.id)))
-      return !remaining.some(isTargeted)
+      return !remaining.some(item => rows.some(row => this.isRowOfItem(row, item)))
     }
     if (kind !== 'add') return changed.length > 0
     const open = this.site.items().filter(item => !item.isTicked && (listId === 0 || item.listId === listId))
     return lines.every(line =>
       open.some(({ name, quantity }) => name === line.name && [1, quantity].includes(line.quantity))
     )
+  }
+
+  /**
+   * An unsent row stands for the item that its addition changed, or else for any item of that name. Names alone are
+   * ambiguous: undoing a deletion can restore a second item with the same name.
+   */
+  private isRowOfItem(row: DisplayedItemValues, item: SimulationDbItem): boolean {
+    if (!row.id.includes('_')) return row.id === String(item.id)
+    const added = this.find(row.id)?.change?.detail.items.find(({ id }) => this.items.get(id)?.name === row.name)
+    return added ? added.id === item.id : row.name === item.name
   }
 
   private checkOnce({ change, description }: SimulatedActionWithOutcome): void {
