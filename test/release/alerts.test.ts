@@ -109,8 +109,10 @@ test("every metric and label in the alert rules exists in a server's /metrics", 
   const server = await startTestServerProcess(t, env)
   const client = await createSignedInBrowser(t, server)
   let metrics = ''
+  let attempt = 0
   await eventually(async () => {
-    await client.addItem()
+    // Each attempt needs a new item: only a change sends a hint, and only once the server has discovered its peer.
+    await client.addItem({ tipo: `item ${++attempt}` })
     const responses = await Promise.all([server, peer].map(({ url }) => sendTestRequest(`${url}/metrics`)))
     metrics = responses.map(({ text }) => text).join('\n')
     assert.match(metrics, /^carrinho_hints_received_total/m)

@@ -279,9 +279,12 @@ forEachEngine('a rolling upgrade with clients of release 1.0', engine => {
     await tabs.addAsMembers('café', 'chá')
 
     await replaceServer(servers[0])
-    const status = await run(['status'])
-    assert.ok(status.includes(`${servers[0].name}, release ${RELEASE_VERSION},`), status)
-    assert.ok(status.includes(`${servers[1].name}, release 1.0.0,`), status)
+    // A server can be ready before it has written its first heartbeat.
+    await eventually(async () => {
+      const status = await run(['status'])
+      assert.ok(status.includes(`${servers[0].name}, release ${RELEASE_VERSION},`), status)
+      assert.ok(status.includes(`${servers[1].name}, release 1.0.0,`), status)
+    })
     await expectService('bananas')
     await tabs.addAsMembers('mel', 'atum')
     await assertNewFieldsSurviveOldServer(cluster)
