@@ -274,6 +274,6 @@ function checkMemoryGrowth(context: ScenarioContext, samples: readonly MetricsSa
     context.check(
       `memory is flat: at most ${MAX_GROWTH_MB_PER_HOUR} MB an hour`,
       checkedCount > 0 && isFlat,
-      rows.map(row => `${row[0]}: ${row[5]} MB/hour`).join('; ')
+      `slopes in MB/hour: ${rows.map(row => `${row[0]}: ${row[5]}`).join('; ')}`
     )
 }
