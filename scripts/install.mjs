@@ -17,6 +17,10 @@ const packages = {
   caddy: 'caddy',
   promtool: 'prometheus',
   chromium: 'chromium-headless-shell',
+  chromedriver: 'chromium-driver',
+  firefox: 'firefox-esr',
+  // WebKitGTK has no headless mode, and needs glib-networking for HTTPS.
+  webkit: 'webkit2gtk-driver xvfb glib-networking',
   // Tools that individual tests need: a C compiler, openssl, prlimit, the database backup clients, a connection pooler,
   // systemd-analyze and the BusyBox shell.
   tools: 'gcc libc6-dev openssl util-linux mariadb-client postgresql-client pgbouncer systemd busybox'
@@ -45,8 +49,9 @@ function readOsRelease() {
 export function filterAptInstallableServers(missing) {
   const release = readOsRelease()
   if (process.getuid?.() !== 0 || !/^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(release)) return []
-  // Ubuntu has Chromium only as a snap, which does not run in most places tests run.
-  return missing.filter(name => packages[name] && !(name === 'chromium' && /^ID=ubuntu/m.test(release)))
+  // Ubuntu has Chromium and Firefox only as snaps, which do not run in most places tests run.
+  const snaps = /^ID=ubuntu/m.test(release) ? ['chromium', 'chromedriver', 'firefox'] : []
+  return missing.filter(name => packages[name] && !snaps.includes(name))
 }
 
 function run(command, args) {
@@ -89,10 +94,14 @@ export function installServersWithApt(names) {
   console.error(`apt-get took ${Math.round((Date.now() - startedAt) / 1000)} s`)
 }
 
-export const TRAEFIK_PREFIX = fileURLToPath(new URL('../.test/traefik', import.meta.url))
+/** The conda-forge packages of the programs that Debian does not package. */
+export const CONDA_PACKAGES = { traefik: 'traefik=3', geckodriver: 'geckodriver' }
 
-/** Installs Traefik, which Debian does not package, below the repository. */
-export function installTraefik() {
-  console.error(`Installing with micromamba, for the tests: traefik, in ${TRAEFIK_PREFIX}`)
-  run('micromamba', ['create', '--yes', '--prefix', TRAEFIK_PREFIX, '--channel', 'conda-forge', 'traefik=3'])
+export const getCondaPrefix = name => fileURLToPath(new URL(`../.test/${name}`, import.meta.url))
+
+/** Installs one of CONDA_PACKAGES below the repository. */
+export function installWithMicromamba(name) {
+  const prefix = getCondaPrefix(name)
+  console.error(`Installing with micromamba, for the tests: ${name}, in ${prefix}`)
+  run('micromamba', ['create', '--yes', '--prefix', prefix, '--channel', 'conda-forge', CONDA_PACKAGES[name]])
 }

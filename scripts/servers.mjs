@@ -19,7 +19,13 @@ import {
 } from 'node:fs'
 import { freemem, tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { filterAptInstallableServers, installServersWithApt, installTraefik, TRAEFIK_PREFIX } from './install.mjs'
+import {
+  CONDA_PACKAGES,
+  filterAptInstallableServers,
+  getCondaPrefix,
+  installServersWithApt,
+  installWithMicromamba
+} from './install.mjs'
 import { reserveFreePort } from './ports.mjs'
 
 export const TEST_DEPENDENCY_NAMES = [
@@ -34,18 +40,8 @@ export const TEST_DEPENDENCY_NAMES = [
   'tools'
 ]
 
-const ENV_VARIABLES = {
-  mariadb: 'CARRINHO_TEST_MARIADB',
-  postgres: 'CARRINHO_TEST_POSTGRES',
-  haproxy: 'CARRINHO_TEST_HAPROXY',
-  nginx: 'CARRINHO_TEST_NGINX',
-  apache: 'CARRINHO_TEST_APACHE',
-  caddy: 'CARRINHO_TEST_CADDY',
-  traefik: 'CARRINHO_TEST_TRAEFIK',
-  promtool: 'CARRINHO_TEST_PROMTOOL',
-  chromium: 'CARRINHO_TEST_CHROMIUM',
-  tools: 'CARRINHO_TEST_TOOLS'
-}
+/** Returns the variable that gives the tests a server's URL or a program's path. */
+const getEnvVariable = name => `CARRINHO_TEST_${name.toUpperCase()}`
 
 const DOCKER_IMAGES = { mariadb: 'mariadb:11.8', postgres: 'postgres:17', haproxy: 'haproxy:3.0' }
 
@@ -95,13 +91,17 @@ const binaryFinders = {
   nginx: () => findBinary(['nginx']),
   apache: () => findBinary(['apache2']),
   caddy: () => findBinary(['caddy']),
-  traefik: () => findBinary(['traefik'], [join(TRAEFIK_PREFIX, 'bin')]),
+  traefik: () => findBinary(['traefik'], [join(getCondaPrefix('traefik'), 'bin')]),
   promtool: () => findBinary(['promtool']),
   // Prefer the headless shell, Playwright's default: the full browser draws a window for each test.
   chromium: () =>
     findBinary(['chromium-headless-shell']) ??
     findBinary(['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chrome']) ??
     macApps.find(isExecutable),
+  chromedriver: () => findBinary(['chromedriver']),
+  firefox: () => findBinary(['firefox-esr', 'firefox']),
+  geckodriver: () => findBinary(['geckodriver'], [join(getCondaPrefix('geckodriver'), 'bin')]),
+  webkit: () => findBinary(['Xvfb']) && findBinary(['WebKitWebDriver']),
   tools: () => REQUIRED_TOOLS.every(name => findBinary([name], postgresFolders())) && REQUIRED_TOOLS.join(',')
 }
 
@@ -352,18 +352,7 @@ const startInDocker = {
 /** For executables that tests start with their own settings: starts nothing, and only passes on the path. */
 const providePathOnly = async (_folder, path) => ({ url: path, stop: async () => {} })
 
-const startNatively = {
-  mariadb: startMariadb,
-  postgres: startPostgres,
-  haproxy: providePathOnly,
-  nginx: providePathOnly,
-  apache: providePathOnly,
-  caddy: providePathOnly,
-  traefik: providePathOnly,
-  promtool: providePathOnly,
-  chromium: providePathOnly,
-  tools: providePathOnly
-}
+const startNatively = { mariadb: startMariadb, postgres: startPostgres }
 
 /**
  * Starts an extra server for one test, with its data in `folder`. Returns undefined if the server is not installed.
@@ -383,7 +372,7 @@ async function startServer(name, base, mayDownload) {
   mkdirSync(folder)
   const password = randomBytes(12).toString('hex')
   const binaries = binaryFinders[name]()
-  if (binaries) return startNatively[name](folder, binaries, password)
+  if (binaries) return (startNatively[name] ?? providePathOnly)(folder, binaries, password)
   if (!mayDownload) throw new Error('not installed')
   if (startInDocker[name] && hasDocker()) return startInDocker[name](folder, password)
   throw new Error(startInDocker[name] ? 'not installed, and Docker is unavailable' : 'not installed')
@@ -414,7 +403,7 @@ function createReadableFolder(prefix) {
   return folder
 }
 
-const getConfiguredServer = name => process.env[ENV_VARIABLES[name]]
+const getConfiguredServer = name => process.env[getEnvVariable(name)]
 
 /**
  * Installs the wanted servers that are missing, where apt-get or micromamba can.
@@ -422,7 +411,7 @@ const getConfiguredServer = name => process.env[ENV_VARIABLES[name]]
  */
 export function installMissingTestServers(wanted) {
   const missing = wanted.filter(name => !getConfiguredServer(name) && !binaryFinders[name]())
-  if (missing.includes('traefik') && findBinary(['micromamba'])) installTraefik()
+  for (const name of missing) if (name in CONDA_PACKAGES && findBinary(['micromamba'])) installWithMicromamba(name)
   const names = filterAptInstallableServers(missing)
   if (names.length > 0) installServersWithApt(names)
 }
@@ -449,14 +438,14 @@ export async function startTestDependencies({
   await Promise.all(
     wanted.map(async name => {
       if (getConfiguredServer(name)) {
-        env[ENV_VARIABLES[name]] = getConfiguredServer(name)
+        env[getEnvVariable(name)] = getConfiguredServer(name)
         return
       }
       try {
         const isDatabase = name === 'mariadb' || name === 'postgres'
         const server = await startServer(name, (isDatabase && memory) || base, installs)
         started.push(server)
-        env[ENV_VARIABLES[name]] = server.url
+        env[getEnvVariable(name)] = server.url
       } catch (error) {
         missing.push({ name, reason: error.message })
       }

@@ -29,8 +29,14 @@ const SLOW_FOLDERS = ['test/browser', 'test/cluster', 'test/deploy', 'test/limit
 /** The one browser test that runs despite SLOW_FOLDERS, so that every run opens the pages in a browser. */
 const BROWSER_SMOKE_TEST = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']
-/** The only test that needs Traefik, which apt-get cannot install. */
-const TRAEFIK_TEST = 'test/release/documented-proxies.test.ts'
+/** Programs that few test files need, each with the start of those files' paths. They are installed only for them. */
+const ON_DEMAND_PROGRAMS = {
+  traefik: 'test/release/documented-proxies',
+  chromedriver: 'test/browser/journeys/chromium',
+  firefox: 'test/browser/journeys/firefox',
+  geckodriver: 'test/browser/journeys/firefox',
+  webkit: 'test/browser/journeys/webkit'
+}
 const mustHaveAll = isAll && Boolean(process.env.CI)
 
 /**
@@ -161,7 +167,8 @@ async function main() {
     if (built.status !== 0) return built.status ?? 1
   }
   const startedAt = Date.now()
-  const allServers = [...TEST_DEPENDENCY_NAMES, ...(files.includes(TRAEFIK_TEST) ? ['traefik'] : [])]
+  const isNeeded = name => files.some(file => file.startsWith(ON_DEMAND_PROGRAMS[name]))
+  const allServers = [...TEST_DEPENDENCY_NAMES, ...Object.keys(ON_DEMAND_PROGRAMS).filter(isNeeded)]
   const wanted = isFast ? [] : isQuick ? QUICK_SERVERS : allServers
   const { env, missing, memory, stop } = await startTestDependencies({ wanted, inMemory: true, installs: isAll })
   try {

@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict'
-import { execFile } from 'node:child_process'
-import { readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { writeFile } from 'node:fs/promises'
 import { describe, test } from 'node:test'
-import { promisify } from 'node:util'
+import { createSelfSignedCertificate } from '../helper/certificates.ts'
 import {
   createTempFolder,
   generateAccountDetails,
@@ -20,33 +18,13 @@ import {
   translateToPortuguese
 } from './browser.ts'
 
-const run = promisify(execFile)
-
 describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
   const site = setUpSuiteSiteWithChromium()
 
   test('the browser stores the __Host- cookies, and logging out clears web storage but not the CSRF, device and language cookies', async t => {
     const folder = await createTempFolder(t)
-    const [key, certificate] = [join(folder, 'key.pem'), join(folder, 'certificate.pem')]
-    await run('openssl', [
-      'req',
-      '-x509',
-      '-newkey',
-      'rsa:2048',
-      '-nodes',
-      '-days',
-      '2',
-      '-subj',
-      '/CN=localhost',
-      '-addext',
-      'subjectAltName=DNS:localhost',
-      '-keyout',
-      key,
-      '-out',
-      certificate
-    ])
-    const combinedPem = join(folder, 'both.pem')
-    await writeFile(combinedPem, `${await readFile(certificate, 'utf8')}${await readFile(key, 'utf8')}`)
+    const { certificate, pem } = await createSelfSignedCertificate(folder)
+    await writeFile(certificate, pem)
     const server = await startTestServerProcess(t, { ...site.database.env, PORT: String(await reserveFreePort()) })
     const haproxy = await startTestHaproxy(
       t,
@@ -60,7 +38,7 @@ defaults
   timeout server 10s
   option forwardfor
 frontend in
-  bind 127.0.0.1:${port} ssl crt ${combinedPem}
+  bind 127.0.0.1:${port} ssl crt ${certificate}
   http-request set-header X-Forwarded-Proto https
   default_backend web
 backend web

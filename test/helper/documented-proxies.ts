@@ -1,17 +1,14 @@
 import assert from 'node:assert/strict'
-import { execFile } from 'node:child_process'
-import { appendFile, chmod, readFile, writeFile } from 'node:fs/promises'
+import { chmod, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { buildApacheArguments, buildApacheConfig } from './apache.ts'
+import { createSelfSignedCertificate } from './certificates.ts'
 import { readInstallGuideFile } from './documented-files.ts'
 import { reserveFreePort } from './ports.ts'
 import { startProxyProcess } from './proxy-process.ts'
 import { sendTestRequest } from './requests.ts'
 import { createTempFolder, type TestCleanupScope } from './scope.ts'
 import { eventually } from './timeouts.ts'
-
-const run = promisify(execFile)
 
 /** The local folder, ports and web server that replace those in a file of deploy/, so that a test can run it. */
 interface LocalSetup {
@@ -105,26 +102,9 @@ export async function startInstallGuideProxy(
   // Some proxies run their workers as another user.
   await chmod(folder, 0o755)
   const setup = { folder, http: await reserveFreePort(), https: await reserveFreePort(), server }
-  const [key, certificate] = [join(folder, 'carrinho.key'), join(folder, 'carrinho.pem')]
-  await run('openssl', [
-    'req',
-    '-x509',
-    '-newkey',
-    'rsa:2048',
-    '-nodes',
-    '-days',
-    '2',
-    '-subj',
-    '/CN=localhost',
-    '-addext',
-    'subjectAltName=DNS:localhost',
-    '-keyout',
-    key,
-    '-out',
-    certificate
-  ])
+  const { certificate, pem } = await createSelfSignedCertificate(folder)
   // HAProxy needs the certificate and key in one file; the other proxies read only the certificate from it.
-  await appendFile(certificate, await readFile(key))
+  await writeFile(certificate, pem)
   const { text, args } = await configBuilders[name](setup)
   // Traefik takes the format from the extension.
   const file = join(folder, name === 'traefik' ? 'config.yml' : 'config')

@@ -1,5 +1,6 @@
 import { once } from 'node:events'
-import { createServer, type IncomingMessage, type OutgoingHttpHeaders, request } from 'node:http'
+import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type RequestListener, request } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
@@ -24,13 +25,18 @@ export interface InterceptingHttpProxy {
 
 /**
  * Starts a reverse proxy that can respond in the server's place. Unlike Playwright's routes, it also sees a service
- * worker's requests.
+ * worker's requests. With `pem`, a certificate for `localhost` and its key, it terminates TLS.
  */
-export async function startInterceptingHttpProxy(t: TestCleanupScope, target: number): Promise<InterceptingHttpProxy> {
+export async function startInterceptingHttpProxy(
+  t: TestCleanupScope,
+  target: number,
+  pem?: string
+): Promise<InterceptingHttpProxy> {
   let decide: Parameters<InterceptingHttpProxy['intercept']>[0]
   const streams = new Set<IncomingMessage>()
-  const server = createServer((incoming, outgoing) => {
+  const handle: RequestListener = (incoming, outgoing) => {
     const { method, url: path, headers } = incoming
+    if (pem) headers['x-forwarded-proto'] = 'https'
     proxy.requests.push(`${method} ${path}`)
     const intercepted = decide?.(incoming)
     if (intercepted === 'drop') return void incoming.socket.destroy()
@@ -54,14 +60,16 @@ export async function startInterceptingHttpProxy(t: TestCleanupScope, target: nu
       forwarded.destroy()
     })
     incoming.pipe(forwarded)
-  }).listen(0, '127.0.0.1')
+  }
+  const server = pem ? createTlsServer({ cert: pem, key: pem }, handle) : createServer(handle)
+  server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   registerTestCleanup(t, () => {
     server.close()
     server.closeAllConnections()
   })
   const proxy: InterceptingHttpProxy = {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `${pem ? 'https://localhost' : 'http://127.0.0.1'}:${(server.address() as AddressInfo).port}`,
     target,
     requests: [],
     intercept(next) {

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { chown } from 'node:fs/promises'
-import { join } from 'node:path'
 import { before, test } from 'node:test'
 import { promisify } from 'node:util'
 import { readAdminCommandConfig } from '../../src/config/config.ts'
 import { openDialect } from '../../src/store/database.ts'
 import { getRootCause } from '../../src/store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import { createSelfSignedCertificate } from '../helper/certificates.ts'
 import {
   createSuiteCleanupScope,
   createTempFolder,
@@ -32,25 +32,8 @@ async function startTlsServer(
   hosts?: string
 ): Promise<TlsServer> {
   const folder = await createTempFolder(t)
-  const [certificate, key] = [join(folder, 'server.pem'), join(folder, 'server.key')]
+  const { certificate, key } = await createSelfSignedCertificate(folder, hosts)
   if (hosts !== undefined) {
-    await run('openssl', [
-      'req',
-      '-x509',
-      '-newkey',
-      'rsa:2048',
-      '-nodes',
-      '-days',
-      '2',
-      '-subj',
-      '/CN=a database',
-      '-addext',
-      `subjectAltName=${hosts}`,
-      '-keyout',
-      key,
-      '-out',
-      certificate
-    ])
     // The server runs as its own system user, and PostgreSQL rejects a key that another user owns.
     const user = { mariadb: 'mysql', postgres: 'postgres' }[engine]
     if (process.getuid?.() === 0) await chown(key, Number((await run('id', ['-u', user])).stdout), 0)
