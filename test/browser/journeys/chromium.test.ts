@@ -1,0 +1,4 @@
+import { defineJourneys } from './journeys.ts'
+
+defineJourneys('chromium', 'HTTP')
+defineJourneys('chromium', 'HTTPS')

@@ -1,0 +1,4 @@
+import { defineJourneys } from './journeys.ts'
+
+defineJourneys('firefox', 'HTTP')
+defineJourneys('firefox', 'HTTPS')

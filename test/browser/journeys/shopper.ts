@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict'
+import { By, Key, type WebDriver, type WebElement } from 'selenium-webdriver'
+import { eventually, sleepMs, type TestAccountDetails } from '../../helper.ts'
+
+/** The page ignores a tap on a row that has just moved. */
+const TAP_DELAY_MS = 400
+
+const READ_ROWS_SCRIPT = `return Array.from(document.querySelectorAll('#list li[data-item]:not(.going)'), row =>
+  [row.closest('.done') && '✓', row.querySelector(':scope > .n')?.textContent ?? '1', row.querySelector('.i').textContent]
+    .filter(Boolean)
+    .join(' '))`
+
+const READ_CACHED_PATHS_SCRIPT = `return caches.keys().then(async names => {
+  const requests = await Promise.all(names.map(async name => (await caches.open(name)).keys()))
+  return requests.flat().map(({ url }) => new URL(url).pathname)
+})`
+
+/** Uses the site in one tab, with real clicks and keys. It finds controls by selector, as browsers differ in language. */
+export class WebDriverShopper {
+  readonly driver: WebDriver
+  private readonly origin: string
+
+  constructor(driver: WebDriver, origin: string) {
+    this.driver = driver
+    this.origin = origin
+  }
+
+  open(path: string): Promise<void> {
+    return this.driver.get(this.origin + path)
+  }
+
+  /** Fills in and submits the sign-up form on the current page. */
+  async signUp({ name, email, password }: TestAccountDetails): Promise<void> {
+    await this.type('[name="name"]', name)
+    await this.type('[name="email"]', email)
+    await this.type('[name="password"]', password)
+    await this.click('button[name="ask"].wide')
+  }
+
+  async click(selector: string): Promise<void> {
+    await (await this.find(selector)).click()
+  }
+
+  /** Waits until an element matches, on a page that has loaded with its scripts. */
+  find(selector: string): Promise<WebElement> {
+    return eventually(async () => {
+      const element = await this.driver.findElement(By.css(selector))
+      assert.equal(await this.driver.executeScript('return document.readyState'), 'complete')
+      return element
+    })
+  }
+
+  async add(text: string): Promise<void> {
+    await this.type('#f-entry', text + Key.ENTER)
+  }
+
+  tick(name: string): Promise<void> {
+    return this.tapInRow(name, 'label')
+  }
+
+  async rename(name: string, newName: string): Promise<void> {
+    await this.tapInRow(name, 'button')
+    await this.click('.panel a')
+    await (await this.find('.editor [name="product_type"]')).clear()
+    await this.type('.editor [name="product_type"]', newName + Key.ENTER)
+  }
+
+  /** Waits until the list shows exactly these rows, in any order, written as `2 leite` or, in the basket, `✓ 1 sal`. */
+  expectRows(rows: string[]): Promise<void> {
+    return eventually(async () => {
+      const shown = await this.driver.executeScript<string[]>(READ_ROWS_SCRIPT)
+      assert.deepEqual(shown.sort(), [...rows].sort())
+    })
+  }
+
+  expectText(selector: string, pattern: RegExp): Promise<void> {
+    const script = 'return document.querySelector(arguments[0]).textContent'
+    return eventually(async () => assert.match(await this.driver.executeScript<string>(script, selector), pattern))
+  }
+
+  /** Waits until the service worker has cached the list and its scripts. */
+  expectListCached(): Promise<void> {
+    return eventually(async () => {
+      const paths = (await this.driver.executeScript<string[]>(READ_CACHED_PATHS_SCRIPT)).join(' ')
+      for (const pattern of [/\/carrinho\//, /\/app\./, /\/main\./, /\/morph\./, /\/hints\./])
+        assert.match(paths, pattern)
+    })
+  }
+
+  private async type(selector: string, keys: string): Promise<void> {
+    await (await this.find(selector)).sendKeys(keys)
+  }
+
+  private async tapInRow(name: string, tag: string): Promise<void> {
+    await this.find('#list:defined')
+    await sleepMs(TAP_DELAY_MS)
+    await this.driver.findElement(By.xpath(`//li[label/span[@class="i"]="${name}"]/${tag}`)).click()
+  }
+}

@@ -1,0 +1,3 @@
+import { defineJourneys } from './journeys.ts'
+
+defineJourneys('webkit', 'HTTP')
