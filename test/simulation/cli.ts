@@ -24,6 +24,7 @@ const options = new Command('npm run simulate --')
 
 function print(plan: SimulationPlan, { trace, violations }: SimulationResult): void {
   const devices = plan.hasHttps.map((hasHttps, index) => `phone ${index + 1} ${hasHttps ? 'with' : 'without'} HTTPS`)
+  if (plan.hasBackForwardCache) devices.push('with a back/forward cache')
   const command = `npm run simulate -- --seed ${plan.seed} --steps=${plan.steps.map(({ index }) => index)}`
   const problems = violations.map(({ invariant, message }) => `${invariant}: ${message}`)
   console.log([`Seed ${plan.seed}, ${devices.join(', ')}`, ...trace, ...problems, `Replay: ${command}`].join('\n'))

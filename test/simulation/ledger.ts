@@ -12,6 +12,8 @@ export type SimulationInvariantName =
   | 'order'
   | 'offline view'
   | 'no locked control'
+  | 'no silent wait'
+  | 'nothing held'
   | 'convergence'
   | 'no script error'
 

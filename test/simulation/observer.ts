@@ -15,6 +15,8 @@ import { SIMULATED_SHOP_BY_ITEM_NAME } from './steps.ts'
 
 /** The time within which a page must show an action, at least as pending. It is longer than the client's timeouts. */
 const SHOWN_WITHIN_MS = 15_000
+/** The time within which a visible page that is online must send an action. It covers a request that times out first. */
+const SENT_WITHIN_MS = 30_000
 const UNLOCKED_WITHIN_MS = 5_000
 /** The time that a page gets to read its storage after it starts. */
 const STARTUP_GRACE_MS = 500
@@ -26,6 +28,8 @@ interface PageRecord {
   /** The actions that account for the "All saved" messages that the page has shown. */
   credited: Set<SimulatedActionWithOutcome>
   lockedSince?: number
+  /** The last time at which the page had a reason not to send. */
+  excusedAt?: number
 }
 
 /** Checks the invariants about what the pages display. */
@@ -51,12 +55,16 @@ export class SimulatedPageChecker {
   }
 
   check(device: SimulatedDevice): void {
-    if (device.storage.mode !== 'working') this.storageFaultAt.set(device, this.clock.now)
-    for (const page of device.pages.filter(candidate => screen.findDisplayedListId(candidate) !== undefined)) {
+    if (!device.storage.isWorking) this.storageFaultAt.set(device, this.clock.now)
+    this.checkNothingHeld(device)
+    for (const page of device.pages) {
+      if (page.realm.isFrozen || screen.findDisplayedListId(page) === undefined) continue
       const record = this.records.get(page) ?? { showsAllSaved: false, credited: new Set() }
       this.records.set(page, record)
-      this.checkAllSaved(device, page, record)
+      // A hidden page reads other tabs' changes only when it is shown.
+      if (!page.document.hidden) this.checkAllSaved(device, page, record)
       this.checkControls(device, page, record)
+      this.checkProgress(device, page, record)
       const rejectedText = screen.readRejectedQuickEntryText(page)
       const rejected = this.ledger.actions.findLast(action => action.page === page && action.kind === 'add')
       if (rejected?.wasRejected && rejected.text === rejectedText) rejected.isDismissed = true
@@ -135,10 +143,32 @@ export class SimulatedPageChecker {
     const isLocked = device.network.mode !== 'online' && screen.hasDisabledFormControl(page)
     const lastAction = this.ledger.actions.findLast(action => action.page === page)?.at ?? 0
     record.lockedSince = isLocked
-      ? Math.max(record.lockedSince ?? this.clock.now, lastAction, this.clock.wokeAt)
+      ? Math.max(record.lockedSince ?? this.clock.now, lastAction, this.clock.wokeAt, page.resumedAt)
       : undefined
     if (this.clock.now - (record.lockedSince ?? this.clock.now) > UNLOCKED_WITHIN_MS) {
       this.ledger.report('no locked control', 'a control stays locked')
+    }
+  }
+
+  /** Checks that a visible page that is online sends its actions, or shows a notice with a choice. */
+  private checkProgress(device: SimulatedDevice, page: SimulatedPage, record: PageRecord): void {
+    const { now, wokeAt } = this.clock
+    const isAble = device.activeTab.page === page && device.network.mode === 'online'
+    if (!isAble || screen.hasNoticeWithChoice(page)) record.excusedAt = now
+    const ableSince = Math.max(record.excusedAt ?? 0, wokeAt, page.resumedAt)
+    const unsent = this.ledger.actions.find(
+      action => action.page === page && action.isFulfilled === undefined && this.ledger.isOutstanding(action)
+    )
+    if (unsent && now - Math.max(unsent.at, ableSince) > SENT_WITHIN_MS)
+      this.ledger.report('no silent wait', `${unsent.description}: not sent, although the server is reachable`)
+  }
+
+  private checkNothingHeld({ tabs, storage, locks }: SimulatedDevice): void {
+    for (const { realm } of tabs.flatMap(({ cachedPage }) => cachedPage ?? [])) {
+      if (storage.transactions.findUncommitted(realm).length > 0)
+        this.ledger.report('nothing held', 'a page that was left has an open transaction')
+      if (locks?.isRequestedBy(realm))
+        this.ledger.report('nothing held', 'a page that was left holds or awaits the lock')
     }
   }
 

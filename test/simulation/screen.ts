@@ -50,6 +50,9 @@ export const readFailedActionKeys = ({ document }: SimulatedPage): string[] =>
 export const hasNoticeWithText = ({ document }: SimulatedPage, text: string): boolean =>
   document.querySelector('#questions')?.textContent?.includes(text) === true
 
+export const hasNoticeWithChoice = ({ document }: SimulatedPage): boolean =>
+  document.querySelector('#questions :is(button, a)') !== null
+
 export const showsAllSaved = ({ document }: SimulatedPage): boolean =>
   document.querySelector('outbox-state')?.textContent === translateToEnglish('list.js.allSaved')
 

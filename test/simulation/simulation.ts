@@ -107,8 +107,10 @@ async function recover(world: SimulationWorld): Promise<void> {
   }
 
   for (const device of devices) {
-    for (const realm of device.realms) realm.cancelKill()
-    device.storage.mode = 'working'
+    for (const realm of device.realms) realm.cancelInterruption()
+    for (const { cachedPage } of device.tabs) cachedPage?.realm.kill()
+    for (const page of device.pages) page.resume()
+    device.storage.setMode('working')
     device.setNetwork('online')
   }
   for (const index of [0, 1] as const) {

@@ -15,6 +15,13 @@ import type { SimulationWorld } from './world.ts'
 
 const HOUR_MS = 3_600_000
 
+const STORAGE_MODE_BY_STEP = {
+  'storage failing': 'failing',
+  'storage full': 'full',
+  'storage hanging': 'hanging',
+  'storage back': 'working'
+} as const
+
 /** The users who own the two devices. */
 export const SIMULATED_DEVICE_OWNER_NAMES = ['Ana', 'Rui'] as const
 
@@ -82,8 +89,10 @@ async function runDeviceStep(
       activeTab.close()
       return kind
     case 'switch tab':
-      device.activate(device.tabs[activeTab === device.tabs[0] ? 1 : 0])
+      device.switchTab()
       return kind
+    case 'go back':
+      return activeTab.goBack() ? kind : undefined
     case 'sign in':
     case 'other account signs in': {
       if (network.mode !== 'online') return undefined
@@ -109,16 +118,22 @@ async function runDeviceStep(
       return kind
     case 'storage failing':
     case 'storage full':
+    case 'storage hanging':
     case 'storage back':
-      storage.mode = ({ 'storage failing': 'failing', 'storage full': 'full', 'storage back': 'working' } as const)[
-        kind
-      ]
+      storage.setMode(STORAGE_MODE_BY_STEP[kind], random.below(12))
       return kind
+    case 'freeze tab': {
+      const { page } = activeTab
+      const operations = random.below(12)
+      // An event cannot interrupt a script, so the page is hidden in a later task.
+      page?.realm.interruptAfter(operations, () => setImmediate(() => device.suspend(page)))
+      return page && `${kind} after ${operations} operations`
+    }
     case 'kill tab':
     case 'kill worker': {
       const realm = kind === 'kill tab' ? activeTab.page?.realm : worker?.realm
       const operations = random.below(12)
-      realm?.killAfter(operations)
+      realm?.interruptAfter(operations, () => realm.kill())
       return realm && `${kind} after ${operations} operations`
     }
     case 'background sync':

@@ -12,7 +12,15 @@ export const SIMULATED_ITEM_NAMES = Object.keys(SIMULATED_SHOP_BY_ITEM_NAME) as 
 
 const ROW_ACTIONS = ['tick', 'more', 'less', 'delete', 'edit', 'photograph'] as const
 const USER_STEPS = { add: 6, tick: 7, more: 3, less: 1, delete: 3, edit: 3, photograph: 1, clear: 1, undo: 3 }
-const BROWSING_STEPS = { decide: 3, open: 4, 'close tab': 1, 'switch tab': 2, 'sign in': 1, 'network back': 5 }
+const BROWSING_STEPS = {
+  decide: 3,
+  open: 4,
+  'go back': 2,
+  'close tab': 1,
+  'switch tab': 2,
+  'sign in': 1,
+  'network back': 5
+}
 /**
  * The kinds of fault step, each with its weight. A run enables only some of them, because one fault often hides another
  * (swarm testing).
@@ -22,6 +30,8 @@ const FAULT_STEPS = {
   'storage closed': 2,
   'storage failing': 2,
   'storage full': 2,
+  'storage hanging': 2,
+  'freeze tab': 3,
   'kill tab': 2,
   'kill worker': 2,
   'background sync': 2,
@@ -45,6 +55,7 @@ const FAULT_STEPS = {
 const COMPANIONS = {
   'storage failing': 'storage back',
   'storage full': 'storage back',
+  'storage hanging': 'storage back',
   'operator restores': 'operator backs up'
 } as const
 
@@ -76,6 +87,7 @@ export interface SimulationPlan {
   seed: number
   /** For each device, whether it uses HTTPS. */
   hasHttps: boolean[]
+  hasBackForwardCache: boolean
   steps: SimulationStep[]
 }
 
@@ -106,7 +118,8 @@ export function generateSimulationPlan(seed: number): SimulationPlan {
     network: random.pick(networks) as SimulatedNetworkMode,
     pauseMs: random.pick(PAUSES_MS)
   }))
-  return { seed, hasHttps: [random.chance(0.85), random.chance(0.85)], steps }
+  const hasHttps = [random.chance(0.85), random.chance(0.85)]
+  return { seed, hasHttps, hasBackForwardCache: random.chance(0.5), steps }
 }
 
 /** Formats the quick-entry line that a user types for an item. */

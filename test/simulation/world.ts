@@ -46,6 +46,7 @@ export class SimulationWorld {
       return new SimulatedDevice({
         name,
         hasHttps,
+        hasBackForwardCache: plan.hasBackForwardCache,
         clock: this.clock,
         server: { handle: (request, cookie) => this.serve(request, cookie, name) },
         random: () => this.random,

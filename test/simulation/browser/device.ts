@@ -12,18 +12,22 @@ export interface SimulatedDeviceOptions {
   name: string
   /** Without HTTPS there is no service worker, cache or lock. */
   hasHttps: boolean
+  /** The browser freezes a page that is left, and restores it on Back. */
+  hasBackForwardCache: boolean
   clock: VirtualClock
   server: SimulatedServer
   random(): SeededRandomGenerator
   writeCount(): number
   reportError(error: unknown): void
-  /** Called with a page that was closed, killed or replaced by the URL `next`. */
-  onPageEnd(page: SimulatedPage, next: string | undefined): void
+  /** Called with a page that was closed, killed or replaced. */
+  onPageEnd(page: SimulatedPage): void
 }
 
 export class SimulatedTab {
   /** The current page; undefined while the tab is empty or shows the browser's own error page. */
   page?: SimulatedPage
+  /** The page in the back/forward cache, which has room for one. */
+  cachedPage?: SimulatedPage
   /** The URL that the tab is loading. */
   target?: string
   private navigation?: object
@@ -47,8 +51,7 @@ export class SimulatedTab {
       .catch(() => undefined)
     if (this.navigation !== navigation) return
     if (response?.location) return this.navigate(createSimulatedRequest(response.location))
-    this.page?.realm.kill()
-    this.target = undefined
+    this.leavePage()
     if (!response) return
     const page: SimulatedPage = new SimulatedPage(device, {
       url: request.url,
@@ -58,16 +61,41 @@ export class SimulatedTab {
       isHidden: () => device.activeTab !== this,
       navigate: next => void this.navigate(next),
       onKilled: () => {
-        this.page = undefined
-        device.options.onPageEnd(page, this.target)
+        if (this.page === page) this.page = undefined
+        if (this.cachedPage === page) this.cachedPage = undefined
+        device.options.onPageEnd(page)
       }
     })
     this.page = page
   }
 
+  /** Restores the cached page. Returns false if there is none. */
+  goBack(): boolean {
+    const { cachedPage } = this
+    if (!cachedPage) return false
+    this.cachedPage = undefined
+    this.leavePage()
+    this.page = cachedPage
+    cachedPage.restore()
+    return true
+  }
+
   close(): void {
     this.navigation = this.target = undefined
-    this.page?.realm.kill()
+    for (const page of [this.page, this.cachedPage]) page?.realm.kill()
+  }
+
+  private leavePage(): void {
+    const { page } = this
+    this.navigation = this.target = this.page = undefined
+    // Browsers do not cache a page that is still loading.
+    if (!this.device.options.hasBackForwardCache || page?.startedAt === undefined) {
+      page?.realm.kill()
+      return
+    }
+    this.cachedPage?.realm.kill()
+    this.cachedPage = page
+    page.leave()
   }
 }
 
@@ -121,7 +149,18 @@ export class SimulatedDevice implements SimulatedPageHost {
   activate(tab: SimulatedTab): void {
     if (tab === this.activeTab) return
     this.activeTab = tab
+    tab.page?.resume()
     for (const page of this.pages) page.dispatch('visibilitychange')
+  }
+
+  switchTab(): void {
+    this.activate(this.tabs[this.activeTab === this.tabs[0] ? 1 : 0])
+  }
+
+  /** Hides a page, and freezes it without a further event until its tab is shown again, as iOS does. */
+  suspend(page: SimulatedPage): void {
+    if (this.activeTab.page === page) this.switchTab()
+    page.realm.freeze()
   }
 
   shutDown(): void {

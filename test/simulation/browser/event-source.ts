@@ -37,7 +37,8 @@ export class FakeEventSource extends EventTarget {
     this.lastWriteCount = this.writeCount()
     const request = createSimulatedRequest('/eventos', { headers: new Headers({ accept: 'application/json' }) })
     const response = await this.network.fetch(request).catch(() => undefined)
-    if (this.readyState === EVENT_SOURCE_CLOSED || !this.realm.isAlive) return
+    await new Promise<void>(resolve => this.realm.whenRunning(resolve))
+    if (this.readyState === EVENT_SOURCE_CLOSED) return
     if (response?.ok && response.content.startsWith('{"lists"')) return this.emitChanges(response)
     // A browser reconnects after a network error, but not after a response that is not an event stream.
     if (response) this.close()

@@ -1,16 +1,18 @@
 interface LockRequest {
   owner: object
   grant(): void
+  reject(reason: unknown): void
 }
 
 /** Implements Web Locks for a single exclusive lock. The first request in the queue holds it. */
 export class FakeWebLockManager {
   private queue: LockRequest[] = []
 
-  request(owner: object, signal: AbortSignal | undefined, work: () => Promise<unknown>): Promise<unknown> {
+  request(owner: object, { signal, steal }: LockOptions, work: () => Promise<unknown>): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const request = {
         owner,
+        reject,
         grant: () => {
           Promise.resolve()
             .then(work)
@@ -23,8 +25,15 @@ export class FakeWebLockManager {
         this.remove(other => other === request)
         reject(signal.reason)
       })
-      if (this.queue.push(request) === 1) request.grant()
+      if (steal) this.queue.splice(0, 1, request)[0]?.reject(new DOMException('The lock was stolen', 'AbortError'))
+      else this.queue.push(request)
+      if (this.queue[0] === request) request.grant()
     })
+  }
+
+  /** Whether the owner holds the lock or waits for it. */
+  isRequestedBy(owner: object): boolean {
+    return this.queue.some(request => request.owner === owner)
   }
 
   releaseAll(owner: object): void {

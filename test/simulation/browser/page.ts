@@ -37,6 +37,9 @@ export class SimulatedPage {
   readonly url: URL
   /** The virtual time at which the page's script ran; undefined if it has not loaded. */
   startedAt?: number
+  /** The virtual time at which the page last resumed after being frozen. */
+  resumedAt = 0
+  private isLeft = false
   private isControlled: boolean
   private readonly host: SimulatedPageHost
   private readonly modules = new Map<string, Promise<object>>()
@@ -58,7 +61,26 @@ export class SimulatedPage {
 
   dispatch(type: string): void {
     const target = type === 'visibilitychange' ? this.document : this.window
-    if (this.realm.isAlive) target.dispatchEvent(new this.window.Event(type))
+    this.realm.whenRunning(() => target.dispatchEvent(new this.window.Event(type)))
+  }
+
+  /** Puts the page into the back/forward cache. */
+  leave(): void {
+    this.isLeft = true
+    for (const type of ['pagehide', 'visibilitychange']) this.dispatch(type)
+    this.realm.freeze()
+  }
+
+  /** Brings the page back from the back/forward cache. */
+  restore(): void {
+    this.isLeft = false
+    this.resume()
+    for (const type of ['visibilitychange', 'pageshow']) this.dispatch(type)
+  }
+
+  resume(): void {
+    if (this.realm.isFrozen) this.resumedAt = this.host.clock.now
+    this.realm.resume()
   }
 
   claim(): void {
@@ -99,10 +121,10 @@ export class SimulatedPage {
   private addBrowserApis({ isControlled, isHidden, navigate }: PageOptions): void {
     const { window, realm, host, url } = this
     const navigateTo = (target: string, options: Partial<SimulatedRequest> = {}) => {
-      if (realm.isAlive) navigate(createSimulatedRequest(new URL(target, url).href, options))
+      if (realm.isAlive && !this.isLeft) navigate(createSimulatedRequest(new URL(target, url).href, options))
     }
     const readForm = (form: HTMLFormElement) => [...new window.FormData(form)] as [string, string][]
-    Object.defineProperty(window.document, 'hidden', { get: isHidden })
+    Object.defineProperty(window.document, 'hidden', { get: () => this.isLeft || isHidden() })
     window.Element.prototype.scrollIntoView = () => {}
     window.HTMLFormElement.prototype.submit = function (this: HTMLFormElement) {
       navigateTo(this.getAttribute('action') ?? '', { method: 'POST', body: new URLSearchParams(readForm(this)) })
@@ -118,6 +140,7 @@ export class SimulatedPage {
       addEventListener: window.addEventListener.bind(window),
       removeEventListener: window.removeEventListener.bind(window),
       scrollBy() {},
+      localStorage: host.storage.localStorage,
       location: Object.assign(url, { assign: navigateTo, replace: navigateTo, reload: () => navigateTo(url.href) }),
       history: {
         replaceState(_state: unknown, _title: string, target?: string) {

@@ -34,17 +34,21 @@ const indexedDbClasses = Object.fromEntries(Object.entries(fake).filter(([name])
 
 /**
  * The global scope of one page or worker. The scripts that the server delivers run in it unchanged, and get the simulation's
- * clock, network, storage and locks as their globals. A dead realm has no effect on anything.
+ * clock, network, storage and locks as their globals. A dead realm has no effect on anything. A frozen one runs
+ * no callback, and keeps its locks and transactions.
  */
 export class SimulatedGlobalScope {
   isAlive = true
+  isFrozen = false
   /** The random bytes that scripts have generated, in hexadecimal. Each value is an idempotency key. */
   readonly generatedKeys: string[] = []
   readonly globals: Record<string, unknown>
   private readonly platform: SimulatedDeviceResources
   private readonly onKilled: () => void
   private readonly channels = new Set<EventTarget & { onmessage?: (event: Event) => void }>()
-  private operationsLeft = Number.POSITIVE_INFINITY
+  private readonly deferredCallbacks: (() => void)[] = []
+  private readonly cancelledTimers = new Set<number | undefined>()
+  private interruption?: { operationsLeft: number; run(): void }
 
   constructor(
     platform: SimulatedDeviceResources,
@@ -72,25 +76,25 @@ export class SimulatedGlobalScope {
       crypto: { getRandomValues: (array: Uint8Array) => this.generateKey(array) },
       performance: { now: () => clock.now - startedAt },
       setTimeout: (callback: () => void, delayMs = 0) => this.setTimeout(callback, delayMs),
-      clearTimeout: (id?: number) => clock.cancel(id),
+      clearTimeout: (id?: number) => this.clearTimeout(id),
       fetch: (input: SimulatedRequest | string, options: Partial<SimulatedRequest> & { signal?: AbortSignal } = {}) =>
         this.guard(
           () => fetch(typeof input === 'string' ? createSimulatedRequest(input, options) : input),
           options.signal
         ),
-      indexedDB: storage.createIndexedDb(this.checkpoint),
+      indexedDB: storage.createIndexedDb(this),
       navigator: {
         get onLine() {
           return platform.isOnline()
         },
         ...(locks && {
           locks: {
-            request: (_name: string, { signal }: LockOptions, work: () => Promise<unknown>) =>
-              this.guard(() => locks.request(this, signal, work))
+            request: (_name: string, options: LockOptions, work: () => Promise<unknown>) =>
+              this.guard(() => locks.request(this, options, () => this.untilRunning().then(work)))
           }
         })
       },
-      ...(locks && { caches: storage.createCacheStorage(this.checkpoint) })
+      ...(locks && { caches: storage.createCacheStorage(this) })
     }
   }
 
@@ -109,7 +113,15 @@ export class SimulatedGlobalScope {
   }
 
   setTimeout(callback: () => void, delayMs: number): number {
-    return this.platform.clock.schedule(delayMs, () => void (this.isAlive && callback()))
+    const run = () => !this.cancelledTimers.has(id) && callback()
+    const id = this.platform.clock.schedule(delayMs, () => this.whenRunning(run))
+    return id
+  }
+
+  /** Runs a callback now or, if this realm is frozen, when it resumes. */
+  whenRunning(callback: () => void): void {
+    if (this.isFrozen) this.deferredCallbacks.push(callback)
+    else if (this.isAlive) callback()
   }
 
   /** Starts an asynchronous operation, whose promise never settles if this realm dies first. */
@@ -118,16 +130,31 @@ export class SimulatedGlobalScope {
       if (!this.checkpoint()) return
       signal?.addEventListener('abort', () => reject(signal.reason))
       operation().then(
-        result => this.isAlive && resolve(result),
-        error => this.isAlive && reject(error)
+        result => this.whenRunning(() => resolve(result)),
+        error => this.whenRunning(() => reject(error))
       )
     })
   }
 
-  /** Kills this realm after it has started this many more network and storage operations. */
-  killAfter(operations: number): void {
-    this.operationsLeft = operations
-    if (operations === 0) this.kill()
+  /** Calls `run` when this realm has started this many more network and storage operations, and starts the next. */
+  interruptAfter(operations: number, run: () => void): void {
+    this.interruption = { operationsLeft: operations, run }
+    if (operations === 0) this.checkpoint()
+  }
+
+  cancelInterruption(): void {
+    this.interruption = undefined
+  }
+
+  freeze(): void {
+    this.isFrozen = true
+  }
+
+  /** Runs the overdue callbacks, each as a task of its own. */
+  resume(): void {
+    this.isFrozen = false
+    for (const callback of this.deferredCallbacks.splice(0)) setImmediate(() => this.whenRunning(callback))
+    this.platform.storage.transactions.continueStalled()
   }
 
   kill(): void {
@@ -135,17 +162,26 @@ export class SimulatedGlobalScope {
     this.isAlive = false
     this.platform.realms.delete(this)
     this.platform.locks?.releaseAll(this)
+    this.platform.storage.transactions.abortUncommitted(this)
     this.onKilled()
   }
 
-  /** Cancels `killAfter`. */
-  cancelKill(): void {
-    this.operationsLeft = Number.POSITIVE_INFINITY
+  checkpoint(): boolean {
+    const { interruption } = this
+    if (interruption && --interruption.operationsLeft < 0) {
+      this.cancelInterruption()
+      interruption.run()
+    }
+    return this.isAlive
   }
 
-  private readonly checkpoint = (): boolean => {
-    if (--this.operationsLeft < 0) this.kill()
-    return this.isAlive
+  private untilRunning(): Promise<void> {
+    return new Promise(resolve => this.whenRunning(resolve))
+  }
+
+  private clearTimeout(id: number | undefined): void {
+    this.platform.clock.cancel(id)
+    this.cancelledTimers.add(id)
   }
 
   private generateKey(array: Uint8Array): Uint8Array {
@@ -161,7 +197,8 @@ export class SimulatedGlobalScope {
       postMessage: (data: unknown) => {
         if (!this.isAlive) return
         for (const realm of this.platform.realms) {
-          for (const other of realm.channels) {
+          // A frozen page misses the message.
+          for (const other of realm.isFrozen ? [] : realm.channels) {
             if (other !== channel) realm.setTimeout(() => other.dispatchEvent(new MessageEvent('message', { data })), 1)
           }
         }
