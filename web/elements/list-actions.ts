@@ -198,10 +198,10 @@ export class ListUserActionHandler {
     })
   }
 
-  /** Shows a toast that the change is waiting for a connection. */
+  /** Shows a toast that a change has not been sent, and whether the page must stay open for it. */
   reportWaiting(entry: OutboxEntry): void {
-    const text =
-      hasMemoryOnlyOutboxEntries() || pageOutboxStore.isAdding(entry.key) ? 'list.js.waitingHere' : 'list.js.waiting'
+    const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
+    const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
     showToast(t(text, { type: entry.name }), 'info', entry.action === 'anular' ? undefined : () => this.undo(entry))
     this.list.refreshWhenQuiet()
   }

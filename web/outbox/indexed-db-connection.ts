@@ -1,79 +1,130 @@
 import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb'
-import { sleep } from '../shared/request.ts'
+import { DeadlineError, withDeadline } from '../shared/deadline.ts'
+import { waitUntilPageRuns } from '../shared/page-lifecycle.ts'
 import type { OutboxEntry } from './entry.ts'
 
 interface Schema extends DBSchema {
   entries: { key: number; value: OutboxEntry }
 }
-type Connection = IDBPDatabase<Schema> | 'disabled' | 'unresponsive'
+type Work<Mode extends IDBTransactionMode, Result> = (
+  transaction: IDBPTransaction<Schema, ['entries'], Mode>
+) => Promise<Result>
+
+interface ConnectionListeners {
+  /** The database did not exist, so it holds no entries. */
+  onCreate(): void
+  /** The database responds again, after an operation missed its deadline. */
+  onRecovery(): void
+}
 
 /** How long to wait for IndexedDB to open. Safari 14 may neither open the database nor fail. */
-const OPEN_TIMEOUT_MS = 10_000
+const OPEN_TIMEOUT_MS = 5_000
+/** How long to wait for a transaction. It may be queued behind that of a frozen page. */
+const TRANSACTION_TIMEOUT_MS = 2_000
+const MAX_FAILURES = 2
 
 /**
- * A lazy connection to the outbox's IndexedDB database. It reconnects, as Safari closes the connections of background
- * pages.
+ * A lazy connection to the outbox's IndexedDB database. It is closed when the page is left, and after any failure, as
+ * Safari breaks the connections of background pages.
  */
 export class OutboxIndexedDbConnection {
   /** The browser offers no IndexedDB at all, so nothing can be stored in it. */
   isDisabled = false
-  private connection?: Promise<Connection>
+  /** An operation missed its deadline. Later ones fail at once, until a probe gets a response. */
+  private isUnresponsive = false
+  private isProbing = false
+  private connection?: Promise<IDBPDatabase<Schema>>
+  private readonly listeners: ConnectionListeners
+
+  constructor(listeners: ConnectionListeners) {
+    this.listeners = listeners
+  }
 
   /**
-   * Returns the result of `work` once its transaction has committed, or undefined if that failed twice or IndexedDB is
-   * disabled or unresponsive.
+   * Returns the result of `work` once its transaction has committed, or undefined if that failed twice or missed its
+   * deadline. In the latter case a transaction that was already committing may still complete. If the page is left, the
+   * transaction is aborted, and `work` runs again when the page is restored.
    */
   async transact<Mode extends IDBTransactionMode, Result>(
     mode: Mode,
-    work: (transaction: IDBPTransaction<Schema, ['entries'], Mode>) => Promise<Result>
+    work: Work<Mode, Result>
   ): Promise<Result | undefined> {
-    for (let attempt = 0; attempt < 2; attempt++) {
-      this.connection ??= this.open()
-      const connecting = this.connection
-      const connection = await connecting.catch(() => undefined)
-      this.isDisabled = connection === 'disabled'
-      if (typeof connection === 'string') return undefined
+    let failures = 0
+    while (failures < MAX_FAILURES && !this.isUnresponsive) {
+      const leaving = await waitUntilPageRuns()
       try {
-        if (connection) {
-          const transaction = connection.transaction('entries', mode)
-          return (await Promise.all([work(transaction), transaction.done]))[0]
-        }
-      } catch {
-        connection?.close()
+        return await this.runTransaction(mode, work, leaving)
+      } catch (error) {
+        if (error instanceof DeadlineError) this.isUnresponsive = true
+        else if (!leaving.aborted) failures += 1
       }
-      if (this.connection === connecting) this.connection = undefined
     }
+    if (this.isUnresponsive && !this.isProbing) void this.probe()
     return undefined
   }
 
-  private async open(): Promise<Connection> {
-    let opening: Promise<Connection>
+  private async probe(): Promise<void> {
+    this.isProbing = true
+    const leaving = await waitUntilPageRuns()
+    const result = await this.runTransaction('readwrite', ({ store }) => store.count(), leaving).catch(error => error)
+    this.isProbing = false
+    this.isUnresponsive = result instanceof DeadlineError
+    if (!this.isUnresponsive) this.listeners.onRecovery()
+  }
+
+  private async runTransaction<Mode extends IDBTransactionMode, Result>(
+    mode: Mode,
+    work: Work<Mode, Result>,
+    leaving: AbortSignal
+  ): Promise<Result> {
+    if (!this.connection) {
+      this.connection = this.open()
+      leaving.addEventListener('abort', this.close)
+    }
+    const { connection } = this
+    let transaction: IDBPTransaction<Schema, ['entries'], Mode> | undefined
+    const abort = () => {
+      try {
+        transaction?.abort()
+      } catch {
+        // It is committing, or has ended.
+      }
+    }
+    leaving.addEventListener('abort', abort)
+    try {
+      transaction = (await withDeadline(connection, OPEN_TIMEOUT_MS)).transaction('entries', mode)
+      const [result] = await withDeadline(Promise.all([work(transaction), transaction.done]), TRANSACTION_TIMEOUT_MS)
+      return result
+    } catch (error) {
+      abort()
+      if (this.connection === connection) this.close()
+      throw error
+    } finally {
+      leaving.removeEventListener('abort', abort)
+    }
+  }
+
+  private readonly close = (): void => {
+    this.connection?.then(database => database.close()).catch(() => {})
+    this.connection = undefined
+  }
+
+  private async open(): Promise<IDBPDatabase<Schema>> {
+    this.isDisabled = false
     try {
       // The version stays 1: a higher one would lock out the open tabs of earlier releases.
-      opening = openDB<Schema>('carrinho', 1, {
-        upgrade: database => void database.createObjectStore('entries', { keyPath: 'id', autoIncrement: true })
+      return await openDB<Schema>('carrinho', 1, {
+        upgrade: database => {
+          database.createObjectStore('entries', { keyPath: 'id', autoIncrement: true })
+          this.listeners.onCreate()
+        }
       })
-    } catch {
-      return 'disabled'
+    } catch (error) {
+      // The API is missing, cookies are blocked, or this is a private window of Firefox before 115.
+      this.isDisabled = ['ReferenceError', 'TypeError', 'SecurityError', 'InvalidStateError'].includes(
+        (error as Error).name
+      )
+      throw error
     }
-    const opened = opening.then(
-      connection => {
-        this.connection = opening
-        return connection
-      },
-      (error: DOMException) => {
-        // Blocked cookies, or a private window of Firefox before 115.
-        if (error.name === 'SecurityError' || error.name === 'InvalidStateError') return 'disabled' as const
-        throw error
-      }
-    )
-    const result = await Promise.race([opened, sleep(OPEN_TIMEOUT_MS).then(() => 'unresponsive' as const)])
-    // Tries again in the background, so that operations fail at once meanwhile.
-    if (result === 'unresponsive') {
-      this.open().catch(() => {
-        this.connection = undefined
-      })
-    }
-    return result
   }
 }

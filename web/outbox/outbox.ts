@@ -1,3 +1,4 @@
+import { isPageVisible } from '../shared/page-lifecycle.ts'
 import { withJitter } from '../shared/request.ts'
 import {
   findQuickEntryFieldError,
@@ -6,6 +7,7 @@ import {
   type OutboxEntry,
   type OutboxEntryOutcome
 } from './entry.ts'
+import { withSendLock } from './send-lock.ts'
 import {
   findNextOutboxEntryToSend,
   INITIAL_OUTBOX_RETRY_MS,
@@ -18,8 +20,6 @@ import { type CsrfTokenHolder, postOutboxEntry } from './transport.ts'
 
 /** The time without a response after which the page shows that the change is waiting. */
 const SLOW_MS = 3_000
-/** How long to wait for the lock that lets one tab send. A phone may freeze a background tab that holds it. */
-const LOCK_TIMEOUT_MS = 15_000
 /** The maximum number of pending outbox entries for an account on one device. */
 export const MAX_PENDING_OUTBOX_ENTRIES = 1_000
 /** The limit for the combined size of all pending pictures. */
@@ -36,21 +36,6 @@ interface Listener {
   resolve(entry: OutboxEntry | undefined): void
   /** Undefined once it has been called. */
   onWait: (() => void) | undefined
-}
-
-/**
- * Runs `work` in one tab at a time, if the browser has Web Locks. Without the lock two tabs may send the same entry,
- * which its idempotency key makes harmless.
- */
-async function withLock(work: () => Promise<void>): Promise<void> {
-  if (!('locks' in navigator)) return work()
-  const controller = new AbortController()
-  const timer = setTimeout(() => controller.abort(), LOCK_TIMEOUT_MS)
-  const onAcquired = () => {
-    clearTimeout(timer)
-    return work()
-  }
-  await navigator.locks.request('carrinho-outbox', { signal: controller.signal }, onAcquired).catch(work)
 }
 
 /**
@@ -90,9 +75,9 @@ export class OfflineOutbox {
     return this.entries.filter(isPendingOutboxEntry)
   }
 
-  /** Whether sending is paused because the storage cannot be read: a new entry might overtake those stored there. */
+  /** Whether sending is paused because the storage cannot be read, and a new entry might overtake one stored there. */
   get isPaused(): boolean {
-    return this.store.isStateUnknown && !this.ignoresUnreadableStore
+    return this.store.hasReadFailed && !this.ignoresUnreadableStore && this.store.isOutdated(this.account) !== false
   }
 
   /** Whether one more entry, with its picture, fits within the limits. */
@@ -146,7 +131,7 @@ export class OfflineOutbox {
   private async sendWhileRequested(): Promise<void> {
     while (this.isSendRequested) {
       this.isSendRequested = this.isSignedOut = false
-      await withLock(() => this.sendAll())
+      await this.sendAll()
     }
     this.sending = undefined
     clearTimeout(this.timer)
@@ -156,8 +141,7 @@ export class OfflineOutbox {
   }
 
   private async sendAll(): Promise<void> {
-    do await this.store.update(resolveRefsToSettledOutboxEntries)
-    while (await this.sendNext())
+    while (await withSendLock(() => this.sendNext()));
     const isBlocked = this.isOffline || this.isSignedOut || this.isPaused || !findNextOutboxEntryToSend(this.pending)
     const unmarked = this.pending.filter(({ hasWaited }) => !hasWaited)
     if (isBlocked && unmarked.length > 0) await this.modify(unmarked, { hasWaited: true })
@@ -167,6 +151,7 @@ export class OfflineOutbox {
 
   /** Sends the next entry, and returns whether to continue. */
   private async sendNext(): Promise<boolean> {
+    await this.store.update(resolveRefsToSettledOutboxEntries)
     const entry = this.isPaused ? undefined : findNextOutboxEntryToSend(this.pending)
     const delivery = entry && (await postOutboxEntry(entry, this.host))
     this.isOffline = delivery?.kind === 'unavailable'
@@ -234,7 +219,15 @@ export class OfflineOutbox {
   }
 
   private scheduleRetry(delayMs: number): void {
-    if (this.isSignedOut || !(this.pending.length > 0 || this.store.needsRetry)) return
-    this.timer ??= setTimeout(() => void this.send(), withJitter(delayMs))
+    const hasWork = this.pending.length > 0 || this.store.needsRetry || this.store.isOutdated(this.account)
+    if (hasWork && !this.isSignedOut) this.timer ??= setTimeout(() => this.onRetryTimer(), withJitter(delayMs))
+  }
+
+  /** A hidden page uses the storage only if it may have something to send. */
+  private onRetryTimer(): void {
+    this.timer = undefined
+    if (isPageVisible() || findNextOutboxEntryToSend(this.pending) || this.store.isOutdated(this.account))
+      void this.send()
+    else this.scheduleRetry(MAX_OUTBOX_RETRY_MS)
   }
 }

@@ -79,12 +79,13 @@ export const deleteCompletedOutboxEntries = (
  * Deletes the receipts (completed outbox entries) that no copy of this list needs any more, and those of other
  * accounts, whose copies have been evicted.
  */
-export function pruneCompletedOutboxEntries({ paths, requestedAt }: RenderedListStamp): Promise<void> {
+export async function pruneCompletedOutboxEntries({ paths, requestedAt }: RenderedListStamp): Promise<void> {
+  if (document.hidden) return
   const isOtherAccount = ({ account }: OutboxEntry) =>
     pageOutbox.account !== GUEST_ACCOUNT && ![GUEST_ACCOUNT, pageOutbox.account].includes(account)
   const isOld = ({ list, outcome }: OutboxEntry) =>
     paths.includes(list) && Number(outcome?.at) < requestedAt - RECEIPT_RETENTION_MS
-  return deleteCompletedOutboxEntries(
+  await deleteCompletedOutboxEntries(
     (entry, index, all) => isOtherAccount(entry) || isOld(entry) || index < all.length - MAX_PENDING_OUTBOX_ENTRIES
   )
 }
@@ -94,9 +95,10 @@ export function startSendingOutbox(): void {
   if (!pageOutbox.account) return
   if (isSharedComputer()) addEventListener('beforeunload', confirmUnload)
   const send = () => {
+    if (document.hidden) return
     // Sending may have to wait for another tab's lock.
     void pageOutboxStore.read()
-    if (!document.hidden) void pageOutbox.send()
+    void pageOutbox.send()
   }
   send()
   for (const event of ['online', 'pageshow']) addEventListener(event, send)

@@ -1,5 +1,15 @@
+import { isPageVisible } from '../shared/page-lifecycle.ts'
 import { isCompletedOutboxEntry, isPendingOutboxEntry, type OutboxEntry } from './entry.ts'
 import { OutboxIndexedDbConnection } from './indexed-db-connection.ts'
+import {
+  addToKeyIndex,
+  applyEndsFromKeyIndex,
+  differsFromKeyIndex,
+  pruneKeyIndex,
+  readKeyIndex,
+  recordEndsInKeyIndex,
+  writeKeyIndex
+} from './key-index.ts'
 
 type Entries = readonly OutboxEntry[]
 /** Entries by idempotency key. Null stands for a deletion. */
@@ -10,6 +20,9 @@ type Writes = Map<string, OutboxEntry | null>
  * another account, so receipts are stored in that form.
  */
 const RECEIPT_PREFIX = 'receipt:'
+
+/** Tells other tabs that the records have changed. Release 1.1, which has no key index, sends another message. */
+const CHANGE_MESSAGE = 'indexed'
 
 const toRecord = (entry: OutboxEntry): OutboxEntry =>
   isCompletedOutboxEntry(entry) ? { ...entry, account: RECEIPT_PREFIX + entry.account, refusal: '' } : entry
@@ -53,14 +66,16 @@ export class OutboxStore {
   hasReadFailed = false
   private readonly isSharedComputer: boolean
   private readonly listeners: (() => void)[] = []
-  private readonly database = new OutboxIndexedDbConnection()
+  private readonly database = new OutboxIndexedDbConnection({
+    onCreate: () => writeKeyIndex({}),
+    onRecovery: () => void this.read()
+  })
   private readonly channel =
     typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('carrinho-outbox')
   private stored: Entries = []
   private unstored: Writes = new Map()
   /** New entries whose write is in progress. */
   private readonly adding: Writes = new Map()
-  private isOutdated = true
   private queue: Promise<unknown> = Promise.resolve()
 
   /**
@@ -69,20 +84,22 @@ export class OutboxStore {
    */
   constructor(isSharedComputer = false) {
     this.isSharedComputer = isSharedComputer
-    this.channel?.addEventListener('message', () => {
-      this.isOutdated = true
-      void this.read()
+    this.channel?.addEventListener('message', ({ data }) => {
+      if (data !== CHANGE_MESSAGE) writeKeyIndex(undefined)
+      // A hidden page may be suspended in the middle of a transaction, so it reads only when it has something to send.
+      if (isPageVisible()) void this.read()
+      else this.notify()
     })
   }
 
-  /** Calls `listener` after each operation. */
+  /** Calls `listener` after each operation, and when another tab has changed the records. */
   subscribe(listener: () => void): void {
     this.listeners.push(listener)
   }
 
-  /** The last read failed, and the records may have changed since the one before. */
-  get isStateUnknown(): boolean {
-    return this.hasReadFailed && this.isOutdated
+  /** Whether another tab has changed the account's pending entries since the last read. Undefined if that is unknown. */
+  isOutdated(account: string): boolean | undefined {
+    return differsFromKeyIndex(this.entries, account)
   }
 
   /** All entries, oldest first. */
@@ -116,17 +133,19 @@ export class OutboxStore {
       !this.isSharedComputer &&
       this.volatile.length === 0 &&
       this.database.transact('readwrite', async transaction => {
+        addToKeyIndex(readKeyIndex(), [entry])
         const id = transaction.store.add(entry)
-        // Safari has `commit` from 15 on.
+        // A committed write completes even if the page is frozen. Safari has `commit` from 15 on.
         if ('commit' in transaction) transaction.commit()
         return id
       })
     return this.enqueue(async () => {
       const id = await writing
       this.adding.delete(entry.key)
-      if (typeof id !== 'number') return void this.unstored.set(entry.key, entry)
+      // After an earlier write has missed its deadline, this entry must stay behind that one.
+      if (typeof id !== 'number' || this.volatile.length > 0) return void this.unstored.set(entry.key, entry)
       if (!this.stored.some(({ key }) => key === entry.key)) this.stored = [...this.stored, { ...entry, id }]
-      this.channel?.postMessage('changed')
+      this.channel?.postMessage(CHANGE_MESSAGE)
     })
   }
 
@@ -143,9 +162,11 @@ export class OutboxStore {
   update(change: (entries: Entries) => Entries): Promise<void> {
     return this.enqueue(async () => {
       const written = await this.database.transact('readwrite', async ({ store }) => {
+        const earlierIndex = readKeyIndex()
         const stored = (await store.getAll()).map(fromRecord)
-        const all = change(merge(stored, this.unstored))
+        const all = change(applyEndsFromKeyIndex(merge(stored, this.unstored)))
         const wanted = all.filter(entry => this.mayStore(entry))
+        addToKeyIndex(readKeyIndex() ?? {}, [...stored, ...wanted])
         const { changed, deleted } = diffEntries(stored, wanted)
         const [ids] = await Promise.all([
           Promise.all(changed.map(entry => store.put(toRecord(entry)))),
@@ -153,13 +174,14 @@ export class OutboxStore {
         ])
         const entries = wanted.map(entry => (entry.id ? entry : { ...entry, id: ids[changed.indexOf(entry)] }))
         const volatile = all.filter(entry => !this.mayStore(entry))
-        return { entries, volatile, hasChanged: changed.length + deleted.length > 0 }
+        return { entries, volatile, earlierIndex, hasChanged: changed.length + deleted.length > 0 }
       })
       if (!written) return this.updateInMemory(change)
       this.stored = written.entries
       this.unstored = new Map(written.volatile.map(({ id: _, ...entry }) => [entry.key, entry]))
-      this.hasReadFailed = this.isOutdated = false
-      if (written.hasChanged) this.channel?.postMessage('changed')
+      this.hasReadFailed = false
+      pruneKeyIndex(written.earlierIndex, this.stored)
+      if (written.hasChanged) this.channel?.postMessage(CHANGE_MESSAGE)
     })
   }
 
@@ -175,8 +197,10 @@ export class OutboxStore {
     const records = await this.database.transact('readonly', ({ store }) => store.getAll())
     if (records) this.stored = records.map(fromRecord)
     this.hasReadFailed = !records && !this.database.isDisabled
-    this.isOutdated &&= this.hasReadFailed
-    const { changed, deleted } = diffEntries(this.stored, change(merge(this.stored, this.unstored)))
+    const before = merge(this.stored, this.unstored)
+    const after = change(applyEndsFromKeyIndex(before))
+    recordEndsInKeyIndex(before, after)
+    const { changed, deleted } = diffEntries(this.stored, after)
     this.unstored = new Map([
       ...deleted.map(({ key }): [string, null] => [key, null]),
       ...changed.map((entry): [string, OutboxEntry] => [entry.key, entry])
@@ -187,10 +211,12 @@ export class OutboxStore {
     )
   }
 
+  private notify(): void {
+    for (const listener of this.listeners) listener()
+  }
+
   private enqueue(operation: () => Promise<void>): Promise<void> {
-    const done = this.queue.then(operation).then(() => {
-      for (const listener of this.listeners) listener()
-    })
+    const done = this.queue.then(operation).then(() => this.notify())
     this.queue = done.catch(() => {})
     return done
   }

@@ -53,7 +53,9 @@ export const itemTexts: Translations<typeof pt> = {
   'list.js.forget': 'Ignorar',
   'list.js.rewrite': 'Escribir otra vez',
   'list.js.refused': 'No se ha hecho – «{type}»: {reason}',
-  'list.js.waitingHere': '«{type}» espera a que haya conexión. No cierres esta página.',
+  'list.js.waitingHere': '«{type}»: aún no se ha enviado. No cierres esta página.',
+  'list.js.paused':
+    '«{type}»: aún no se ha enviado, porque no se pueden leer los datos de este navegador. No cierres esta página.',
   'list.js.latest': 'Últimos cambios',
   'list.js.notLasting': 'Este navegador no puede guardar los cambios: no cierres esta página hasta que estén enviados.',
   'list.js.unreadable':

@@ -51,7 +51,9 @@ export const itemTexts = {
   'list.js.forget': 'Ignorar',
   'list.js.rewrite': 'Escrever outra vez',
   'list.js.refused': 'Não foi feito – «{type}»: {reason}',
-  'list.js.waitingHere': '«{type}» espera por ligação. Não feche esta página.',
+  'list.js.waitingHere': '«{type}»: ainda por enviar. Não feche esta página.',
+  'list.js.paused':
+    '«{type}»: ainda por enviar, porque não é possível ler os dados deste navegador. Não feche esta página.',
   'list.js.latest': 'Últimas alterações',
   'list.js.notLasting':
     'Este navegador não consegue guardar as alterações: não feche esta página antes de serem enviadas.',
