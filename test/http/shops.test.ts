@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/lists/limits.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/lists/shops/item-order-from-trips.ts'
 import {
+  buildQuickEntryFormFields,
   createSignedInBrowser,
   eventually,
   extractVisibleText,
@@ -72,6 +74,53 @@ forEachEngine('the shops page', engine => {
     await pressButton(client, '/lojas', 'Descer: Aldi')
     await pressButton(client, '/lojas', 'Descer: Aldi')
     assert.deepEqual(await getShopOrder(client), ['Talho', 'Lidl', 'Aldi'])
+  })
+
+  test('every move of a shop or an item gives the order that it reports', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    for (const local of ['', 'Aldi', 'Lidl']) await client.addItem({ tipo: `Sal ${local}`, local })
+    for (const tipo of ['Chá', 'Ovos']) await client.addItem({ tipo, local: 'Lidl' })
+    const [account] = await site.database.query(
+      `select id_cliente from clientes where email = '${client.account.email}'`
+    )
+    for (const shop of ['', 'Lidl']) {
+      const getOrder = () => (shop === '' ? getShopOrder(client) : getItemOrder(client, shop))
+      const names = await getOrder()
+      const moves = names.flatMap(name =>
+        [...names.filter(other => other !== name), undefined].map(before => ({ name, before }))
+      )
+      for (const first of moves) {
+        await site.database.query(`delete from shop_orders where account_id = ${account?.id_cliente}`)
+        let expected = names
+        for (const { name, before } of [first, ...moves.filter(move => move.before === first.name)]) {
+          expected = expected.filter(other => other !== name)
+          const index = before === undefined ? expected.length : expected.indexOf(before)
+          expected.splice(index, 0, name)
+          const response = await client.post('/lojas/mover', {
+            shop,
+            name,
+            ...(before === undefined ? { end: '1' } : { before })
+          })
+          assert.match(String(response.headers.location), new RegExp(`#p-${index}$`))
+          assert.deepEqual(await getOrder(), expected, JSON.stringify({ first, name, before }))
+        }
+      }
+    }
+  })
+
+  test('rejects a move beyond the places that an order holds, instead of reporting it as done', async t => {
+    const client = await createSignedInBrowser(t, site.server)
+    const letters = (n: number) => String(n).replace(/\d/g, digit => 'bcdfghjkmn'.charAt(Number(digit)))
+    const lines = Array.from({ length: MAX_ITEM_NAMES_PER_SHOP_ORDER + 1 }, (_, n) => `artigo ${letters(n)} @Lidl`)
+    while (lines.length > 0) {
+      await client.get('/carrinho/')
+      await client.post('/carrinho/', buildQuickEntryFormFields(client, lines.splice(0, 100).join('\n')))
+    }
+    const names = await getItemOrder(client, 'Lidl')
+    assert.equal(names.length, MAX_ITEM_NAMES_PER_SHOP_ORDER + 1)
+    const rejected = await client.postJson('/lojas/mover', { shop: 'Lidl', name: names[0], end: '1' })
+    assert.deepEqual([rejected.status, (rejected.json() as { error: string }).error], [409, 'order_full'])
+    assert.deepEqual(await getItemOrder(client, 'Lidl'), names)
   })
 
   test('the shop order also applies to past versions of the list', async t => {

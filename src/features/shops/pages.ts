@@ -68,7 +68,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
           ? await shopService.moveShop(request.db, id, name, target)
           : await shopService.moveName(request.db, id, shop, name, target)
       if (order === 'notThere') throw notFoundError()
-      if (order === 'tooManyShops') return rejectAction(request, reply, order, { redirectTo: buildShopUrl(shop) })
+      if (typeof order === 'string') return rejectAction(request, reply, order, { redirectTo: buildShopUrl(shop) })
       const index = order.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(name))
       return sendRouteOutcome(request, reply, {
         // The fragment scrolls to the name's new position.

@@ -12,6 +12,7 @@ import {
   MAX_SHOPS_WITH_SORT_ORDER,
   MAX_VALID_LINKS_PER_LIST
 } from '../../lists/limits.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../lists/shops/item-order-from-trips.ts'
 import { ApiProblem, type ApiProblemCode } from '../api/problem.ts'
 
 export interface ErrorMapEntry {
@@ -73,6 +74,7 @@ export const ERROR_MAP = {
     key: 'shops.tooMany',
     params: { max: MAX_SHOPS_WITH_SORT_ORDER }
   },
+  orderFull: { error: 'order_full', key: 'shops.orderFull', params: { max: MAX_ITEM_NAMES_PER_SHOP_ORDER } },
   tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS_PER_ACCOUNT } },
   tooManyPictures: {
     problem: 'item_pictures_full',

@@ -10,6 +10,7 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.inside': 'Order in the shop',
   'shops.see': 'See this shop alone',
   'shops.empty': 'There are no shops yet. When an item of the list has a shop, it appears here.',
+  'shops.orderFull': 'Only the first {max} places can be put in order. Nothing was moved.',
   'shops.tooMany': 'You’ve reached the limit of {max} shops with an order. Forget the order of one first.',
   'shop.title': 'Order in {shop}',
   'shop.titleAnywhere': 'Order of items without a shop',

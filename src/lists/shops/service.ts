@@ -8,8 +8,8 @@ import {
 } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
 import { findShopGroup, groupItemsByShop } from './groups.ts'
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './item-order-from-trips.ts'
 import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
+import { moveInOrder } from './move-in-order.ts'
 import type { ShopSortOrderRow } from './queries.ts'
 import type { ReorderTarget } from './schema.ts'
 import { splitShopNames } from './shop-names.ts'
@@ -105,28 +105,6 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     return { shop: group.shop, names, version: getOrderVersion(rows, key) }
   }
 
-  /**
-   * Moves one name among the displayed names, and returns the new order. Previously unordered names join it only if
-   * they precede an ordered name.
-   */
-  const moveInOrder = (
-    shown: readonly string[],
-    ordered: readonly string[],
-    name: string,
-    target: ReorderTarget
-  ): string[] => {
-    const key = foldCaseAndAccents(name)
-    const spelled = shown.find(other => foldCaseAndAccents(other) === key) ?? name
-    const rest = shown.filter(other => foldCaseAndAccents(other) !== key)
-    const index =
-      target === 'end' ? -1 : rest.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(target.before))
-    rest.splice(index < 0 ? rest.length : index, 0, spelled)
-    const placed = new Set([...ordered.map(foldCaseAndAccents), key])
-    return rest
-      .slice(0, rest.findLastIndex(other => placed.has(foldCaseAndAccents(other))) + 1)
-      .slice(0, MAX_ITEM_NAMES_PER_SHOP_ORDER)
-  }
-
   return {
     ...createShopOrderLearner(store, onError),
 
@@ -153,11 +131,16 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
 
     /**
      * Moves a shop before another one or to the end, and returns the resulting order. Concurrent moves are preserved.
-     * Idempotent.
+     * Idempotent. Returns `orderFull` for a position beyond MAX_ITEM_NAMES_PER_SHOP_ORDER, as `moveName` does.
      */
-    async moveShop(db: DbSession, accountId: number, shop: string, target: ReorderTarget): Promise<string[]> {
+    async moveShop(
+      db: DbSession,
+      accountId: number,
+      shop: string,
+      target: ReorderTarget
+    ): Promise<string[] | 'orderFull'> {
       const { groups } = await loadShopData(db, accountId)
-      let order: string[] = []
+      let order: string[] | undefined
       await updateOrder(db, accountId, ORDER_OF_SHOPS_ROW_KEY, row => {
         const ordering = { shops: parseShopSortOrderNames(row.ordered), names: new Map<string, string[]>() }
         const shown = groupItemsByShop(
@@ -170,9 +153,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           shop,
           target
         )
-        return { ...row, ordered: serializeShopSortOrder(row.shop, order) }
+        return order && { ...row, ordered: serializeShopSortOrder(row.shop, order) }
       })
-      return order
+      return order ?? 'orderFull'
     },
 
     /**
@@ -185,7 +168,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       shop: string,
       name: string,
       target: ReorderTarget
-    ): Promise<string[] | 'notThere' | 'tooManyShops'> {
+    ): Promise<string[] | 'notThere' | 'tooManyShops' | 'orderFull'> {
       const shopData = await loadShopData(db, accountId)
       const found = toShopView(shopData, shop)
       if (!found) return 'notThere'
@@ -197,15 +180,16 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         )
       )
         return 'tooManyShops'
-      let order: string[] = []
+      let order: string[] | undefined
       await updateOrder(db, accountId, key, row => {
         const names = new Map([[key, parseShopSortOrderNames(row.ordered)]])
         const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
         order = moveInOrder(shown, names.get(key) ?? [], name, target)
+        if (!order) return undefined
         // The user has corrected the order learned so far, so learning restarts.
         return { ...row, name: found.shop, ordered: serializeShopSortOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
-      return order
+      return order ?? 'orderFull'
     },
 
     /**
