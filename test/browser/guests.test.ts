@@ -93,6 +93,44 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(ana, ['✓ 5 Leite', '✓ 5 Pão'])
   })
 
+  test('keeps the text of an addition that gets no response, and adds it once when it is sent again', async t => {
+    const ana = await createSignedInBrowser(t, site.server)
+    const page = await openIsolatedPage(t, site, { allowsNetworkErrors: true })
+    const link = await createInvitationLinkViaForm(ana, { guest: '1' })
+    await page.goto(link)
+    const field = page.getByLabel(translateToPortuguese('quick.label'))
+    const error = page.getByText(translateToPortuguese('list.js.needsConnection'))
+    await page.context().setOffline(true)
+    await field.fill('2 ovos')
+    await field.press('Enter')
+    await error.waitFor()
+    assert.equal(await field.inputValue(), '2 ovos')
+
+    await page.context().setOffline(false)
+    await field.press('Enter')
+    await locateItemCheckbox(page, 'ovos').waitFor()
+    await page.locator('toast-region').getByText(/ovos/).waitFor()
+    assert.deepEqual([await field.inputValue(), await error.count(), await page.locator('.unread').count()], ['', 0, 0])
+    await expectItemsOnServer(ana, ['2 ovos'])
+
+    // The same text is a new addition, not a replay.
+    await ana.postJson('/apagar_artigo', { id: (await ana.items())[0]?.id })
+    await field.fill('2 ovos')
+    await field.press('Enter')
+    await expectItemsOnServer(ana, ['2 ovos'])
+  })
+
+  test('shows why an addition was rejected, and keeps its text', async t => {
+    const ana = await createSignedInBrowser(t, site.server)
+    const page = await openIsolatedPage(t, site)
+    await page.goto(await createInvitationLinkViaForm(ana, { guest: '1' }))
+    const field = page.getByLabel(translateToPortuguese('quick.label'))
+    await field.fill('x'.repeat(600))
+    await field.press('Enter')
+    await page.locator('#f-entry[aria-invalid="true"]').waitFor()
+    assert.equal(await field.inputValue(), 'x'.repeat(600))
+  })
+
   test('holds back an addition while a tick of the same item is pending', async t => {
     const ana = await createSignedInBrowser(t, site.server)
     await ana.addItem({ tipo: 'Leite' })
@@ -119,9 +157,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     const page = await openIsolatedPage(t, site, { allowsNetworkErrors: true })
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })
     await page.goto(link)
-    await page.route(`**${link}`, route =>
-      route.request().resourceType() === 'fetch' ? route.abort() : route.continue()
-    )
+    await page.route(`**${link}`, route => (route.request().method() === 'GET' ? route.abort() : route.continue()))
     await locateItemCheckbox(page, 'Leite').check()
     await expectItemsOnServer(ana, ['✓ 5 Leite'])
     await ana.postJson('/carrinho/marcar', { done: [], open: [(await ana.items())[0]?.id] })

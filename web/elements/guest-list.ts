@@ -1,10 +1,12 @@
 import { mustFollowOutboxEntry } from '../outbox/dependencies.ts'
-import { createOutboxEntry, isCompletedOutboxEntry } from '../outbox/entry.ts'
+import { createOutboxEntry, isCompletedOutboxEntry, type OutboxEntry } from '../outbox/entry.ts'
 import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../outbox/optimistic-row-states.ts'
 import { onOutboxChange, pageOutbox, pageRequestedAt, pruneCompletedOutboxEntries } from '../outbox/page-outbox.ts'
+import { readFormElementValues } from '../shared/account.ts'
 import { copyAttributes, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { followEventStream } from '../shared/event-stream.ts'
-import { fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
+import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
+import { fetchBufferedWithTimeout, fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
 import { throttle } from '../shared/throttle.ts'
 import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
@@ -23,6 +25,19 @@ const RETRY_DELAY_MS = 30_000
 /** The minimum time between two refreshes for live updates. The guests of a link share a rate limit. */
 const LIVE_PAUSE_MS = 1_000
 
+const showFieldError = (text: string): void => setElementTextIfChanged(document.getElementById('e-entry'), text)
+
+/** Removes an added text from the field, shows the message of the server's page, and renews the idempotency key. */
+function showAdditionResult(page: Document, text: string): void {
+  const field = querySelectorOrThrow<HTMLInputElement>(document, '#f-entry')
+  if (field.value.startsWith(text)) field.value = field.value.slice(text.length)
+  for (const name of ['aria-invalid', 'aria-describedby']) field.removeAttribute(name)
+  showFieldError('')
+  document.querySelector('.summary')?.remove()
+  querySelectorOrThrow(document, 'toast-region').replaceChildren(...querySelectorOrThrow(page, 'toast-region').children)
+  querySelectorOrThrow<HTMLInputElement>(document, '[name="operation"]').value = generateIdempotencyKey()
+}
+
 /**
  * The list as shown to a guest. Ticks go through the outbox. The page refreshes on each live update, and
  * also polls, because a link has a limited number of event streams.
@@ -30,6 +45,7 @@ const LIVE_PAUSE_MS = 1_000
 class GuestList extends HTMLElement {
   private timer?: number
   private touchedAt = Number.NEGATIVE_INFINITY
+  private isAdding = false
   private copy!: RenderedListStamp
 
   connectedCallback(): void {
@@ -46,7 +62,11 @@ class GuestList extends HTMLElement {
     for (const box of this.checkboxes) if (box.checked !== box.defaultChecked) this.tick(box)
     this.closest('form')?.addEventListener('submit', event => {
       event.preventDefault()
-      void this.add(event.target as HTMLFormElement)
+      if (this.isAdding) return
+      this.isAdding = true
+      void this.add(event.target as HTMLFormElement).finally(() => {
+        this.isAdding = false
+      })
     })
     onOutboxChange(() => this.showOutbox(this))
     void pruneCompletedOutboxEntries(this.copy)
@@ -78,29 +98,47 @@ class GuestList extends HTMLElement {
     })
     if (!pageOutbox.hasCapacity()) {
       box.checked = !box.checked
-      setElementTextIfChanged(document.getElementById('e-entry'), t('list.js.tooMany'))
+      showFieldError(t('list.js.tooMany'))
       return
     }
     void pageOutbox.enqueue(entry, () => {}).then(() => this.schedulePoll(TAP_PAUSE_MS))
     this.showOutbox(this)
   }
 
-  /** Submits the form, unless its text would overtake a tick of the same item. */
+  /** Posts the field's text, unless it would overtake a tick of the same item. Without a response the text stays. */
   private async add(form: HTMLFormElement): Promise<void> {
-    const fields = { entry: querySelectorOrThrow<HTMLInputElement>(form, '#f-entry').value }
-    const addition = createOutboxEntry({
-      account: pageOutbox.account,
-      list: this.basePath,
-      action: '',
-      fields,
-      name: ''
-    })
-    const findEarlier = () => pageOutbox.pending.find(tick => mustFollowOutboxEntry(addition, tick))
-    if (findEarlier()) await Promise.race([pageOutbox.send(), sleep(SEND_TIMEOUT_MS)])
-    const earlier = findEarlier()
-    if (earlier)
-      return setElementTextIfChanged(document.getElementById('e-entry'), t('list.js.tickFirst', { type: earlier.name }))
     // The checkboxes would repeat ticks that others may have undone since.
+    const { done: _, was: __, ...fields } = readFormElementValues(form)
+    const { entry = '' } = fields
+    const earlier = await this.findUnsentTick(entry)
+    if (earlier) return showFieldError(t('list.js.tickFirst', { type: earlier.name }))
+    const requestedAt = Date.now()
+    const response = await fetchBufferedWithTimeout(this.basePath, {
+      method: 'POST',
+      headers: { accept: 'text/html' },
+      body: new URLSearchParams(fields),
+      timeoutMs: TIMEOUT_MS
+    })
+    if (!response || !isOwnAppHtmlResponse(response)) return showFieldError(t('list.js.needsConnection'))
+    const page = parseHtmlPage(response.text)
+    const fresh = page.querySelector('guest-list')
+    if (!response.ok || !fresh) return this.submitForErrorPage(form)
+    showAdditionResult(page, entry)
+    this.copy = this.toListCopy(fresh, requestedAt)
+    this.show(fresh)
+  }
+
+  /** Returns a tick of an item in this text that is still pending after an attempt to send it. */
+  private async findUnsentTick(entry: string): Promise<OutboxEntry | undefined> {
+    const { account } = pageOutbox
+    const addition = createOutboxEntry({ account, list: this.basePath, action: '', fields: { entry }, name: '' })
+    const find = () => pageOutbox.pending.find(tick => mustFollowOutboxEntry(addition, tick))
+    if (find()) await Promise.race([pageOutbox.send(), sleep(SEND_TIMEOUT_MS)])
+    return find()
+  }
+
+  /** Repeats a rejected addition as a navigation, which shows the server's page with the reason and the text. */
+  private submitForErrorPage(form: HTMLFormElement): void {
     const inputs = Array.from(this.querySelectorAll('input'))
     for (const input of inputs) input.disabled = true
     form.submit()
@@ -153,7 +191,7 @@ class GuestList extends HTMLElement {
     if (focused) findItemRowCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
     restoreScroll()
     // A guest does not get the members' names. The guest's own ticks were already in the first snapshot.
-    const changes = findRemoteChanges(before, snapshotDisplayedItems(this), () => '')
+    const changes = this.isAdding ? [] : findRemoteChanges(before, snapshotDisplayedItems(this), () => '')
     announceRemoteChanges(changes)
     document.querySelector('unseen-changes')?.add(changes)
     this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
@@ -161,6 +199,7 @@ class GuestList extends HTMLElement {
 
   /** The time until the rows may change. */
   private get holdMs(): number {
+    if (this.isAdding) return TAP_PAUSE_MS
     return Math.max(0, Math.ceil(this.touchedAt + TAP_PAUSE_MS - performance.now()))
   }
 

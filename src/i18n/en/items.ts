@@ -69,6 +69,7 @@ export const itemTexts: Translations<typeof pt> = {
   'list.js.seeNotice': '“{type}” needs your attention, above the list.',
   'list.js.show': 'Show',
   'list.js.signedOut': 'Your session has ended, so this list is no longer updated.',
+  'list.js.needsConnection': 'Adding needs a connection. Your text is still here: try again when you’re connected.',
   'list.js.tickFirst': '“{type}” has a tick that is still waiting to be sent. Add this after that.',
   'list.js.intercepted': 'Something else responds in place of the site, and may want you to sign in.',
   'list.js.reload': 'Reload',

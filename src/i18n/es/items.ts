@@ -71,6 +71,8 @@ export const itemTexts: Translations<typeof pt> = {
   'list.js.seeNotice': '«{type}» necesita tu atención, encima de la lista.',
   'list.js.show': 'Ver',
   'list.js.signedOut': 'La sesión ha terminado, y esta lista ya no se actualiza.',
+  'list.js.needsConnection':
+    'Para añadir hace falta conexión. Tu texto sigue aquí: vuelve a intentarlo cuando tengas conexión.',
   'list.js.tickFirst': 'La marca de «{type}» aún no se ha enviado. Añade esto cuando se haya enviado.',
   'list.js.intercepted': 'Otro servicio responde en lugar del sitio, y puede que tengas que iniciar sesión en él.',
   'list.js.reload': 'Recargar',

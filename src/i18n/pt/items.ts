@@ -70,6 +70,8 @@ export const itemTexts = {
   'list.js.seeNotice': '«{type}» precisa da sua atenção, por cima da lista.',
   'list.js.show': 'Ver',
   'list.js.signedOut': 'A sessão terminou, e esta lista deixou de ser atualizada.',
+  'list.js.needsConnection':
+    'Para adicionar é preciso ligação. O texto continua aqui: tente de novo quando tiver rede.',
   'list.js.tickFirst': 'A marcação de «{type}» ainda está por enviar. Adicione isto depois de ela seguir.',
   'list.js.intercepted': 'Há outro serviço a responder em vez do site, e pode ser preciso iniciar sessão nele.',
   'list.js.reload': 'Recarregar',
