@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import type { Route } from 'playwright-core'
 import { eventually, sleepMs, startFaultInjectingTcpProxy } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
@@ -8,6 +9,7 @@ import {
   expectFocus,
   expectItemsOnServer,
   expectListRows,
+  expectOutboxDrained,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryField,
@@ -171,6 +173,23 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     }
     await page.keyboard.press('Escape')
     await toast.waitFor({ state: 'detached' })
+    await expectListRows(page, untickedRows)
+  })
+
+  test('Ctrl+Z during a request undoes the change that is being sent, and the next Ctrl+Z the one before', async t => {
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
+    await locateItemCheckbox(page, 'Leite').press('Space')
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
+    const held = new Promise<Route>(resolve => page.route('**/marcar', resolve, { times: 1 }))
+    await locateItemCheckbox(page, 'Pão').press('Space')
+    const route = await held
+    await page.keyboard.press('Control+z')
+    await route.continue()
+    await page.getByText(translateToPortuguese('undo.done')).waitFor()
+    await expectOutboxDrained(page)
+    await expectItemsOnServer(client, ['✓ 5 Leite', '5 Pão', '5 Sal'])
+    await page.keyboard.press('Control+z')
+    await expectItemsOnServer(client, ['5 Leite', '5 Pão', '5 Sal'])
     await expectListRows(page, untickedRows)
   })
 

@@ -46,7 +46,6 @@ export class SimulatedShopper {
       { kind: 'add', description, names, rows: [], lines, text, expected: { isTicked: false } },
       () => {
         const field = this.get<HTMLTextAreaElement>('#quick textarea')
-        if (field.readOnly) return
         field.focus()
         field.value = text
         field.dispatchEvent(new this.page.window.Event('input', { bubbles: true }))

@@ -2,7 +2,6 @@ import {
   createOutboxEntry,
   type EnteredNameAndAmount,
   findQuickEntryFieldError,
-  getOutboxEntryListVersion,
   type OutboxEntry
 } from '../outbox/entry.ts'
 import { pageOutbox } from '../outbox/page-outbox.ts'
@@ -26,10 +25,12 @@ const splitIntoRows = (text: string): EnteredNameAndAmount[] =>
     .map(type => ({ type: type.trim(), amount: '' }))
 
 /**
- * Wraps the quick-entry form: submits it without a reload, and keeps the text until the outbox or the server has it.
+ * Wraps the quick-entry form, and submits it without a reload. The field is free for the next item at once, and stays
+ * editable, because a phone closes its keyboard for a read-only field.
  */
 class AddItem extends HTMLElement {
-  private isSending = false
+  /** The additions that are in their first attempt. */
+  private readonly sending = new Set<OutboxEntry>()
 
   connectedCallback(): void {
     this.addEventListener('submit', event => {
@@ -42,10 +43,6 @@ class AddItem extends HTMLElement {
 
   private get form(): HTMLFormElement {
     return querySelectorOrThrow(this, 'form')
-  }
-
-  private get sendButton(): HTMLButtonElement {
-    return querySelectorOrThrow(this, '.send')
   }
 
   private get field(): HTMLTextAreaElement {
@@ -72,13 +69,13 @@ class AddItem extends HTMLElement {
   }
 
   private async send(): Promise<void> {
-    if (this.isSending) return
     const list = document.querySelector('item-list')
     if (!list) return
     if (!pageOutbox.hasCapacity()) return this.showState(t('list.js.tooMany'), true)
     const { csrf_token: _, operation: __, ...fields } = readFormElementValues(this.form)
     const { entry: text = '' } = fields
-    if (!text.trim()) return this.showError(t('field.required'))
+    // A double tap finds the field empty.
+    if (!text.trim()) return this.sending.size > 0 ? undefined : this.showError(t('field.required'))
     const rows = this.querySelector('quick-hints')?.rows ?? splitIntoRows(text)
     const entry = createOutboxEntry({
       ...list.entryTarget,
@@ -87,28 +84,17 @@ class AddItem extends HTMLElement {
       name: splitIntoRows(text)[0]?.type ?? '',
       rows
     })
-    discardInitialDraft(this.field)
-    this.setSending(true)
+    this.resetForm()
+    this.sending.add(entry)
     const slowTimer = setTimeout(() => this.showState(t('list.js.adding')), SLOW_NOTICE_AFTER_MS)
     const finishSending = () => {
       clearTimeout(slowTimer)
-      this.setSending(false)
+      if (this.sending.delete(entry) && this.sending.size === 0) this.showState('')
     }
-    let isQueued = false
-    const settled = await pageOutbox.enqueue(entry, () => {
-      // The outbox has the entry, so the field is free for the next one.
-      isQueued = true
-      finishSending()
-      this.resetForm()
-      list.changes.reportWaiting(entry)
-    })
-    if (!isQueued) finishSending()
+    const settled = await list.changes.enqueue(entry, finishSending)
+    finishSending()
     const error = settled?.outcome && settled.refusal === undefined && findQuickEntryFieldError(settled.outcome)
-    if (error) {
-      this.showState('')
-      return this.showError(error)
-    }
-    if (!isQueued) this.resetForm()
+    if (error) return this.restoreText(text, error)
     if (settled) this.reportOutcome(list, settled)
     await list.refresh(true)
   }
@@ -116,14 +102,22 @@ class AddItem extends HTMLElement {
   private resetForm(): void {
     this.showError('')
     this.showState('')
+    discardInitialDraft(this.field)
     this.form.reset()
     this.field.focus({ preventScroll: true })
     this.dispatchEvent(new CustomEvent('item-added', { bubbles: true }))
   }
 
+  /** Puts a rejected text back, above whatever the user has typed since. */
+  private restoreText(text: string, error: string): void {
+    const { field } = this
+    field.value = field.value ? `${text}\n${field.value}` : text
+    field.dispatchEvent(new Event('input'))
+    this.showError(error)
+  }
+
   private reportOutcome(list: ItemListElement, entry: OutboxEntry): void {
     const { changes } = list
-    list.recordOwnChange(entry)
     if (entry.refusal !== undefined) {
       changes.reportNotice(entry)
       return
@@ -133,15 +127,9 @@ class AddItem extends HTMLElement {
     showToast(
       String(message),
       'success',
-      getOutboxEntryListVersion(entry) === undefined ? undefined : () => changes.undo(entry),
+      changes.findUndo(entry),
       offer && { text: offer.text, onClick: () => changes.runFollowUp(entry, offer, entry.name) }
     )
-  }
-
-  private setSending(isSending: boolean): void {
-    this.isSending = isSending
-    this.sendButton.setAttribute('aria-disabled', String(isSending))
-    this.field.readOnly = isSending
   }
 
   private showState(text: string, isError = false): void {

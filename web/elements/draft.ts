@@ -22,8 +22,7 @@ export function restoreQuickEntryDraft(): void {
 
 /** Keeps a reset of the form, or a reload, from putting back the text that the page was opened with. */
 export function discardInitialDraft(field: HTMLTextAreaElement): void {
-  // The value of a field that nobody has typed in follows its default.
-  Object.assign(field, { defaultValue: '', value: field.value })
+  field.defaultValue = ''
   const url = new URL(location.href)
   if (!url.searchParams.has('entry')) return
   url.searchParams.delete('entry')

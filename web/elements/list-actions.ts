@@ -54,6 +54,8 @@ export class ListUserActionHandler {
   static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
 
   private readonly list: ActionTarget
+  /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
+  private readonly undoable = new Map<string, OutboxEntry>()
 
   constructor(list: ActionTarget) {
     this.list = list
@@ -175,6 +177,34 @@ export class ListUserActionHandler {
   }
 
   /**
+   * Sends an entry, which can be undone from now on. Resolves like `OfflineOutbox.enqueue`, and shows a toast if the
+   * entry has to wait.
+   */
+  async enqueue(entry: OutboxEntry, onWait?: () => void): Promise<OutboxEntry | undefined> {
+    const { key } = entry
+    if (entry.action !== 'anular') this.undoable.set(key, entry)
+    const settled = await pageOutbox.enqueue(entry, () => {
+      onWait?.()
+      this.reportWaiting(entry)
+    })
+    if (settled) this.list.recordOwnChange(settled)
+    const hasChanged = settled?.outcome?.isAccepted && getOutboxEntryListVersion(settled) !== undefined
+    if (hasChanged && this.undoable.has(key)) this.undoable.set(key, settled)
+    else this.undoable.delete(key)
+    return settled
+  }
+
+  /** Returns a function that undoes an action, by default the latest. Undefined if it changed nothing or is undone. */
+  findUndo(action = Array.from(this.undoable.values()).pop()): (() => Promise<void>) | undefined {
+    if (!action || !this.undoable.has(action.key)) return undefined
+    return async () => {
+      const entry = this.undoable.get(action.key)
+      this.undoable.delete(action.key)
+      if (entry) await this.undo(entry)
+    }
+  }
+
+  /**
    * Undoes an entry, whether or not it was sent. With `version`, undoes that change by another user to the entry's item
    * instead.
    */
@@ -199,10 +229,10 @@ export class ListUserActionHandler {
   }
 
   /** Shows a toast that a change has not been sent, and whether the page must stay open for it. */
-  reportWaiting(entry: OutboxEntry): void {
+  private reportWaiting(entry: OutboxEntry): void {
     const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
     const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
-    showToast(t(text, { type: entry.name }), 'info', entry.action === 'anular' ? undefined : () => this.undo(entry))
+    showToast(t(text, { type: entry.name }), 'info', this.findUndo(entry))
     this.list.refreshWhenQuiet()
   }
 
@@ -232,7 +262,7 @@ export class ListUserActionHandler {
     const { json } = entry.outcome
     const hasChanged = getOutboxEntryListVersion(entry) !== undefined
     const message = typeof json.message === 'string' ? json.message : text(json)
-    showToast(message, hasChanged ? 'success' : 'info', hasChanged ? () => this.undo(entry) : undefined)
+    showToast(message, hasChanged ? 'success' : 'info', this.findUndo(entry))
     return true
   }
 
@@ -248,10 +278,9 @@ export class ListUserActionHandler {
     }
     for (const { id } of change.before ?? []) document.querySelector('unseen-changes')?.markSeen(id)
     const entry = createOutboxEntry({ ...this.list.entryTarget, ...change })
-    const settling = pageOutbox.enqueue(entry, () => this.reportWaiting(entry))
+    const settling = this.enqueue(entry)
     this.list.showOutbox()
     const settled = await settling
-    if (settled) this.list.recordOwnChange(settled)
     if (settled?.refusal === undefined) return settled
     this.reportNotice(settled)
     // A tick was saved, and its neighbours must not move under the next tap.

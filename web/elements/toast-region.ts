@@ -19,8 +19,6 @@ interface ToastAction {
  */
 class ToastRegion extends HTMLElement {
   private timer?: number
-  /** The undo functions for this page's actions, the latest last. */
-  private readonly undos: Undo[] = []
   /** The element that had the focus when the toast appeared. */
   private previousFocus: Element | null = null
 
@@ -45,8 +43,7 @@ class ToastRegion extends HTMLElement {
     note.append(createElement('p', '', text))
     if (action) note.append(this.createButton('plain act', action.text, action.onClick))
     if (undo) {
-      this.undos.push(undo)
-      const button = this.createButton('plain act undo', t('undo.button'), () => this.undo(undo))
+      const button = this.createButton('plain act undo', t('undo.button'), undo)
       button.setAttribute('aria-keyshortcuts', 'Control+Z')
       note.append(button)
     }
@@ -81,12 +78,6 @@ class ToastRegion extends HTMLElement {
     if (hadFocus) (this.previousFocus as HTMLElement | null)?.focus()
   }
 
-  private undo(undo: Undo): Promise<void> {
-    const index = this.undos.indexOf(undo)
-    if (index >= 0) this.undos.splice(index, 1)
-    return undo()
-  }
-
   /** Any other action hides the toast. An error stays until it is tapped. */
   private readonly onUserAction = ({ target }: Event): void => {
     const element = target as Element
@@ -112,12 +103,12 @@ class ToastRegion extends HTMLElement {
   }
 
   private undoLast(event: KeyboardEvent): void {
-    const undo = this.undos[this.undos.length - 1]
+    const undo = document.querySelector('item-list')?.changes.findUndo()
     // A message that the server rendered has its Undo button in a form.
     const button = this.querySelector<HTMLButtonElement>('form .undo')
     if (!undo && !button) return
     event.preventDefault()
-    if (undo) void this.undo(undo)
+    if (undo) void undo()
     else button?.click()
   }
 

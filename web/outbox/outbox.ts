@@ -175,7 +175,7 @@ export class OfflineOutbox {
     const isLate = listener?.onWait === undefined
     if (isLate || !findQuickEntryFieldError(outcome))
       return this.store.update(all => recordOutboxEntryOutcome(all, key, outcome, isLate))
-    // The text of this addition is still in its field, and the error is shown there.
+    // The text of this addition returns to its field, and the error is shown there.
     this.listeners.delete(key)
     listener?.resolve({ ...entry, outcome })
     await this.store.update(all => discardOutboxEntries(all, [key]))
