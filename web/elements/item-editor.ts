@@ -16,7 +16,7 @@ import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/te
 import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
 import { createElement, createNonSubmitButton } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
-import { downscaleImageBeforeUpload } from '../shared/resize-image.ts'
+import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../shared/texts.ts'
 import type { DisplayedItem } from './item-rows.ts'
 
@@ -103,7 +103,7 @@ function createAisleSelect({ aisle }: DisplayedItem): HTMLSelectElement {
 function createPageLinkOrPictureInput({ pageUrl, addPicture }: ItemEditorHost): HTMLElement {
   if (pageUrl) return Object.assign(createElement('a', 'usual', t('list.js.itemPage')), { href: pageUrl })
   const label = createElement('label', 'usual', t('pictures.add'))
-  const input = Object.assign(createElement('input', 'unseen'), { type: 'file', accept: 'image/*' })
+  const input = Object.assign(createElement('input', 'unseen'), { type: 'file', accept: ACCEPTED_IMAGE_TYPES.join() })
   input.addEventListener('change', async () => {
     const [file] = Array.from(input.files ?? [])
     if (file) addPicture(await downscaleImageBeforeUpload(file))

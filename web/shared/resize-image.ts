@@ -2,7 +2,13 @@
 const MAX_SIDE_PX = 1600
 const JPEG_QUALITY = 0.85
 
-/** Scales a picture down to an upright JPEG. Returns the file itself if it is small already, or unreadable. */
+/** The formats that the server reads. An iPhone converts a HEIC picture for a file input that accepts only these. */
+export const ACCEPTED_IMAGE_TYPES = ['image/jpeg', 'image/png', 'image/webp']
+
+/**
+ * Scales a picture down to an upright JPEG. Returns the file itself if it is unreadable, or already small and in a
+ * format that the server reads.
+ */
 export async function downscaleImageBeforeUpload(file: File): Promise<Blob> {
   try {
     // Throws in old browsers and for unknown formats. The server then scales the picture, or rejects it.
@@ -17,7 +23,8 @@ export async function downscaleImageBeforeUpload(file: File): Promise<Blob> {
     context.fillRect(0, 0, canvas.width, canvas.height)
     context.drawImage(image, 0, 0, canvas.width, canvas.height)
     const resized = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', JPEG_QUALITY))
-    return resized && (scale < 1 || resized.size < file.size) ? resized : file
+    const needsConversion = scale < 1 || !ACCEPTED_IMAGE_TYPES.includes(file.type)
+    return resized && (needsConversion || resized.size < file.size) ? resized : file
   } catch {
     return file
   }
