@@ -1,7 +1,7 @@
 // The service worker. It caches lists with their styles and scripts, and serves them when the site is unavailable. It also
 // sends the outbox when the connection returns, even if no page is open.
 
-import { cacheAsset, fetchAssetCacheFirst, findCachedAsset } from './offline/asset-cache.ts'
+import { cacheAsset, fetchAssetCacheFirst, findCachedAsset, tryCacheOperation } from './offline/asset-cache.ts'
 import { clearPageCaches, findCachedPage, updateOfflinePageCache } from './offline/page-cache.ts'
 import { isPendingOutboxEntry } from './outbox/entry.ts'
 import { OfflineOutbox } from './outbox/outbox.ts'
@@ -26,15 +26,19 @@ const worker = globalThis as unknown as {
 
 const OFFLINE_PAGE = '/sem-ligacao'
 const CACHE_FALLBACK_AFTER_MS = 3_000
+/** An update of the page cache includes downloading the page, its assets and the list's further pages. */
+const CACHE_UPDATE_TIMEOUT_MS = 120_000
 
-/** A full or failing cache must not break a request that the network can serve. */
 const ignoreFailure = <T>(operation: Promise<T>): Promise<T | undefined> => operation.catch(() => undefined)
 
 /** Fetches a page, and updates the cache with it. Returns undefined if there is no response. */
 async function fetchPage(event: ExtendableEvent, request: Request): Promise<Response | undefined> {
   const requestedAt = Date.now()
   const response = await ignoreFailure(fetch(request))
-  if (response) event.waitUntil(ignoreFailure(updateOfflinePageCache(request.url, response.clone(), requestedAt)))
+  if (response)
+    event.waitUntil(
+      tryCacheOperation(updateOfflinePageCache(request.url, response.clone(), requestedAt), CACHE_UPDATE_TIMEOUT_MS)
+    )
   return response
 }
 
@@ -54,7 +58,7 @@ async function navigate(event: FetchEvent): Promise<Response> {
   event.waitUntil(fetching)
   const isFresh = await Promise.race([fetching.then(isUsable), sleep(CACHE_FALLBACK_AFTER_MS)])
   return (
-    (!isFresh && (await ignoreFailure(findCachedPage(event.request.url)))) ||
+    (!isFresh && (await tryCacheOperation(findCachedPage(event.request.url)))) ||
     (await fetching) ||
     (await findCachedAsset(OFFLINE_PAGE)) ||
     fetch(event.request)
@@ -68,7 +72,7 @@ async function cacheFirstPage(event: ExtendableEvent, page: string, assets: read
   // Without cookies, as all accounts on this device share this page.
   const response = await fetch(OFFLINE_PAGE, { credentials: 'omit' })
   if (response.ok && isOwnAppHtmlResponse(await bufferHttpResponse(response.clone())))
-    await cacheAsset(OFFLINE_PAGE, response)
+    await tryCacheOperation(cacheAsset(OFFLINE_PAGE, response))
 }
 
 const outboxes = new Map<string, OfflineOutbox>()
@@ -117,7 +121,7 @@ worker.addEventListener<FetchEvent>('fetch', event => {
   const { request } = event
   const { origin, pathname } = new URL(request.url)
   if (origin !== location.origin) return
-  if (request.method === 'POST' && isSessionEndingPath(pathname)) event.waitUntil(clearPageCaches())
+  if (request.method === 'POST' && isSessionEndingPath(pathname)) event.waitUntil(tryCacheOperation(clearPageCaches()))
   if (request.method !== 'GET') return
   if (pathname.startsWith('/static/')) event.respondWith(fetchAssetCacheFirst(request))
   else if (request.mode === 'navigate') event.respondWith(navigate(event))

@@ -64,7 +64,7 @@ async function openFamilyTabs(t: TestContext, browser: Browser, { site, signUp }
     openIsolatedPage(
       t,
       { browser, server: site },
-      { allowsNetworkErrors: true, allowsMissingAssets: /\/aisles\.\w+\.svg$/, ...options }
+      { allowsNetworkErrors: true, allowsMissingAssets: /\/(aisles\.\w+\.svg|retry-scripts\.\w+\.js)$/, ...options }
     )
   const [owner, partner, guest] = [await open({ as: ana }), await open({ as: rui }), await open()]
   await openListAndAwaitEventStream(owner, '/carrinho/')

@@ -46,14 +46,17 @@ if (list) {
   for (const eventType of ['pointerdown', 'keydown']) addEventListener(eventType, loadMorph, { once: true })
   // Preload the editor, so that it works offline even without a service worker.
   list.addEventListener('click', () => loadHints(), { once: true })
-  addEventListener('load', () => {
+  const onLoad = () => {
     subscribeToListUpdates(
       () => list.listId,
       updates => list.onLiveUpdate(updates),
       showConnectivityOrLoginNotice
     )
     registerServiceWorker(() => Promise.all([loadMorph(), loadHints()])).catch(() => {})
-  })
+  }
+  // This script runs after `load` if its first request failed (retry-scripts.ts).
+  if (document.readyState === 'complete') onLoad()
+  else addEventListener('load', onLoad)
 }
 
 restoreQuickEntryDraft()

@@ -3,6 +3,7 @@
 
 import { buildListUrlWithText, getSharedText, SHARE_TARGET_PATH } from '../../src/shared/share-target.ts'
 import { bufferHttpResponse, isOwnAppHtmlResponse } from '../shared/request.ts'
+import { cacheAssetsOfPage } from './asset-cache.ts'
 
 /** The name of a page cache is this prefix and the account's id. */
 const PAGE_CACHE_PREFIX = 'pages-'
@@ -70,8 +71,11 @@ export async function updateOfflinePageCache(url: string, response: Response, re
     if (readVersion(await readCached(cache, origin + pathname)) !== version) await fetchAndCache(origin + pathname)
     return
   }
-  // Responses can arrive out of order.
+  // After an upgrade, a refresh returns a page whose scripts no tab has loaded. Without them the older copy is better.
+  const hasAssets = await cacheAssetsOfPage(page.text)
   const cachedAt = readRequestTime(await readCached(cache, key))
+  if (cachedAt > 0 && !hasAssets) return
+  // Responses can arrive out of order.
   if (cachedAt > requestedAt && cachedAt <= Date.now()) return
   const headers = new Headers(page.headers)
   for (const name of ['content-encoding', 'content-length']) headers.delete(name)
