@@ -77,6 +77,19 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       await expectList(['✓ 1 leite', '✓ 1 sal', '1 ovos', '1 arroz'])
     })
 
+    test('a tick in the instant before leaving the list is stored, and sent by the next page', async t => {
+      const { ana, proxy, expectList } = await startShopping(t, ['leite'])
+      proxy.intercept(({ method }) => (method === 'POST' ? 'drop' : undefined))
+      await ana.driver.executeScript(
+        `addEventListener('beforeunload', () => document.querySelector('#list li input').click())`
+      )
+      await ana.click('h1 a')
+      await ana.find('nav a[href="/listas/"][aria-current]')
+      proxy.intercept()
+      await ana.click('main a[href="/carrinho/"]')
+      await expectList(['✓ 1 leite'])
+    })
+
     test('offline changes survive a reload, and are saved after reconnecting', async t => {
       const { ana, proxy, expectList } = await startShopping(t, ['leite', 'sal'])
       await ana.expectListCached()
@@ -85,7 +98,7 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       await ana.tick('leite')
       await ana.add('3 peras')
       await ana.expectText('outbox-state', /2/)
-      await ana.driver.navigate().refresh()
+      await ana.reload()
       await ana.expectText('outbox-state', /2/)
       await ana.expectRows(['✓ 1 leite', '1 sal', '3 peras'])
       proxy.intercept()

@@ -29,6 +29,12 @@ export class WebDriverShopper {
     return this.driver.get(this.origin + path)
   }
 
+  /** Reloads as the browser's button does. In Firefox, WebDriver's own command bypasses the service worker. */
+  async reload(): Promise<void> {
+    await this.driver.executeScript('document.body.id = "before-reload"; location.reload()')
+    await this.find('body:not(#before-reload)')
+  }
+
   /** Fills in and submits the sign-up form on the current page. */
   async signUp({ name, email, password }: TestAccountDetails): Promise<void> {
     await this.type('[name="name"]', name)
