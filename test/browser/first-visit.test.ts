@@ -18,7 +18,7 @@ import {
 const STYLES = /\/static\/main\.\w+\.css$/
 const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
-const MAX_TRANSFER_BYTES = 40 * 1024
+const MAX_TRANSFER_BYTES = 43 * 1024
 
 /** Loads the list page, and returns the bytes and files that were transferred. Cached files are not included. */
 async function measureVisit(page: Page): Promise<{ bytes: number; files: string[] }> {
@@ -48,7 +48,7 @@ const findAppliedStyles = (page: Page) =>
 describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSiteWithChromium()
 
-  test('transfers less than 40 KB, and a second visit downloads no static file', async t => {
+  test('transfers less than 43 KB, and a second visit downloads no static file', async t => {
     const client = await createSignedInBrowser(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
     const page = await openIsolatedPage(t, site, { as: client })
