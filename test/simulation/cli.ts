@@ -1,4 +1,4 @@
-// `npm run simulate`: see docs/nothing-lost.md.
+// `npm run simulate`: see docs/browsers.md.
 
 import { appendFileSync } from 'node:fs'
 import { Command, InvalidArgumentError } from 'commander'
