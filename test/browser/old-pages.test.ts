@@ -82,9 +82,7 @@ describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
     await setNoReloadMarker(page)
     await locateQuantityButton(page, 'Leite').click()
     // A page detects a new release by comparing its script's name with the server's.
-    await page
-      .locator('script[src*="/app."]')
-      .evaluate(script => script.setAttribute('src', '/static/app.EARLIER1.js'))
+    await page.locator('script[src*="/app."]').evaluate(script => script.setAttribute('src', '/static/app.EARLIER1.js'))
     const expectNoReload = async () => {
       for (let attempt = 1; attempt <= 2; attempt++) await page.waitForResponse('**/carrinho/')
       assert.ok(await hasNoReloadMarker(page), 'the page was reloaded')

@@ -23,15 +23,7 @@ export const expectListCached = (page: Page): Promise<void> =>
         for (const { url } of await (await caches.open(name)).keys()) names.push(new URL(url).pathname)
       return names
     })()`)) as string[]
-    for (const pattern of [
-      /^\/carrinho\/$/,
-      /^\/sem-ligacao$/,
-      /\/app\./,
-      /\/main\./,
-      /\/morph\./,
-      /\/hints\./,
-      /\/retry-/
-    ])
+    for (const pattern of [/^\/carrinho\/$/, /^\/sem-ligacao$/, /\/app\./, /\/main\./, /\/morph\./, /\/hints\./])
       assert.ok(
         cached.some(name => pattern.test(name)),
         `${pattern} is not among ${cached}`

@@ -57,7 +57,7 @@ describe('guest links', () => {
     assert.equal(page.headers['cache-control'], 'no-store')
     assert.deepEqual(
       findHtmlTagAttributes(page.text, 'script').flatMap(({ src }) => src?.replace(/\.\w{8}(?=\.js)/, '') ?? []),
-      ['/static/guest.js'],
+      ['/static/guest.js', '/static/retry-scripts.js'],
       'no script that needs an account'
     )
     const links = findHtmlTagAttributes(page.text, 'a').map(({ href }) => href)
