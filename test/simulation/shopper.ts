@@ -128,7 +128,8 @@ export class SimulatedShopper {
     const { names, rows, expected = {}, description } = parent
     const before = Object.fromEntries(Object.entries(rows[0] ?? {}).filter(([aspect]) => aspect in expected))
     const details = { description: `undo (${description})`, names, rows, parent, expected: before }
-    return this.perform({ kind: 'undo', ...details }, () => button.click())
+    // An offer that was accepted here may have changed another list.
+    return this.perform({ kind: 'undo', ...details }, () => button.click(), parent.listId)
   }
 
   /** Presses one of the buttons above the list. */
