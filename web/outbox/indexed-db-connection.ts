@@ -35,6 +35,8 @@ export class OutboxIndexedDbConnection {
   private isProbing = false
   private connection?: Promise<IDBPDatabase<Schema>>
   private readonly listeners: ConnectionListeners
+  /** Ends the wait for each transaction in progress. */
+  private readonly rejectors = new Set<(error: DeadlineError) => void>()
 
   constructor(listeners: ConnectionListeners) {
     this.listeners = listeners
@@ -53,14 +55,25 @@ export class OutboxIndexedDbConnection {
     while (failures < MAX_FAILURES && !this.isUnresponsive) {
       const leaving = await waitUntilPageRuns()
       try {
-        return await this.runTransaction(mode, work, leaving)
+        return await new Promise<Result>((resolve, reject) => {
+          this.rejectors.add(reject)
+          void this.runTransaction(mode, work, leaving)
+            .then(resolve, reject)
+            .then(() => this.rejectors.delete(reject))
+        })
       } catch (error) {
-        if (error instanceof DeadlineError) this.isUnresponsive = true
+        if (error instanceof DeadlineError) this.markUnresponsive(error)
         else if (!leaving.aborted) failures += 1
       }
     }
     if (this.isUnresponsive && !this.isProbing) void this.probe()
     return undefined
+  }
+
+  /** Also fails the other transactions, which are queued behind the same one, so that the page can warn at once. */
+  private markUnresponsive(error: DeadlineError): void {
+    this.isUnresponsive = true
+    for (const reject of this.rejectors) reject(error)
   }
 
   private async probe(): Promise<void> {
