@@ -67,6 +67,8 @@ export class SimulatedPage {
   /** Puts the page into the back/forward cache. */
   leave(): void {
     this.isLeft = true
+    // A suspended page runs again to finish a navigation.
+    this.resume()
     for (const type of ['pagehide', 'visibilitychange']) this.dispatch(type)
     this.realm.freeze()
   }
