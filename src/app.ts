@@ -14,6 +14,7 @@ import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
 import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
 import { registerHistoryReadLimit } from './http/request/history-concurrency.ts'
+import { closeUnusedConnectionsOnShutdown } from './http/request/unused-connections.ts'
 import { registerWriteRateLimit } from './http/request/write-limit.ts'
 import { type AssetManifest, readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
 import { createRequestErrorLogger, registerErrorPages, sendPlainError } from './http/response/error-handler.ts'
@@ -102,6 +103,7 @@ function createFastify({ config, serverState, logger }: AppDeps): FastifyInstanc
   const socketErrorDeps = { serverName: serverState.serverName, log: app.log, logThrottled }
   app.decorate('logThrottled', logThrottled)
   app.addHook('onClose', async () => logThrottled.flush())
+  closeUnusedConnectionsOnShutdown(app)
   return app
 }
 

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { describe, test } from 'node:test'
 import {
   addItemDuringShutdown,
@@ -103,6 +105,17 @@ forEachEngine(
       const client = new TestBrowser(t, server)
       await client.get('/')
       // A server that does not exit by itself is killed and has no exit code.
+      assert.equal(await server.stop(), 0)
+    })
+
+    test('a connection that has sent nothing, as browsers open in advance, does not delay shutdown', async t => {
+      const { env } = await createTestDatabase(t, engine)
+      const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '0' })
+      const socket = connect(server.port, '127.0.0.1').on('error', () => {})
+      t.after(() => socket.destroy())
+      await once(socket, 'connect')
+      // The server accepts connections in order, so it has accepted the unused one when it responds to this one.
+      await new TestBrowser(t, server).get('/')
       assert.equal(await server.stop(), 0)
     })
 
