@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createHintCodec, HINT_PATH } from '../src/cluster/hints/codec.ts'
 import { HEARTBEAT_INTERVAL_MS } from '../src/config/heartbeat-intervals.ts'
-import { createSignedInBrowser } from '../test/helper/client.ts'
+import { createSignedInClient } from '../test/helper/client.ts'
 import { createTestDatabase, TEST_SESSION_SECRET } from '../test/helper/databases.ts'
 import { registerTestCleanup, type TestCleanupScope } from '../test/helper/scope.ts'
 import { startTestServerProcess } from '../test/helper/servers.ts'
@@ -19,7 +19,7 @@ export async function benchmarkHintCost(scope: TestCleanupScope): Promise<void> 
   const database = await createTestDatabase(scope, 'mariadb')
   const server = await startTestServerProcess(scope, database.env)
   const pid = server.process.pid as number
-  const writer = await createSignedInBrowser(scope, server)
+  const writer = await createSignedInClient(scope, server)
   await writer.addItem()
   const [item] = await writer.items()
   const tick = async (n: number) => {

@@ -4,14 +4,14 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium, type Page } from 'playwright-core'
-import { createSignedInBrowser, TestBrowser } from '../test/helper/client.ts'
+import { createSignedInClient, TestClient } from '../test/helper/client.ts'
 import { createTestDatabase } from '../test/helper/databases.ts'
 import type { TestDatabaseEngine } from '../test/helper/engines.ts'
 import { openEventStream, waitForHints } from '../test/helper/event-stream.ts'
 import { buildWebHaproxyConfig, startTestHaproxy } from '../test/helper/haproxy.ts'
-import { shareFirstListViaForms } from '../test/helper/invitations.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
 import { startTestServerProcess } from '../test/helper/servers.ts'
+import { shareFirstListViaForms } from '../test/helper/sharing.ts'
 import { formatBenchNumber, median, quantile, recordBenchResult } from './results.ts'
 import { BENCH_ITEM_NAMES } from './visitor.ts'
 
@@ -22,14 +22,14 @@ const ITEM_NAMES = BENCH_ITEM_NAMES.slice(0, 20)
 const NOW = '(performance.timeOrigin + performance.now())'
 
 /** Returns a client with the same session at another URL. */
-async function connectTo(scope: TestCleanupScope, site: { url: string }, user: TestBrowser): Promise<TestBrowser> {
-  const client = new TestBrowser(scope, site)
+async function connectTo(scope: TestCleanupScope, site: { url: string }, user: TestClient): Promise<TestClient> {
+  const client = new TestClient(scope, site)
   for (const [name, value] of user.cookies) client.cookies.set(name, value)
   await client.get('/carrinho/')
   return client
 }
 
-async function measureEvents(scope: TestCleanupScope, label: string, writer: TestBrowser, reader: TestBrowser) {
+async function measureEvents(scope: TestCleanupScope, label: string, writer: TestClient, reader: TestClient) {
   const [item] = await writer.items()
   const { response } = await openEventStream(scope, reader)
   let onEvent = (_at: number) => {}
@@ -59,7 +59,7 @@ async function measureEvents(scope: TestCleanupScope, label: string, writer: Tes
   )
 }
 
-async function openPage(browser: Browser, { url, cookies }: TestBrowser, path: string): Promise<Page> {
+async function openPage(browser: Browser, { url, cookies }: TestClient, path: string): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
   await context.addCookies(Array.from(cookies, ([name, value]) => ({ name, value, url })))
   const page = await context.newPage()
@@ -99,8 +99,8 @@ async function measureTaps(label: string, tapping: Page, idle: Page): Promise<vo
 export async function benchmarkLiveUpdates(scope: TestCleanupScope, engine: TestDatabaseEngine): Promise<void> {
   const { env } = await createTestDatabase(scope, engine)
   const [first, second] = [await startTestServerProcess(scope, env), await startTestServerProcess(scope, env)]
-  const [ana, rui] = [await createSignedInBrowser(scope, first), await createSignedInBrowser(scope, second)]
-  await Promise.all([waitForHints(await createSignedInBrowser(scope, first), second), waitForHints(rui, first)])
+  const [ana, rui] = [await createSignedInClient(scope, first), await createSignedInClient(scope, second)]
+  await Promise.all([waitForHints(await createSignedInClient(scope, first), second), waitForHints(rui, first)])
   const base = await shareFirstListViaForms(ana, rui)
 
   for (const tipo of ITEM_NAMES) await ana.addItem({ tipo })

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { generateAccountDetails, createSignedInBrowser as signUpClient, type TestAccountDetails } from '../helper.ts'
+import {
+  generateAccountDetails,
+  setUpSuiteSite,
+  createSignedInClient as signUpClient,
+  type TestAccountDetails
+} from '../helper.ts'
 import {
   addItemViaForm,
   BROWSER_SUITE_OPTIONS,
@@ -16,7 +21,6 @@ import {
   openIsolatedPage,
   openRowEditor,
   setBrowserFontSize,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   signUpInBrowser,
   translateToPortuguese
@@ -353,7 +357,7 @@ async function checkPage(
 }
 
 describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const [audience, cases] of [
     ['an anonymous user', publicPages],

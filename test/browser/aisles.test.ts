@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   findCoveredElements,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryField,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
@@ -29,7 +28,7 @@ const expectUnderHeading = (page: Page, aisle: string, name: string): Promise<vo
 const locateUndoButton = (page: Page) => page.getByRole('button', { name: translateToPortuguese('undo.button') })
 
 describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('a list gets headings with its fifth item, and loses one with the last item of its aisle', async t => {
     const { page, rui } = await openFamilyList(t, site, ['champô', 'leite', 'bananas', 'maçãs'])

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
   expectSuggestionOnServer,
   locateQuickEntryButton,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
@@ -31,7 +30,7 @@ const simulateTranslation = (page: Page) =>
   }`)
 
 describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('still parses entries, shows suggestions and changes quantities, and leaves item names untranslated', async t => {
     const items = [{ tipo: 'Arroz', quantidade: 2 }]

@@ -1,19 +1,16 @@
 import assert from 'node:assert/strict'
-import { after, before, type TestContext } from 'node:test'
+import type { TestContext } from 'node:test'
 import { AxeBuilder } from '@axe-core/playwright'
-import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from 'playwright-core'
+import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   eventually,
   type LegacyJsonItem,
-  setUpSuiteSite,
   skipUnlessInCi,
-  startTestServerProcess,
   type TestAccountDetails,
-  type TestBrowser,
-  type TestEnvVariables,
-  type TestSite,
+  type TestClient,
+  type TestSiteWith,
   TIMEOUTS
 } from '../helper.ts'
 
@@ -34,39 +31,9 @@ const skipWithoutChromium = () =>
  */
 export const BROWSER_SUITE_OPTIONS = { skip: skipWithoutChromium() ?? false, concurrency: 3 }
 
-/**
- * Chromium's sandbox is unavailable as root and in most containers. The other flags turn off the browser's own network
- * traffic.
- */
-const launchArgs = [
-  '--no-sandbox',
-  '--disable-background-networking',
-  '--disable-component-update',
-  '--disable-sync',
-  '--disable-quic',
-  '--no-first-run'
-]
-
-export const launchChromium = (extraArgs: string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath: process.env.CARRINHO_TEST_CHROMIUM, args: [...launchArgs, ...extraArgs] })
-
-interface BrowserSite extends TestSite {
-  browser: Browser
-}
-
-/** Sets up one server and one browser for all tests of a `describe`. The fields are filled in before the first test. */
-export function setUpSuiteSiteWithChromium(env: TestEnvVariables = {}): BrowserSite {
-  const site = setUpSuiteSite('sqlite', env, startTestServerProcess) as BrowserSite
-  before(async () => {
-    site.browser = await launchChromium()
-  })
-  after(() => site.browser?.close())
-  return site
-}
-
 interface OpenPageOptions extends BrowserContextOptions {
   /** The client whose cookies the browser starts with. */
-  as?: TestBrowser
+  as?: TestClient
   /** Ignores network errors in the console, for tests that cut the connection to the server. */
   allowsNetworkErrors?: boolean
   /** The URLs of assets that may be missing, for tests with a server of another release. */
@@ -142,11 +109,11 @@ export async function openIsolatedPage(
 /** Signs up a user over HTTP, which is faster than in the browser, adds the given items and opens the list page. */
 export async function signUpAndOpenListPage(
   t: TestContext,
-  site: BrowserSite,
+  site: TestSiteWith<{ chromium: true }>,
   options: OpenPageOptions & { items?: Partial<LegacyJsonItem>[] } = {}
-): Promise<{ page: Page; client: TestBrowser & { account: TestAccountDetails } }> {
+): Promise<{ page: Page; client: TestClient & { account: TestAccountDetails } }> {
   const { items = [], ...rest } = options
-  const client = await createSignedInBrowser(t, site.server)
+  const client = await createSignedInClient(t, site.server)
   for (const item of items) await client.addItem(item)
   const page = await openIsolatedPage(t, site, { as: client, ...rest })
   if (rest.blocksEventStream || rest.javaScriptEnabled === false) await page.goto('/carrinho/')
@@ -453,7 +420,7 @@ export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<voi
   )
 
 /** Waits until the server has exactly these items, in any order, written as `5 Leite` or `✓ 5 Pão`. */
-export const expectItemsOnServer = (client: TestBrowser, expected: string[]) =>
+export const expectItemsOnServer = (client: TestClient, expected: string[]) =>
   eventually(async () => {
     const rows = (await client.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
     assert.deepEqual(
@@ -463,7 +430,7 @@ export const expectItemsOnServer = (client: TestBrowser, expected: string[]) =>
   })
 
 /** Waits until the server has one suggestion for this text. Suggestions are updated shortly after a change. */
-export const expectSuggestionOnServer = (client: TestBrowser, text: string) =>
+export const expectSuggestionOnServer = (client: TestClient, text: string) =>
   eventually(async () => {
     const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
     assert.equal(suggestions.length, 1)

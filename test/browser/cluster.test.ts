@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict'
 import { before, describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   buildWebHaproxyConfig,
-  createSignedInBrowser,
+  createSignedInClient,
   eventually,
   type RunningTestHaproxy,
+  setUpSuiteSite,
   skipWithoutHaproxy,
   startFaultInjectingTcpProxy,
   startTestHaproxy,
-  startTestServerProcess,
-  type TestServer
+  startTestServerProcess
 } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
@@ -20,7 +21,6 @@ import {
   openIsolatedPage,
   recordLiveRegionTexts,
   setBrowserFontSize,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 
@@ -60,7 +60,7 @@ async function openCluster(t: TestContext, site: Parameters<typeof openIsolatedP
 }
 
 describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('without JavaScript, names the responding server and explains what needs JavaScript', async t => {
     const page = await openCluster(t, site, { javaScriptEnabled: false })
@@ -95,7 +95,7 @@ describe('the cluster demo page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test("does not write to a real user's list", async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const page = await openCluster(t, site, { as: client })
     await writeButton(page).click()
     await page.getByText(translateToPortuguese('cluster.ledger.ownList')).waitFor()
@@ -211,7 +211,7 @@ describe('the cluster demo page behind HAProxy', {
   ...BROWSER_SUITE_OPTIONS,
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
 }, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
   let other: TestServer
   let balancer: RunningTestHaproxy
   before(async () => {

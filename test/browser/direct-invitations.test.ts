@@ -1,15 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { createSignedInBrowserWithName, shareFirstListViaForms } from '../helper/invitations.ts'
 import { createListViaForm } from '../helper/list-pages.ts'
+import { createSignedInClient, setUpSuiteSite, shareFirstListViaForms } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  openIsolatedPage,
-  setUpSuiteSiteWithChromium
+  openIsolatedPage
 } from './browser.ts'
 
 async function assertAccessible(page: Page): Promise<void> {
@@ -19,11 +18,11 @@ async function assertAccessible(page: Page): Promise<void> {
 }
 
 describe('an invitation without a link', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('takes one tap to send and one to accept, on pages that fit a small phone', async t => {
-    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
-    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
+    const ana = await createSignedInClient(t, site.server, 'Ana')
+    const rui = await createSignedInClient(t, site.server, 'Rui')
     const home = await shareFirstListViaForms(ana, rui)
     const party = `/listas/${await createListViaForm(ana, 'Festa')}/`
 

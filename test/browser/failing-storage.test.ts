@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectAllSavedMessage,
@@ -9,7 +9,6 @@ import {
   locateItemCheckbox,
   recordLiveRegionTexts,
   refreshListInPage,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import {
@@ -35,7 +34,7 @@ const STORAGE_FAULTS_SCRIPT = `{
 }`
 
 describe('browser storage failures', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const [fault, script] of [
     ['closes its connections', 'closeConnections()'],

@@ -3,8 +3,7 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
-import { createSignedInBrowserWithName, shareFirstListViaForms } from '../helper/invitations.ts'
-import { eventually } from '../helper.ts'
+import { createSignedInClient, eventually, shareFirstListViaForms } from '../helper.ts'
 import { locateQuickEntryField, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
 
 export const SHORT_LIST = ['arroz', 'café', 'leite', 'bananas', 'pão', 'champô']
@@ -22,8 +21,8 @@ export async function openFamilyList(
   lines: readonly string[],
   options: Parameters<typeof openIsolatedPage>[2] = {}
 ) {
-  const ana = await createSignedInBrowserWithName(t, site.server, 'Ana Sousa')
-  const partner = await createSignedInBrowserWithName(t, site.server, 'Rui Sousa')
+  const ana = await createSignedInClient(t, site.server, 'Ana Sousa')
+  const partner = await createSignedInClient(t, site.server, 'Rui Sousa')
   await ana.get('/carrinho/')
   await ana.post('/carrinho/', { entry: lines.join('\n') })
   const base = await shareFirstListViaForms(ana, partner)

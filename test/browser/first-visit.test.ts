@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { createSignedInBrowser, eventually } from '../helper.ts'
+import { createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   hasNoReloadMarker,
@@ -11,7 +11,6 @@ import {
   locateQuickEntryField,
   openIsolatedPage,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 
@@ -46,10 +45,10 @@ const findAppliedStyles = (page: Page) =>
   )
 
 describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('transfers less than 43 KB, and a second visit downloads no static file', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
     const page = await openIsolatedPage(t, site, { as: client })
     const visits = [await measureVisit(page), await measureVisit(page)]
@@ -62,7 +61,7 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('is styled without a second request and without scripts, and the next page links the stylesheet', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const page = await openIsolatedPage(t, site, { as: client, javaScriptEnabled: false })
     await page.goto('/carrinho/')
     assert.deepEqual(await findAppliedStyles(page), ['STYLE'])
@@ -75,7 +74,7 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('leaves a styled copy for offline use, and later visits get no embedded stylesheet', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const proxy = await startInterceptingHttpProxy(t, site.server.port)
     const page = await openIsolatedPage(t, site, {
       as: client,
@@ -93,7 +92,7 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('ticking, adding and live updates work when the deferred scripts fail to load', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const page = await openIsolatedPage(t, site, { as: client, allowsNetworkErrors: true })
     for (const file of [MORPH, HINTS]) await page.route(file, route => route.abort())

@@ -2,14 +2,13 @@ import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { createTestSmtpServer, makeMailRetriesDue, type TestSmtpServer } from '../helper/mailbox.ts'
-import { createSuiteCleanupScope, eventually, TestBrowser, type TestEnvVariables } from '../helper.ts'
+import { createSuiteCleanupScope, eventually, setUpSuiteSite, TestClient, type TestEnvVariables } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  openIsolatedPage,
-  setUpSuiteSiteWithChromium
+  openIsolatedPage
 } from './browser.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
@@ -22,12 +21,12 @@ describe('password reset in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency:
     mailbox = await createTestSmtpServer()
     Object.assign(env, mailbox.env)
   })
-  const site = setUpSuiteSiteWithChromium(env)
+  const site = setUpSuiteSite('sqlite', { chromium: true, env })
 
   for (const language of SUPPORTED_LANGUAGES) {
     test(`resets the password through a mailed link when the mail server is down at first (${language})`, async t => {
       const translate = getTranslatorForLanguage(language)
-      const { email } = await new TestBrowser(t, site.server).signup()
+      const { email } = await new TestClient(t, site.server).signup()
       const page = await openIsolatedPage(t, site, { locale: language, viewport: { width: 360, height: 740 } })
       const assertAccessible = async () => {
         assert.deepEqual([await findSmallTapTargets(page), await findOverflowingElements(page)], [[], []])
@@ -69,7 +68,7 @@ describe('password reset in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency:
       await assertAccessible()
 
       // A used link returns 410, which the browser would log as a page error, so use an HTTP client.
-      const secondClient = new TestBrowser(t, site.server)
+      const secondClient = new TestClient(t, site.server)
       assert.equal((await secondClient.get(link, { 'accept-language': language })).status, 410)
       assert.ok(secondClient.page.includes(translate('linkClosed.title')))
     })

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
   expectItemsOnServer,
   expectOutboxDrained,
   locateItemCheckbox,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import {
@@ -51,7 +50,7 @@ const setHidden = (page: Page, isHidden: boolean) =>
 const listWithMilkTicked = ['5 Sal', '5 Pão', '✓ 5 Leite', '5 Ovos']
 
 describe('beside a frozen page', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('while storage hangs and nothing waits in it, changes are sent, also after a reload, and applied once', async t => {
     const { page, client } = await openListBehindTestProxy(t, site)

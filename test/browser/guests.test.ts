@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { createSignedInBrowser, eventually } from '../helper.ts'
+import { createInvitationLinkViaForm, createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectAllSavedMessage,
@@ -13,17 +12,16 @@ import {
   locateItemCheckbox,
   openIsolatedPage,
   recordLiveRegionTexts,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
 import { expectUnsentChangeCount, locateNoticeByText } from './outbox.ts'
 
 describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test("shows live updates, preserves the guest's input, and closes when the link is revoked", async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })
     const page = await openIsolatedPage(t, site, {
@@ -61,7 +59,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
 
   for (const blocksEventStream of [false, true]) {
     test(`shows a change without ${blocksEventStream ? 'its event stream' : 'waiting for a timer'}`, async t => {
-      const ana = await createSignedInBrowser(t, site.server)
+      const ana = await createSignedInClient(t, site.server)
       const page = await openIsolatedPage(t, site, { blocksEventStream })
       if (!blocksEventStream) await page.addInitScript('window.setTimeout = () => 0')
       await page.goto(await createInvitationLinkViaForm(ana, { guest: '1' }))
@@ -71,7 +69,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   }
 
   test('saves each tick, retries failed ticks across a reload, and reports a tick of a removed item', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await ana.addItem({ tipo })
     const proxy = await startInterceptingHttpProxy(t, site.server.port)
     const page = await openIsolatedPage(t, site, { baseURL: proxy.url, allowsNetworkErrors: true })
@@ -94,7 +92,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('keeps the text of an addition that gets no response, and adds it once when it is sent again', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const page = await openIsolatedPage(t, site, { allowsNetworkErrors: true })
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })
     await page.goto(link)
@@ -121,7 +119,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('shows why an addition was rejected, and keeps its text', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const page = await openIsolatedPage(t, site)
     await page.goto(await createInvitationLinkViaForm(ana, { guest: '1' }))
     const field = page.getByLabel(translateToPortuguese('quick.label'))
@@ -132,7 +130,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('holds back an addition while a tick of the same item is pending', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     await ana.addItem({ tipo: 'Leite' })
     const proxy = await startInterceptingHttpProxy(t, site.server.port)
     const page = await openIsolatedPage(t, site, { baseURL: proxy.url, allowsNetworkErrors: true })
@@ -152,7 +150,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('does not resend a tick with an addition after another user has unticked the item', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     await ana.addItem({ tipo: 'Leite' })
     const page = await openIsolatedPage(t, site, { allowsNetworkErrors: true })
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
@@ -11,7 +12,6 @@ import {
   expectOutboxDrained,
   locateItemCheckbox,
   recordLiveRegionTexts,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import {
@@ -34,7 +34,7 @@ const describeByRui = (kind: 'added' | 'ticked', names: string) =>
   translateToPortuguese(`news.js.${kind}By`, { who: 'Rui', names })
 
 describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('an addition off the screen shows a button that outlasts a raise and a reload, and leads to the row', async t => {
     const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)

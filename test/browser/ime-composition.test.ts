@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
   locateQuantityField,
   locateQuickEntryField,
   openAddItemForm,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage
 } from './browser.ts'
 
 describe('IME composition', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test("Enter and ArrowUp do not trigger the page's actions when only keyCode 229 marks the composition", async t => {
     const { page } = await signUpAndOpenListPage(t, site)

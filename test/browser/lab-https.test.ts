@@ -4,21 +4,26 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, test } from 'node:test'
 import { startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
-import { generateAccountDetails, registerTestCleanup, skipWithoutHaproxy, startTestServerProcess } from '../helper.ts'
+import {
+  generateAccountDetails,
+  registerTestCleanup,
+  setUpSuiteSite,
+  skipWithoutHaproxy,
+  startTestServerProcess
+} from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   locateItemCheckbox,
   locateQuickEntryButton,
   locateQuickEntryField,
   openIsolatedPage,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 
 describe("HTTPS through the lab's load balancer", {
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)
 }, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('a browser adds items and receives live updates over HTTPS, and can still use plain HTTP', async t => {
     // HSTS is off as in the lab, where HTTP and HTTPS share a host name.

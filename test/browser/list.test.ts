@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator } from 'playwright-core'
-import { eventually, generateAccountDetails } from '../helper.ts'
+import { eventually, generateAccountDetails, setUpSuiteSite } from '../helper.ts'
 import {
   addItemViaForm,
   addItemViaQuickEntry,
@@ -26,7 +26,6 @@ import {
   refreshListInPage,
   setBrowserFontSize,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   signUpInBrowser,
   translateToPortuguese
@@ -35,7 +34,7 @@ import {
 type Box = Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>
 
 describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('a new user signs up, adds and removes items without a reload, logs out, and finds the list after logging in', async t => {
     const account = generateAccountDetails()

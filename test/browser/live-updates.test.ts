@@ -2,33 +2,31 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { shareFirstListViaForms } from '../helper/invitations.ts'
-import { createSignedInBrowser, eventually, type TestBrowser } from '../helper.ts'
+import { createSignedInClient, eventually, setUpSuiteSite, shareFirstListViaForms, type TestClient } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectFocus,
   locateItemCheckbox,
   openIsolatedPage,
   recordLiveRegionTexts,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }
 
 describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   /** Opens Ana's list in her browser, with Rui as a member. */
   const openSharedList = async (t: Parameters<typeof openIsolatedPage>[0], count: number) => {
-    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     for (let n = 1; n <= count; n += 1) await ana.addItem({ tipo: `Produto ${n}` })
     const base = await shareFirstListViaForms(ana, rui)
     const page = await openIsolatedPage(t, site, { as: ana, ...phone })
     await page.goto('/carrinho/')
     return { ana, rui, base, page }
   }
-  const add = async (client: TestBrowser, base: string, entry: string) => {
+  const add = async (client: TestClient, base: string, entry: string) => {
     await client.get(`${base}/`)
     assert.equal((await client.post(`${base}/`, { entry, operation: client.hidden('operation') ?? '' })).status, 303)
   }

@@ -2,8 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { createSignedInBrowser, generateAccountDetails, TestBrowser } from '../helper.ts'
+import {
+  createInvitationLinkViaForm,
+  createSignedInClient,
+  generateAccountDetails,
+  setUpSuiteSite,
+  TestClient
+} from '../helper.ts'
 import {
   addItemViaForm,
   BROWSER_SUITE_OPTIONS,
@@ -21,7 +26,6 @@ import {
   logOutInBrowser,
   openIsolatedPage,
   readAddItemForm,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   signUpInBrowser,
   submitLoginForm,
@@ -30,10 +34,10 @@ import {
 } from './browser.ts'
 
 describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('a guest ticks, adds and saves items on a phone through a guest link', async t => {
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     await owner.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     await owner.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
     const link = await createInvitationLinkViaForm(owner, { guest: '1' })
@@ -224,7 +228,7 @@ describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
     const account = generateAccountDetails()
     await signUpInBrowser(page, account)
     await expectListRows(page, [])
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     await phone.login(account)
 
     await page.getByRole('link', { name: translateToPortuguese('nav.account') }).click()

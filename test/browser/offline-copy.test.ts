@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
@@ -10,7 +10,6 @@ import {
   expectListRows,
   expectOutboxDrained,
   locateItemCheckbox,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import {
@@ -25,7 +24,7 @@ import {
 } from './outbox.ts'
 
 describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('includes a change that was confirmed just before the page closed', async t => {
     const { page, client, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })

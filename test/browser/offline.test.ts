@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { shareFirstListViaForms } from '../helper/invitations.ts'
-import { createSignedInBrowser, eventually, generateTestJpeg, startFaultInjectingTcpProxy } from '../helper.ts'
+import {
+  createSignedInClient,
+  eventually,
+  generateTestJpeg,
+  setUpSuiteSite,
+  shareFirstListViaForms,
+  startFaultInjectingTcpProxy
+} from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
@@ -17,14 +23,13 @@ import {
   logInInBrowser,
   logOutInBrowser,
   openRowEditor,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
 import { expectListCached, expectUnsentChangeCount, openCachedPage, SAMPLE_ITEMS, submitQuickEntry } from './outbox.ts'
 
 describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   /** Opens a list behind a proxy that can be cut, and waits until the service worker has cached it. */
   async function openAndCache(t: TestContext) {
@@ -124,7 +129,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
   /** Joins another user's list, opens it, and waits until the service worker has cached it. */
   async function openSharedList(t: TestContext) {
     const opened = await openAndCache(t)
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     await owner.addItem({ tipo: 'Chá' })
     const base = await shareFirstListViaForms(owner, opened.client)
     const isCached = () => opened.page.evaluate(`caches.match('${base}/').then(Boolean)`)
@@ -339,7 +344,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
 
   test("a second account on the same device sees none of the first account's cached data", async t => {
     const { page, client, proxy } = await openAndCache(t)
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await logOutInBrowser(page)
     await logInInBrowser(page, other.account)

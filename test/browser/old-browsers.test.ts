@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { type Node, parse, tokenizer } from 'acorn'
 import type { Page } from 'playwright-core'
-import { REPO_ROOT, startFaultInjectingTcpProxy } from '../helper.ts'
+import { REPO_ROOT, setUpSuiteSite, startFaultInjectingTcpProxy } from '../helper.ts'
 import {
   addItemViaQuickEntry,
   BROWSER_SUITE_OPTIONS,
@@ -19,7 +19,6 @@ import {
   openAddItemForm,
   openIsolatedPage,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   toQuickEntryLine,
   translateToPortuguese
@@ -36,7 +35,7 @@ const readAsset = (name: string) => readFileSync(join(assets, name), 'utf8')
 const listAssets = (extension: string) => readdirSync(assets).filter(name => name.endsWith(extension))
 
 describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
   const openOldList = async (t: TestContext, options: Parameters<typeof signUpAndOpenListPage>[2] = {}) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { createSignedInBrowser } from '../helper.ts'
+import { createSignedInClient, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectItemsOnServer,
@@ -10,7 +10,6 @@ import {
   locateQuickEntryField,
   openIsolatedPage,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage
 } from './browser.ts'
 import { openPageFromEarlierRelease } from './old-pages.ts'
@@ -18,10 +17,10 @@ import { openPageFromEarlierRelease } from './old-pages.ts'
 const row = (page: Page, type: string) => page.locator('#items li:not(.gone)', { hasText: type })
 
 describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   async function open(t: TestContext, commit: string, file = 'list.html') {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Pão', 'Leite']) await client.addItem({ tipo })
     const [bread] = (await client.items()).filter(({ tipo }) => tipo === 'Pão')
     if (commit !== '1ab4e49') await client.postJson('/carrinho/marcar', { done: [bread?.id], open: [] })

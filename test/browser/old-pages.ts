@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import type { TestAccountDetails, TestBrowser } from '../helper.ts'
+import type { TestAccountDetails, TestClient } from '../helper.ts'
 
 /**
  * The folder with pages and scripts of earlier releases as their servers sent them, in one subfolder per commit. The
@@ -20,7 +20,7 @@ interface OldItem {
 /** Opens a page that an earlier release rendered, to simulate a tab that stayed open across an upgrade. */
 export async function openPageFromEarlierRelease(
   page: Page,
-  client: TestBrowser & { account: TestAccountDetails },
+  client: TestClient & { account: TestAccountDetails },
   commit: string,
   path: string,
   file: string

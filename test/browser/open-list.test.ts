@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, type TestContext, test } from 'node:test'
-import { setFirstListRoleViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
-import { createSignedInBrowser } from '../helper.ts'
+import { createSignedInClient, setFirstListRoleViaForm, setUpSuiteSite, shareFirstListViaForms } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
@@ -10,7 +9,6 @@ import {
   locateQuickEntryField,
   openIsolatedPage,
   openListAndAwaitEventStream,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
@@ -24,10 +22,10 @@ import {
 } from './outbox.ts'
 
 describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   async function openAsMember(t: TestContext) {
-    const [owner, member] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [owner, member] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     await owner.addItem({ tipo: 'Chá' })
     const base = await shareFirstListViaForms(owner, member)
     const page = await openIsolatedPage(t, site, { as: member })
@@ -44,7 +42,7 @@ describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('receives live updates even if only the entry script loads', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const page = await openIsolatedPage(t, site, { as: client, allowsNetworkErrors: true })
     await page.route(/\/static\/(?!app\.).*\.js$/, route => route.abort())
     await page.goto('/carrinho/')
@@ -82,7 +80,7 @@ describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test("preserves a removed member's last entry as a notice on their own list", async t => {
-    const [owner, member] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [owner, member] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     const base = await shareFirstListViaForms(owner, member)
     const page = await openIsolatedPage(t, site, { as: member, blocksEventStream: true })
     await page.goto(`${base}/`)

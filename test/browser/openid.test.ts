@@ -3,11 +3,12 @@ import { before, describe, test } from 'node:test'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { startTestOpenIdProvider, type TestOpenIdProvider } from '../helper/openid.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createSuiteCleanupScope,
   eventually,
   generateAccountDetails,
   reserveFreePort,
+  setUpSuiteSite,
   type TestEnvVariables
 } from '../helper.ts'
 import {
@@ -18,7 +19,6 @@ import {
   locateQuickEntryField,
   logOutInBrowser,
   openIsolatedPage,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 
@@ -33,7 +33,7 @@ describe('OpenID login in a browser', BROWSER_SUITE_OPTIONS, () => {
     provider = await startTestOpenIdProvider(scope, `http://127.0.0.1:${port}`)
     Object.assign(env, provider.env, { PORT: String(port) })
   })
-  const site = setUpSuiteSiteWithChromium(env)
+  const site = setUpSuiteSite('sqlite', { chromium: true, env })
 
   for (const language of SUPPORTED_LANGUAGES) {
     for (const javaScriptEnabled of [true, false]) {
@@ -76,7 +76,7 @@ describe('OpenID login in a browser', BROWSER_SUITE_OPTIONS, () => {
   }
 
   test("asks for an existing account's password before linking it, on a page that fits a phone", async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
     const { email, password } = account
     provider.add(email, { email, email_verified: true })
     const page = await openIsolatedPage(t, site, {

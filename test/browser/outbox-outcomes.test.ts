@@ -3,11 +3,13 @@ import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { setFirstListRoleViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
   cloneDatabaseViaBackup,
-  createSignedInBrowser,
+  createSignedInClient,
   runCliInChildProcess,
+  setFirstListRoleViaForm,
+  setUpSuiteSite,
+  shareFirstListViaForms,
   startTestServerProcess
 } from '../helper.ts'
 import {
@@ -23,7 +25,6 @@ import {
   locateQuickEntryField,
   openRowEditor,
   recordLiveRegionTexts,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
@@ -45,7 +46,7 @@ import {
 const untouched = ['5 Sal', '5 Pão', '5 Leite', '5 Ovos']
 
 describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const sender of ['the page', 'the service worker']) {
     test(`the prompt about a quantity that was not added survives a reload when ${sender} sent the change`, async t => {
@@ -182,7 +183,7 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
 
   test('pending changes reach a first list whose ownership was transferred, and the page follows it', async t => {
     const { page, client, proxy } = await openListBehindTestProxy(t, site)
-    const partner = await createSignedInBrowser(t, site.server)
+    const partner = await createSignedInClient(t, site.server)
     const base = await shareFirstListViaForms(client, partner)
     dropAllRequests(proxy)
     await locateItemCheckbox(page, 'Leite').click()

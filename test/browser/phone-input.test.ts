@@ -3,14 +3,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page, Route } from 'playwright-core'
-import { eventually, generateTestJpeg } from '../helper.ts'
+import { eventually, generateTestJpeg, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectFocus,
   expectItemsOnServer,
   locateQuickEntryField,
   openRowEditor,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage
 } from './browser.ts'
 
@@ -25,7 +24,7 @@ async function submitAndHold(page: Page, text: string): Promise<Route> {
 }
 
 describe('input on a phone', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('the field stays editable and focused during an addition, and keeps what is typed meanwhile', async t => {
     const { page, client } = await signUpAndOpenListPage(t, site)

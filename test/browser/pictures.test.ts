@@ -3,7 +3,13 @@ import { truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { createSignedInBrowser, createTempFolder, generateTestJpeg, PHONE_PHOTO_DIMENSIONS } from '../helper.ts'
+import {
+  createSignedInClient,
+  createTempFolder,
+  generateTestJpeg,
+  PHONE_PHOTO_DIMENSIONS,
+  setUpSuiteSite
+} from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectAllSavedMessage,
@@ -15,7 +21,6 @@ import {
   findSmallTapTargets,
   locateQuantityButton,
   openIsolatedPage,
-  setUpSuiteSiteWithChromium,
   submitLoginForm,
   translateToPortuguese
 } from './browser.ts'
@@ -39,10 +44,10 @@ async function expectOnePicture(page: Page): Promise<void> {
 }
 
 describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   const createUserWithItem = async (t: Parameters<typeof openIsolatedPage>[0]) => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Iogurte', local: 'Mercado' })
     return { client, id: (await client.items())[0]?.id }
   }

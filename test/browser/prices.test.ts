@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
@@ -14,7 +14,6 @@ import {
   locateQuickEntryButton,
   locateQuickEntryField,
   openRowEditor,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import { goOffline, locateRow, openFamilyList } from './family.ts'
@@ -44,7 +43,7 @@ async function typePrice(page: Page, name: string, price: string): Promise<void>
 }
 
 describe('prices', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('are summed offline after ticks, steps, edits, removals, additions and clearing, as the server then does', async t => {
     const { page } = await openFamilyList(t, site, PRICED_LIST, { viewport: { width: 320, height: 568 } })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { type StubbedProxyResponse, startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { eventually, generateTestJpeg } from '../helper.ts'
+import { eventually, generateTestJpeg, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
@@ -13,7 +13,6 @@ import {
   locateQuantityButton,
   refreshListInPage,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import {
@@ -42,7 +41,7 @@ const RESPONSES: Record<string, StubbedProxyResponse> = {
 }
 
 describe('responses that come from a proxy instead of the application', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const [name, response] of Object.entries(RESPONSES)) {
     test(`${name} neither confirms nor rejects a change, and does not replace the list`, async t => {

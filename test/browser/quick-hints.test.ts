@@ -1,19 +1,18 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
   expectSuggestionOnServer,
   locateQuickEntryField,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
 
 describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('do not parse the leading number of a suggested name as a quantity', async t => {
     const wine = { tipo: '19 Crimes', quantidade: 2, local: 'Lidl' }

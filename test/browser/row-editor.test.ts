@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Route } from 'playwright-core'
-import { eventually } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectAllSavedMessage,
@@ -14,7 +14,6 @@ import {
   openRowEditor,
   refreshListInPage,
   setNoReloadMarker,
-  setUpSuiteSiteWithChromium,
   translateToPortuguese
 } from './browser.ts'
 import {
@@ -38,7 +37,7 @@ async function save(editor: Locator, values: Record<string, string>): Promise<vo
 }
 
 describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('saves name, quantity and note without losing the place or the focus, and can be undone', async t => {
     const { page, ana } = await openFamilyList(t, site, WEEKLY_LIST)

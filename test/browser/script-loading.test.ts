@@ -1,20 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { eventually } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectItemsOnServer,
-  locateItemCheckbox,
-  setUpSuiteSiteWithChromium,
-  signUpAndOpenListPage
-} from './browser.ts'
+import { createInvitationLinkViaForm, eventually, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, expectItemsOnServer, locateItemCheckbox, signUpAndOpenListPage } from './browser.ts'
 import { dropAllRequests, openCachedPage, openListBehindTestProxy } from './outbox.ts'
 
 const NEXT_SCRIPT = '/static/app.NEXTNEXT.js'
 
 describe("a page's scripts", BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const script of ['app', 'guest']) {
     test(`${script}.js is requested again after it fails to load, and then saves ticks and shows live updates`, async t => {

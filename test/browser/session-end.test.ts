@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page, Route } from 'playwright-core'
-import { createSignedInBrowser, eventually, type TestBrowser } from '../helper.ts'
+import { createSignedInClient, eventually, setUpSuiteSite, type TestClient } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clearBrowserCookies,
@@ -18,7 +18,6 @@ import {
   locateQuickEntryField,
   logOutInBrowser,
   openListAndAwaitEventStream,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   submitLoginForm,
   translateToPortuguese
@@ -28,13 +27,13 @@ const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 const untouched = ['5 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 
 /** Overwrites the browser's cookies with the client's. Clearing them first could send the page to the login. */
-async function switchSession(page: Page, client: TestBrowser): Promise<void> {
+async function switchSession(page: Page, client: TestClient): Promise<void> {
   const url = new URL(page.url()).origin
   await page.context().addCookies([...client.cookies].map(([name, value]) => ({ name, value, url })))
 }
 
 describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('pending changes are applied once after the login, and the page reports them', async t => {
     const { page, client } = await signUpAndOpenListPage(t, site, { items })
@@ -99,7 +98,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
 
   test('pending changes stay with their account and are not sent for another user who logs in in that tab', async t => {
     const { page, client } = await signUpAndOpenListPage(t, site, { items })
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await client.logout()
     await locateItemCheckbox(page, 'Leite').click()
@@ -127,7 +126,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
   test('after another account logs in in another tab, changes made on the old page are not applied to that account', async t => {
     // Block the event stream, which would switch the page to the other account before anything could be tapped.
     const { page, client } = await signUpAndOpenListPage(t, site, { items, blocksEventStream: true })
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await switchSession(page, other)
     await locateItemCheckbox(page, 'Leite').click()
@@ -148,7 +147,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
 
   test("after another account logs in in another tab, the page switches to that account's list", async t => {
     const { page } = await signUpAndOpenListPage(t, site, { items })
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await switchSession(page, other)
     // Make the page reconnect, as it does after time in the background.
@@ -158,7 +157,7 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
 
   test('after another account logs in in another tab, the page reports pending changes even if the event stream notices first', async t => {
     const { page } = await signUpAndOpenListPage(t, site, { items })
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'Chá' })
     await page.route('**/marcar', () => {})
     // Tap first: once the stream reconnects after the other login, the page no longer has this item.

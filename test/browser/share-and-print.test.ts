@@ -1,13 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  setUpSuiteSiteWithChromium,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 
 const items = [
   { tipo: 'Leite', quantidade: 6, local: 'Mercado' },
@@ -20,7 +15,7 @@ const items = [
 const getDeviceCalls = (page: Page) => page.evaluate(() => Reflect.get(globalThis, 'asked') as unknown[])
 
 describe('sharing, copying and printing a list', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test("the share button passes the list's title and text to the Web Share API", async t => {
     const { page } = await signUpAndOpenListPage(t, site, { items })

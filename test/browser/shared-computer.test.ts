@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually, type TestAccountDetails } from '../helper.ts'
+import { eventually, setUpSuiteSite, type TestAccountDetails } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clearBrowserCookies,
   expectAllSavedMessage,
   expectItemsOnServer,
   locateItemCheckbox,
-  setUpSuiteSiteWithChromium,
   submitLoginForm,
   translateToPortuguese
 } from './browser.ts'
@@ -33,7 +32,7 @@ const listPageCaches = async (page: Page): Promise<string[]> =>
   (await page.evaluate<string[]>('caches.keys()')).filter(name => name.startsWith('pages-'))
 
 describe('a session marked as on a shared computer', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   async function openShared(t: TestContext, serviceWorkers: 'allow' | 'block' = 'block') {
     const opened = await openListBehindTestProxy(t, site, { serviceWorkers })

@@ -1,19 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createSignedInBrowser } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  openIsolatedPage,
-  setUpSuiteSiteWithChromium,
-  translateToPortuguese
-} from './browser.ts'
+import { createSignedInClient, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const path of ['/lojas', '/lojas?loja=Lidl']) {
     test(`${path}: rows can be reordered by dragging and with the buttons, and the order is saved`, async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       const names = ['Aldi', 'Bazar', 'Lidl', 'Talho']
       for (const name of names) {
         await client.addItem(path === '/lojas' ? { tipo: 'Sal', local: name } : { tipo: name, local: 'Lidl' })

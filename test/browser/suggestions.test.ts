@@ -1,19 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createSignedInBrowser, eventually, generateAccountDetails } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectFocus,
-  openIsolatedPage,
-  setUpSuiteSiteWithChromium,
-  translateToPortuguese
-} from './browser.ts'
+import { createSignedInClient, eventually, generateAccountDetails, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, expectFocus, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 describe('suggestions with JavaScript', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('selected suggestions are added with one button, which shows their count', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Arroz', 'Leite', 'Pão']) await client.addItem({ tipo })
     const ids = (await client.items()).map(({ id }) => id)
     await client.postJson('/carrinho/marcar', { done: ids, open: [] })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
-import { eventually, sleepMs, startFaultInjectingTcpProxy } from '../helper.ts'
+import { eventually, setUpSuiteSite, sleepMs, startFaultInjectingTcpProxy } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickItemAction,
@@ -14,13 +14,12 @@ import {
   locateQuantityButton,
   locateQuickEntryField,
   refreshListInPage,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
 
 describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
   const items = ['Sal', 'Pão', 'Leite'].map(tipo => ({ tipo }))
   const untickedRows = ['5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']
 

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { TIME_FORMATS, type TimeFormatName } from '../../src/i18n/times.ts'
-import { createSignedInBrowser } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, openIsolatedPage, setUpSuiteSiteWithChromium } from './browser.ts'
+import { createSignedInClient, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage } from './browser.ts'
 
 describe('dates and times in a browser', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test("are shown in the browser's time zone", async t => {
     const timeZone = 'Pacific/Kiritimati' // UTC+14, so the date usually differs too
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const page = await openIsolatedPage(t, site, { as: client, timezoneId: timeZone })
     for (const path of ['/carrinho/historico', '/conta', '/carrinho/imprimir']) {
@@ -28,7 +28,7 @@ describe('dates and times in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test("the history groups changes by day in the browser's time zone", async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
     // These fall on one day in UTC, but on two days in Lisbon's summer time.
     const timestamps = ['2026-07-01T22:30Z', '2026-07-01T22:50Z', '2026-07-01T23:10Z'].map(Date.parse)

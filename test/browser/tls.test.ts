@@ -6,20 +6,15 @@ import {
   createTempFolder,
   generateAccountDetails,
   reserveFreePort,
+  setUpSuiteSite,
   skipWithoutHaproxy,
   startTestHaproxy,
   startTestServerProcess
 } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  clickLogOut,
-  openIsolatedPage,
-  setUpSuiteSiteWithChromium,
-  translateToPortuguese
-} from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, clickLogOut, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('the browser stores the __Host- cookies, and logging out clears web storage but not the CSRF, device and language cookies', async t => {
     const folder = await createTempFolder(t)

@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page, Request } from 'playwright-core'
-import { createSignedInBrowser, eventually, type TestAccountDetails, type TestBrowser } from '../helper.ts'
+import {
+  createSignedInClient,
+  eventually,
+  setUpSuiteSite,
+  type TestAccountDetails,
+  type TestClient
+} from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   clickLogOut,
@@ -13,15 +19,14 @@ import {
   locateItemCheckbox,
   logInInBrowser,
   logOutInBrowser,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   submitLoginForm,
   translateToPortuguese
 } from './browser.ts'
 
-type SignedInClient = TestBrowser & { account: TestAccountDetails }
+type SignedInClient = TestClient & { account: TestAccountDetails }
 
-const expectTicked = (client: TestBrowser, expected: string[]) =>
+const expectTicked = (client: TestClient, expected: string[]) =>
   eventually(async () => {
     const rows = (await client.items()) as unknown as { tipo: string; done: boolean }[]
     assert.deepEqual(
@@ -31,7 +36,7 @@ const expectTicked = (client: TestBrowser, expected: string[]) =>
   })
 
 describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   /**
    * Opens Ana's list, and creates Bea with tea on her list. Records each write from the browser with the account of its
@@ -43,7 +48,7 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
       allowsNetworkErrors: true,
       blocksEventStream
     })
-    const bea = await createSignedInBrowser(t, site.server)
+    const bea = await createSignedInClient(t, site.server)
     await bea.addItem({ tipo: 'Chá' })
     const writes: { account: string | undefined; path: string; status: number }[] = []
     const recordWrite = async (request: Request) => {

@@ -2,21 +2,22 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { shareFirstListViaForms } from '../helper/invitations.ts'
-import type { TestEnvVariables } from '../helper/processes.ts'
+import { launchChromium } from '../helper/chromium.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   buildWebHaproxyConfig,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
+  shareFirstListViaForms,
   skipWithoutHaproxy,
   startTestHaproxy,
   startTestServerProcess,
-  type TestBrowser,
-  type TestServer,
+  type TestClient,
+  type TestEnvVariables,
   TIMEOUTS
 } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, launchChromium, openIsolatedPage } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, openIsolatedPage } from './browser.ts'
 
 /** The number of actions that each browser performs in a run, in rapid succession. */
 const ACTIONS_PER_BROWSER = 200
@@ -101,7 +102,7 @@ describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skip
     t.after(() => browser.close())
 
     /** Opens a page. `acknowledged` collects the versions of the changes that the server acknowledged to it. */
-    const open = async (client: TestBrowser, path: string) => {
+    const open = async (client: TestClient, path: string) => {
       const page = await openIsolatedPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
       const acknowledged: number[] = []
       await page.goto(path)
@@ -114,7 +115,7 @@ describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skip
       return { page, acknowledged }
     }
     const openBoth = async () => {
-      const [ana, rui] = [await createSignedInBrowser(t, proxy), await createSignedInBrowser(t, proxy)]
+      const [ana, rui] = [await createSignedInClient(t, proxy), await createSignedInClient(t, proxy)]
       await ana.addItem({ tipo: 'Leite' })
       const base = await shareFirstListViaForms(ana, rui)
       const list = Number(/\d+/.exec(base)?.[0])

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { startFaultInjectingTcpProxy } from '../helper.ts'
+import { setUpSuiteSite, startFaultInjectingTcpProxy } from '../helper.ts'
 import {
   addItemViaQuickEntry,
   BROWSER_SUITE_OPTIONS,
@@ -10,7 +10,6 @@ import {
   expectLoginWithPendingChanges,
   locateQuickEntryButton,
   locateQuickEntryField,
-  setUpSuiteSiteWithChromium,
   signUpAndOpenListPage,
   submitLoginForm,
   toQuickEntryLine,
@@ -18,7 +17,7 @@ import {
 } from './browser.ts'
 
 describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
   const milk = { type: 'Leite', quantity: '6', shop: 'Mercado' }
 
   test('retries an addition with the same idempotency key when its responses are lost, and adds the item once', async t => {

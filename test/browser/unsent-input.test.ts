@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { createSignedInBrowser, eventually } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, openIsolatedPage, setUpSuiteSiteWithChromium } from './browser.ts'
+import { createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage } from './browser.ts'
 
 /** Selects all editable text fields except passwords, which browsers never restore. */
 const EDITABLE_FIELDS =
@@ -32,11 +32,11 @@ async function expectRestoredAfterBack(page: Page, path: string): Promise<void> 
 }
 
 describe('unsent form input', BROWSER_SUITE_OPTIONS, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
 
   for (const javaScriptEnabled of [true, false]) {
     test(`is restored after back navigation on every page, ${javaScriptEnabled ? 'with' : 'without'} JavaScript`, async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       const anonymousPage = await openIsolatedPage(t, site, { javaScriptEnabled })
       for (const path of ['/login', '/signup']) await expectRestoredAfterBack(anonymousPage, path)
       const page = await openIsolatedPage(t, site, { javaScriptEnabled, as: client })
@@ -50,7 +50,7 @@ describe('unsent form input', BROWSER_SUITE_OPTIONS, () => {
   }
 
   test('shows quick-entry hints when it is restored', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const page = await openIsolatedPage(t, site, { as: client })
     await page.goto('/carrinho/')
     await page.locator('#f-entry').fill('2,5 kg laranjas')
@@ -60,7 +60,7 @@ describe('unsent form input', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('does not restore a checkbox state onto another item after back navigation', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
     const page = await openIsolatedPage(t, site, { as: client, javaScriptEnabled: false })
     await page.goto('/carrinho/')

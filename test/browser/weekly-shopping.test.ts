@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { launchChromium } from '../helper/chromium.ts'
 import {
   buildWebHaproxyConfig,
   createTestDatabase,
@@ -14,7 +15,6 @@ import {
 import {
   BROWSER_SUITE_OPTIONS,
   expectListRows,
-  launchChromium,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryButton,

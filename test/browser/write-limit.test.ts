@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
+import { launchChromium } from '../helper/chromium.ts'
 import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
-import { createSignedInBrowser, createSuiteCleanupScope, eventually, generateTestJpeg, TIMEOUTS } from '../helper.ts'
+import { createSignedInClient, createSuiteCleanupScope, eventually, generateTestJpeg, TIMEOUTS } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectItemsOnServer,
   expectOutboxDrained,
-  launchChromium,
   openIsolatedPage,
   translateToPortuguese
 } from './browser.ts'
@@ -33,7 +33,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
 
   test('a full outbox waits at the limit, and then saves each of its 1,000 changes once and in order', async t => {
     const site = await startSite(t, 600)
-    const page = await openIsolatedPage(t, site, { as: await createSignedInBrowser(t, site.server) })
+    const page = await openIsolatedPage(t, site, { as: await createSignedInClient(t, site.server) })
     await page.goto('/carrinho/')
     const account = await getPageAccountId(page)
     const names = Array.from({ length: 1000 }, (_, n) => `Artigo ${n}`)
@@ -65,7 +65,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
 
   test('without JavaScript, a rate-limited form can be resubmitted with one click', async t => {
     const site = await startSite(t, 1)
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Sal' })
     const page = await openIsolatedPage(t, site, { as: client, javaScriptEnabled: false })
     await page.goto('/carrinho/')
@@ -79,7 +79,7 @@ describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency
 
   test('a rate-limited picture upload waits in the outbox and is sent later', async t => {
     const site = await startSite(t, 1)
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     const page = await openIsolatedPage(t, site, { as: client })
     await page.goto(`/carrinho/artigo/${(await client.items())[0]?.id}/fotografias`)

@@ -2,14 +2,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { CliError } from '../../src/shared/errors.ts'
 import { inspectSchema, migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine, runCliInChildProcess } from '../helper.ts'
+import { forEachEngine, openTestStore, runCliInChildProcess } from '../helper.ts'
 import {
   buildLegacyMysqlSetupSql,
   buildLegacyPostgresSetupSql,
   buildLegacySetupSql,
   createTestDatabaseFromSql,
   LEGACY_ROW_INSERT_STATEMENTS,
-  openTestStore,
   runMigrateCliOrFail
 } from './legacy-tables.ts'
 
@@ -231,7 +230,7 @@ forEachEngine(
             `select table_name, column_name, data_type, is_nullable from information_schema.columns where table_schema not in ('pg_catalog', 'information_schema', 'mysql', 'sys', 'performance_schema') ${engine === 'mariadb' ? 'and table_schema = database()' : ''} order by 1, 2`
           )
         const before = await readColumns()
-        const store = await openTestStore(t, database)
+        const store = await openTestStore(t, database.env)
         await assert.rejects(migrate(store.dialect), error => error instanceof CliError && message.test(error.message))
         assert.match((await inspectSchema(store.dialect)).blockers.join('\n'), message)
         assert.deepEqual(await readColumns(), before)
@@ -248,7 +247,7 @@ forEachEngine('blockers in both legacy tables', engine => {
       "insert into clientes values (2147483647, 'Fim', 'fim@example.org', 'x')",
       "insert into compras values (2147483647, 1, 'x', 1, 'y')"
     ])
-    const store = await openTestStore(t, database)
+    const store = await openTestStore(t, database.env)
     const reported = (await inspectSchema(store.dialect)).blockers.join('\n')
     assert.match(reported, /^clientes has used up its ids/m)
     assert.match(reported, /^compras has used up its ids/m)

@@ -8,7 +8,7 @@ import {
   migrateTestDatabase,
   runCliInChildProcess,
   startTestServerProcess,
-  TestBrowser,
+  TestClient,
   type TestDatabase
 } from '../helper.ts'
 
@@ -126,18 +126,18 @@ forEachEngine(
           String((await database.query(`select password from clientes where id_cliente = ${id}`))[0]?.password)
         const before = await readPasswordHash()
         assert.notEqual(
-          (await new TestBrowser(t, server).tryLogin({ ...user, password: `${user.password}x` })).status,
+          (await new TestClient(t, server).tryLogin({ ...user, password: `${user.password}x` })).status,
           303
         )
         assert.equal(await readPasswordHash(), before, 'a wrong password leaves the hash unchanged')
-        const client = new TestBrowser(t, server)
+        const client = new TestClient(t, server)
         await client.login(user)
         assert.match(await readPasswordHash(), /^\$argon2id\$/)
         const names = (await client.items()).map(item => item.tipo).sort()
         const expectedNames = purchases.filter(([owner]) => owner === id).map(([, tipo]) => tipo)
         assert.deepEqual(names, expectedNames.sort())
-        await new TestBrowser(t, server).login(user)
-        await new TestBrowser(t, server).login({ ...user, email: user.email.toLowerCase() })
+        await new TestClient(t, server).login(user)
+        await new TestClient(t, server).login({ ...user, email: user.email.toLowerCase() })
       }
     })
 
@@ -145,12 +145,12 @@ forEachEngine(
       const database = await createLegacyDatabase(t, engine)
       await migrateTestDatabase(database.env)
       const server = await startTestServerProcess(t, database.env)
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       await client.login(users.pbkdf2)
       assert.equal((await client.addItem({ tipo: '🍊 Ελιές 日本', local: 'Łódź' })).status, 303)
       const page = extractVisibleText((await client.get('/carrinho/')).text)
       for (const text of ['Laranjas', 'Peras', '🍊 Ελιές 日本', 'Łódź']) assert.ok(page.includes(text), text)
-      const first = new TestBrowser(t, server)
+      const first = new TestClient(t, server)
       await first.login(users.first)
       assert.deepEqual(
         (await first.items()).map(item => [item.tipo, item.quantidade]),
@@ -166,7 +166,7 @@ forEachEngine(
       assert.equal(before.code, 0, before.stderr)
       assert.match(before.stdout, /plain.*\b2\b|\b2\b.*plain/i, 'status counts plaintext passwords')
       const server = await startTestServerProcess(t, database.env)
-      assert.notEqual((await new TestBrowser(t, server).tryLogin(users.plain)).status, 303)
+      assert.notEqual((await new TestClient(t, server).tryLogin(users.plain)).status, 303)
       const newPassword = 'uma palavra-passe nova'
       const changed = await runCliInChildProcess(
         ['user', 'passwd', users.plain.email, '--password-stdin'],
@@ -174,13 +174,13 @@ forEachEngine(
         `${newPassword}\n`
       )
       assert.equal(changed.code, 0, changed.stderr)
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       await client.login({ ...users.plain, password: newPassword })
       assert.deepEqual(
         (await client.items()).map(item => item.tipo),
         ['<b>Negrito</b>']
       )
-      assert.notEqual((await new TestBrowser(t, server).tryLogin(users.plain)).status, 303)
+      assert.notEqual((await new TestClient(t, server).tryLogin(users.plain)).status, 303)
       const after = await runCliInChildProcess(['status'], database.env)
       assert.match(after.stdout, /plain.*\b1\b|\b1\b.*plain/i)
     })
@@ -189,11 +189,11 @@ forEachEngine(
       const database = await createLegacyDatabase(t, engine)
       await migrateTestDatabase(database.env)
       const server = await startTestServerProcess(t, database.env)
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       await client.login(users.first)
       assert.ok(extractVisibleText((await client.get('/conta')).text).includes(users.first.name))
-      assert.notEqual((await new TestBrowser(t, server).tryLogin(users.second)).status, 303)
-      const visitor = new TestBrowser(t, server)
+      assert.notEqual((await new TestClient(t, server).tryLogin(users.second)).status, 303)
+      const visitor = new TestClient(t, server)
       await visitor.get('/signup')
       assert.equal((await visitor.post('/signup', { ...users.second })).status, 400, 'the e-mail is taken')
     })
@@ -212,7 +212,7 @@ forEachEngine(
       assert.match(status.stdout, /accounts that are not adopted yet, or cannot log in/)
       await migrateTestDatabase(database.env)
       const server = await startTestServerProcess(t, database.env)
-      await new TestBrowser(t, server).login({ email: 'lia@example.org', password })
+      await new TestClient(t, server).login({ email: 'lia@example.org', password })
     })
   },
   { only: ['mariadb'] }

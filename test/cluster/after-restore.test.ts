@@ -3,16 +3,15 @@ import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
 import { MAX_DATABASE_ID } from '../../src/lists/ids.ts'
 import {
-  ApiClient,
   cloneDatabaseViaBackup,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestApiToken,
   createTestDatabase,
   forEachEngine,
   runCliInChildProcess,
   skipWithoutDumpProgram,
   startTestServerProcess,
-  type TestBrowser,
+  TestClient,
   type TestDatabase
 } from '../helper.ts'
 
@@ -30,7 +29,7 @@ async function migrateAfterRestore(database: TestDatabase): Promise<string> {
 }
 
 /** Posts a form the way the browser's outbox does: with an idempotency key, accepting JSON. */
-async function postLikeOutbox(client: TestBrowser, path: string, fields: Record<string, string> = {}) {
+async function postLikeOutbox(client: TestClient, path: string, fields: Record<string, string> = {}) {
   await client.get('/carrinho/')
   const reply = await client.post(path, { operation: randomUUID(), ...fields }, { accept: 'application/json' })
   return { code: reply.status, ...(reply.json() as { id: number; version: number; ids: number[]; missing: number[] }) }
@@ -42,13 +41,13 @@ forEachEngine('migrate --after-restore', engine => {
   async function start(t: TestContext) {
     const database = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, database.env)
-    return { database, server, ana: await createSignedInBrowser(t, server) }
+    return { database, server, ana: await createSignedInClient(t, server) }
   }
 
   /** Creates an account, a list and two items, and returns their ids and the version of Ana's first list. */
-  async function issueIds(t: TestContext, server: { url: string }, ana: TestBrowser, entry: string) {
+  async function issueIds(t: TestContext, server: { url: string }, ana: TestClient, entry: string) {
     ana.moveTo(server)
-    const [, account] = /data-user="(\d+)"/.exec((await createSignedInBrowser(t, server)).page) ?? []
+    const [, account] = /data-user="(\d+)"/.exec((await createSignedInClient(t, server)).page) ?? []
     const list = await postLikeOutbox(ana, '/listas/', { name: entry.slice(0, 2) })
     const { ids, version } = await postLikeOutbox(ana, '/carrinho/', { entry })
     return { account: Number(account), list: list.id, item: Math.min(...ids), lastItem: Math.max(...ids), version }
@@ -88,20 +87,21 @@ forEachEngine('migrate --after-restore', engine => {
       const token = await createTestApiToken({ database }, ana.account.email)
       const restored = await cloneDatabaseViaBackup(t, database)
       await ana.addItem({ tipo: 'Lost' })
-      const beforeRestore = await new ApiClient(server, token).get('/lists/first/items')
-      const { version } = (await new ApiClient(server, token).get('/lists/first/changes?since=0')).json() as Changes
+      const beforeRestore = await new TestClient(t, server, token).api.get('/lists/first/items')
+      const { version } = (
+        await new TestClient(t, server, token).api.get('/lists/first/changes?since=0')
+      ).json() as Changes
 
       await migrateAfterRestore(restored)
       const restarted = await startTestServerProcess(t, restored.env)
       ana.moveTo(restarted)
       await ana.addItem({ tipo: 'New' })
-      const apiClient = new ApiClient(restarted, token)
-      const changes = (await apiClient.get(`/lists/first/changes?since=${version}`)).json() as Changes
+      const api = new TestClient(t, restarted, token).api
+      const changes = (await api.get(`/lists/first/changes?since=${version}`)).json() as Changes
       assert.equal(changes.full, true)
       assert.deepEqual(changes.items.map(({ name }) => name).sort(), state === 'had changes' ? ['New', 'Sal'] : ['New'])
       assert.equal(
-        (await apiClient.get('/lists/first/items', { headers: { 'if-none-match': beforeRestore.headers.etag } }))
-          .status,
+        (await api.get('/lists/first/items', { headers: { 'if-none-match': beforeRestore.headers.etag } })).status,
         200
       )
     })

@@ -7,12 +7,12 @@ import { describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  ApiClient,
   assertProblemResponse,
   buildAddItemFormFields,
   buildWebHaproxyConfig,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestApiToken,
   createTestDatabase,
   eventually,
@@ -26,11 +26,11 @@ import {
   startFaultInjectingTcpProxy,
   startTestHaproxy,
   startTestServerProcess,
-  type TestBrowser,
+  type TestApi,
   type TestCleanupScope,
+  TestClient,
   type TestDatabase,
   type TestDatabaseEngine,
-  type TestServer,
   waitUntilServersAlternate
 } from '../helper.ts'
 
@@ -85,7 +85,7 @@ const getReadiness = async ({ url }: TestServer) => {
  * its own idempotency key. An error response counts as a failure unless an interim response preceded it: the balancer
  * cannot retry such a request, so the page does, and so does this loop.
  */
-function startShopping(client: TestBrowser) {
+function startShopping(client: TestClient) {
   const failures: string[] = []
   let longestMs = 0
   let added = 1
@@ -149,7 +149,7 @@ async function lockItems(t: TestCleanupScope, { engine, url = '' }: TestDatabase
   return () => connection.query('rollback')
 }
 
-const cookieHeader = (client: TestBrowser) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+const cookieHeader = (client: TestClient) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
 describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
@@ -157,9 +157,9 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     engine => {
       test('reports not ready, and the peer serves its requests, applying each write once', async t => {
         const { proxies, first, second, balancer } = await startSite(t, engine)
-        const clients: TestBrowser[] = []
-        while (clients.length < 6) clients.push(await createSignedInBrowser(t, balancer))
-        const directClient = await createSignedInBrowser(t, first)
+        const clients: TestClient[] = []
+        while (clients.length < 6) clients.push(await createSignedInClient(t, balancer))
+        const directClient = await createSignedInClient(t, first)
         const shoppers = clients.map(startShopping)
         await Promise.all(shoppers.map(({ started }) => started))
         proxies[0].freeze()
@@ -189,7 +189,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('reports not ready when only full-size packets are dropped, in either direction', async t => {
         const { proxies, first, second } = await startSite(t, engine)
-        const client = await createSignedInBrowser(t, first)
+        const client = await createSignedInClient(t, first)
         for (const direction of ['responses', 'requests'] as const) {
           proxies[0].dropLargePackets(direction)
           await eventually(async () =>
@@ -229,7 +229,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('lets a request wait that had an interim response, because the balancer can no longer retry it', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
-        const client = await createSignedInBrowser(t, first)
+        const client = await createSignedInClient(t, first)
         const unlock = await lockItems(t, database)
         const pageRequest = http.get(`${first.url}/carrinho/`, {
           agent: false,
@@ -251,7 +251,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('returns 503, not 504, after an interim response, because the balancer would replace the page', async t => {
         const { proxies, first, second } = await startSite(t, engine)
-        const client = await createSignedInBrowser(t, first)
+        const client = await createSignedInClient(t, first)
         await client.get('/carrinho/')
         proxies[0].freeze()
         await eventually(async () =>
@@ -274,14 +274,14 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('returns 504 database_elsewhere to API clients, and the peer applies the retry idempotently', async t => {
         const { database, proxies, first, second, balancer } = await startSite(t, engine)
-        const { account } = await createSignedInBrowser(t, balancer)
+        const { account } = await createSignedInClient(t, balancer)
         const token = await createTestApiToken({ database }, account.email, 'write')
-        const [direct, balanced] = [new ApiClient(first, token), new ApiClient(balancer, token)]
+        const [direct, balanced] = [new TestClient(t, first, token).api, new TestClient(t, balancer, token).api]
         assert.equal((await direct.get('/account')).status, 200)
         proxies[0].freeze()
         await eventually(async () => assert.match(await getReadiness(first), /^503 /))
-        const add = (apiClient: ApiClient) =>
-          apiClient.post('/lists/first/items', { name: 'Cerejas' }, { headers: { 'idempotency-key': 'cherries' } })
+        const add = (api: TestApi) =>
+          api.post('/lists/first/items', { name: 'Cerejas' }, { headers: { 'idempotency-key': 'cherries' } })
         for (const reply of [await direct.get('/account'), await direct.get('/lists/first/items'), await add(direct)]) {
           assertProblemResponse(reply, 504, 'database_elsewhere')
           assert.equal(reply.headers['x-carrinho-elsewhere'], second.name)
@@ -299,7 +299,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
       test('does not let the balancer retry a write without an idempotency key, and the page keeps the input', async t => {
         const { proxies, first, second } = await startSite(t, engine)
         const singleServerBalancer = await startTestHaproxy(t, labBalancerConfig([first, first]))
-        const client = await createSignedInBrowser(t, singleServerBalancer)
+        const client = await createSignedInClient(t, singleServerBalancer)
         await client.get('/carrinho/')
         proxies[0].freeze()
         await eventually(async () => assert.match(await getReadiness(first), /^503 /))
@@ -340,7 +340,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
     engine => {
       test('both servers stay ready, requests wait, and only browsers get interim responses', async t => {
         const { proxies, first, second, balancer } = await startSite(t, engine, scaledTimeout(1600))
-        const client = await createSignedInBrowser(t, balancer)
+        const client = await createSignedInClient(t, balancer)
         const cookie = `cookie: ${cookieHeader(client)}`
         for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/')
@@ -360,7 +360,7 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
 
       test('when the peer recovers first, a request waiting on the other server is still served there', async t => {
         const { database, proxies, first, second } = await startSite(t, engine)
-        const client = await createSignedInBrowser(t, first)
+        const client = await createSignedInClient(t, first)
         for (const proxy of proxies) proxy.freeze()
         const page = client.get('/carrinho/', { 'x-carrinho-interim': '102' })
         // The first server sends 102 once it knows that both have lost the database. The request above has then had its

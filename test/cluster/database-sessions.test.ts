@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import mysql from 'mysql2'
 import { createMariadbUser, queryAsMariadbAdmin } from '../helper/mariadb-accounts.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   forEachEngine,
@@ -24,7 +24,7 @@ async function assertTextRoundTrips(
   env: Record<string, string | undefined>
 ) {
   const server = await startTestServerProcess(t, env)
-  const client = await createSignedInBrowser(t, server)
+  const client = await createSignedInClient(t, server)
   const texts = ['🥖 baguete', 'Café', '€ 5', 'Ελιές 日本']
   for (const tipo of texts) assert.equal((await client.addItem({ tipo })).status, 303)
   const stored = await database.query('select tipo from compras order by id_compras')
@@ -85,7 +85,7 @@ forEachEngine(
       await database.query('select version from schema_migrations')
       assert.equal(await countCached(), before + 1, 'queries of other clients are cached')
 
-      const client = await createSignedInBrowser(t, await startTestServerProcess(t, database.env))
+      const client = await createSignedInClient(t, await startTestServerProcess(t, database.env))
       assert.equal((await client.addItem({ tipo: 'Leite' })).status, 303)
       for (let i = 0; i < 2; i++) assert.equal((await client.items()).length, 1)
       assert.equal(await countCached(), before + 1)
@@ -102,7 +102,7 @@ forEachEngine(
       if (ownServer === undefined) return t.skip(skipUnlessInCi('MariaDB is not installed'))
       const database = await createTestDatabase(t, engine, { server: ownServer, name: 'lists' })
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       assert.equal((await client.addItem({ tipo: 'Pão' })).status, 303)
       await database.query('set global max_prepared_stmt_count = 0')
 

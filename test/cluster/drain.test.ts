@@ -2,10 +2,11 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { describe, test } from 'node:test'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   addItemDuringShutdown,
   buildWebHaproxyConfig,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   extractVisibleText,
@@ -15,8 +16,7 @@ import {
   skipWithoutHaproxy,
   startTestHaproxy,
   startTestServerProcess,
-  TestBrowser,
-  type TestServer,
+  TestClient,
   waitUntilServersAlternate
 } from '../helper.ts'
 
@@ -27,7 +27,7 @@ import {
 const expectedStatus = (path: string) => (path === 'add' ? 303 : 200)
 
 /** Sends requests continuously over keep-alive connections until stopped. */
-function startLoad(client: TestBrowser, paths: string[]) {
+function startLoad(client: TestClient, paths: string[]) {
   const responses: { status: number; server: string; path: string }[] = []
   const failures: string[] = []
   let isStopping = false
@@ -63,7 +63,7 @@ forEachEngine(
     test('after SIGTERM the server reports not ready at once, keeps serving for DRAIN_MS and exits with 0', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '60000' })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       server.process.kill('SIGTERM')
       await eventually(async () => {
         const ready = await sendTestRequest(`${server.url}/health/ready`)
@@ -88,7 +88,7 @@ forEachEngine(
     test('a request in flight when the listener closes is completed', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '100' })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       assert.equal(await addItemDuringShutdown(client, server.url, () => server.process.kill('SIGTERM')), 303)
       assert.equal(await server.exited, 0)
       const next = await startTestServerProcess(t, env)
@@ -102,7 +102,7 @@ forEachEngine(
     test('idle connections do not delay shutdown', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, { ...env, DRAIN_MS: '0' })
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       await client.get('/')
       // A server that does not exit by itself is killed and has no exit code.
       assert.equal(await server.stop(), 0)
@@ -115,7 +115,7 @@ forEachEngine(
       t.after(() => socket.destroy())
       await once(socket, 'connect')
       // The server accepts connections in order, so it has accepted the unused one when it responds to this one.
-      await new TestBrowser(t, server).get('/')
+      await new TestClient(t, server).get('/')
       assert.equal(await server.stop(), 0)
     })
 
@@ -160,7 +160,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
         const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
         await waitUntilServersAlternate(proxy)
-        const client = await createSignedInBrowser(t, proxy)
+        const client = await createSignedInClient(t, proxy)
         const servedBy: string[] = []
         for (let n = 0; n < 10; n++) {
           const reply = await client.get('/carrinho/')
@@ -179,7 +179,7 @@ describe('behind HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
         ])
         const proxy = await startTestHaproxy(t, buildWebHaproxyConfig(servers))
         await waitUntilServersAlternate(proxy)
-        const clients = await Promise.all([1, 2, 3].map(() => createSignedInBrowser(t, proxy)))
+        const clients = await Promise.all([1, 2, 3].map(() => createSignedInClient(t, proxy)))
         const loads = clients.map(client => startLoad(client, ['/carrinho/', 'add', '/conta']))
         const countResponses = () => loads.reduce((sum, load) => sum + load.responses.length, 0)
         const waitForTraffic = async (mark: number) =>

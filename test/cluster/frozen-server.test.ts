@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
-import { createStoreFixture } from '../helper/store-fixture.ts'
 import {
-  createSignedInBrowser,
+  addTestAccount,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
   getTestDatabasePort,
+  openTestStore,
   startFaultInjectingTcpProxy,
   startTestServerProcess,
-  TestBrowser,
+  TestClient,
   TIMEOUTS
 } from '../helper.ts'
 
@@ -31,8 +32,8 @@ forEachEngine(
         startTestServerProcess(t, database.envWithPort(proxy.port)),
         startTestServerProcess(t, database.env)
       ])
-      const client = await createSignedInBrowser(t, frozen)
-      const otherClient = new TestBrowser(t, other)
+      const client = await createSignedInClient(t, frozen)
+      const otherClient = new TestClient(t, other)
       await otherClient.login(client.account)
       // Bypass the proxy: a PostgreSQL connection sends a statement's text only once, and the proxy must see it to stop
       // the server.
@@ -60,7 +61,8 @@ forEachEngine(
     })
 
     test('holds its lock for at most two seconds, the idle transaction timeout', async t => {
-      const { store } = await createStoreFixture(t, (await createTestDatabase(t, engine)).env)
+      const store = await openTestStore(t, { ...(await createTestDatabase(t, engine)).env, DB_POOL: '1' })
+      await addTestAccount(store)
       const [query, expected] =
         engine === 'mariadb'
           ? ['select @@idle_transaction_timeout', '2']
@@ -81,7 +83,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const port = getTestDatabasePort(database)
       const server = await startTestServerProcess(t, database.env)
-      assert.equal((await (await createSignedInBrowser(t, server)).addItem({ tipo: 'Sal' })).status, 303)
+      assert.equal((await (await createSignedInClient(t, server)).addItem({ tipo: 'Sal' })).status, 303)
       await eventually(async () => {
         // For each connection on the database side: the port, the state, the timer type and its expiry in 1/100 s.
         const timers = [...(await readFile('/proc/net/tcp', 'utf8')).matchAll(TCP_CONNECTION)]

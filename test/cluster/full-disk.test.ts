@@ -8,7 +8,7 @@ import {
   assertRecoversFromFullStorage,
   assertServerReportsStorageFull,
   assertStorageFullResponse,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   generateAccountDetails,
   mountSmallTestDisk,
@@ -18,14 +18,14 @@ import {
   skipUnlessInCi,
   skipWithoutTmpfs,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWithoutTmpfs()) ?? false }, () => {
   test('rejects writes with a page that keeps the input, reports not ready, loses nothing and recovers', async t => {
     const disk = await mountSmallTestDisk(t, 8192)
     const server = await startTestServerProcess(t, { DATA_DIR: disk.folder })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     // Write more than the WAL holds before SQLite restarts it, so that writes still succeed for a while on the full
     // disk.
     for (let n = 0; n < 400; n++) await client.addItem({ tipo: `early ${n}` })
@@ -54,12 +54,12 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
   test('login and sign-up report the full disk without echoing the password', async t => {
     const disk = await mountSmallTestDisk(t, 2048)
     const server = await startTestServerProcess(t, { DATA_DIR: disk.folder })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     disk.fill()
     await addItemsUntilStorageFull(client, 2000)
     const english = { 'accept-language': 'en' }
     for (const path of ['/login', '/signup']) {
-      const other = new TestBrowser(t, server)
+      const other = new TestClient(t, server)
       const account = path === '/login' ? client.account : generateAccountDetails()
       await other.get(path)
       const reply = await other.post(path, { ...account }, english)
@@ -68,13 +68,13 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
       assert.equal(await other.isSignedIn(), false)
     }
     disk.free()
-    assert.equal((await new TestBrowser(t, server).tryLogin(client.account)).status, 303)
+    assert.equal((await new TestClient(t, server).tryLogin(client.account)).status, 303)
   })
 
   test('shuts down cleanly, restarts on the full disk and keeps every acknowledged write', async t => {
     const disk = await mountSmallTestDisk(t, 2048)
     const first = await startTestServerProcess(t, { DATA_DIR: disk.folder })
-    const client = await createSignedInBrowser(t, first)
+    const client = await createSignedInClient(t, first)
     disk.fill()
     const fillResult = await addItemsUntilStorageFull(client, 2000)
     assert.equal(await first.stop(), 0, first.logs.slice(-5).join('\n'))
@@ -99,7 +99,7 @@ describe('the embedded database on a full disk', { skip: skipUnlessInCi(skipWith
 
     const folder = await createTempFolder(t)
     const server = await startTestServerProcess(t, { DATA_DIR: folder })
-    await createSignedInBrowser(t, server)
+    await createSignedInClient(t, server)
     const { code, stderr } = await runCliInChildProcess(['backup', join(disk.folder, 'copy.db')], { DATA_DIR: folder })
     assert.equal(code, 1)
     assert.match(stderr, /full|space/)
@@ -137,7 +137,7 @@ const skipWithoutPrlimit =
 describe('the embedded database', { skip: skipWithoutPrlimit }, () => {
   test('is treated as full when a file size limit stops it from growing', async t => {
     const server = await startTestServerProcess(t, { DATA_DIR: await createTempFolder(t) })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     const setFileSizeLimit = (bytes: string) => {
       const { status, stderr } = spawnSync('prlimit', [`--pid=${server.process.pid}`, `--fsize=${bytes}`])
       assert.equal(status, 0, String(stderr))

@@ -10,7 +10,7 @@ import {
   buildAddItemFormFields,
   buildDatabaseHaproxyConfig,
   copyAccountsToTestDatabase,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   forEachEngine,
   mountSmallTestDisk,
@@ -59,7 +59,7 @@ forEachEngine(
       if (!setup) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const { disk, database } = setup
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       disk.fill()
       const fillResult = await addItemsUntilStorageFull(client, 2000)
       await assertServerReportsStorageFull(server, client, fillResult.added)
@@ -73,7 +73,7 @@ forEachEngine(
       const [small, large] = [await createDatabaseOnSmallDisk(t, engine), await createDatabaseOnSmallDisk(t, engine)]
       if (!small || !large) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const direct = await startTestServerProcess(t, large.database.env)
-      const client = await createSignedInBrowser(t, direct)
+      const client = await createSignedInClient(t, direct)
       await copyAccountsToTestDatabase(large.database, small.database)
       // Fill the small node until it rejects items.
       const fillingServer = await startTestServerProcess(t, small.database.env)
@@ -149,7 +149,7 @@ forEachEngine(
       test(`the write is retried, then fails with a page that keeps the input: ${message}`, async t => {
         const database = await createTestDatabase(t, engine)
         const server = await startTestServerProcess(t, database.env)
-        const client = await createSignedInBrowser(t, server)
+        const client = await createSignedInClient(t, server)
         for (const statement of diskFullTriggers[engine](code, message)) await database.query(statement)
         const fillResult = await addItemsUntilStorageFull(client, 1)
         await assertServerReportsStorageFull(server, client, [])

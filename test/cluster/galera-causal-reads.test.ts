@@ -3,13 +3,13 @@ import { test } from 'node:test'
 import { createConnection, type RowDataPacket } from 'mysql2/promise'
 import { startTestGaleraCluster } from '../helper/galera.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   registerTestCleanup,
   skipUnlessInCi,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 /** The read waits until the test lets the node catch up, so no timeout may end it. */
@@ -26,9 +26,9 @@ test('a read on a lagging Galera node waits for the write that another node ackn
     startTestServerProcess(t, onSecondNode),
     startTestServerProcess(t, { ...onSecondNode, CAUSAL_READS: 'off' })
   ])
-  const writer = await createSignedInBrowser(t, first)
+  const writer = await createSignedInClient(t, first)
   const readNames = async (server: { url: string }) => {
-    const reader = new TestBrowser(t, server)
+    const reader = new TestClient(t, server)
     for (const [name, value] of writer.cookies) reader.cookies.set(name, value)
     return (await reader.items()).map(({ tipo }) => tipo).sort()
   }

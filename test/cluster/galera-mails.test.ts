@@ -1,13 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readConfig } from '../../src/config/config.ts'
-import { openStore } from '../../src/open-store.ts'
-import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
-import { TEST_SESSION_SECRET } from '../helper/databases.ts'
-import { skipUnlessInCi } from '../helper/engines.ts'
 import { startTestGaleraCluster } from '../helper/galera.ts'
-import { registerTestCleanup } from '../helper/scope.ts'
-import { createTestDatabase } from '../helper.ts'
+import { createTestDatabase, openTestStore, skipUnlessInCi } from '../helper.ts'
 
 const MAIL_COUNT = 300
 const TIMEOUT_MS = 60_000
@@ -20,8 +14,7 @@ test('each mail is claimed once when web servers on two Galera nodes compete for
   const stores = await Promise.all(
     nodes.map(async node => {
       const env = database.envWithPort(Number(new URL(node).port))
-      const store = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), NOOP_STORE_EVENTS)
-      registerTestCleanup(t, () => store.dialect.close(0))
+      const store = await openTestStore(t, env)
       return store
     })
   )

@@ -2,20 +2,22 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { createConnection } from 'mysql2/promise'
-import { readConfig } from '../../src/config/config.ts'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
 import { toItemContent } from '../../src/lists/changes/list-writer.ts'
 import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
-import { openStore, type Store } from '../../src/open-store.ts'
+import type { Store } from '../../src/open-store.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
-import { TEST_SESSION_SECRET } from '../helper/databases.ts'
-import { skipUnlessInCi } from '../helper/engines.ts'
 import { startTestGaleraCluster } from '../helper/galera.ts'
-import { registerTestCleanup } from '../helper/scope.ts'
 import { createSeededTestRandom } from '../helper/seed.ts'
-import { buildTestItemContent, createTestDatabase, type TestDatabase } from '../helper.ts'
+import {
+  buildTestItemContent,
+  createTestDatabase,
+  openTestStore,
+  skipUnlessInCi,
+  type TestDatabase
+} from '../helper.ts'
 
 const LIST_COUNT = 8
 const WRITERS_PER_NODE = 2
@@ -122,8 +124,7 @@ test('concurrent changes to a list through two Galera nodes are atomic', async t
   const stores = await Promise.all(
     nodes.map(async node => {
       const env = database.envWithPort(Number(new URL(node).port))
-      const store = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), events)
-      registerTestCleanup(t, () => store.dialect.close(0))
+      const store = await openTestStore(t, env, events)
       return store
     })
   )

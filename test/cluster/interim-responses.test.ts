@@ -3,9 +3,10 @@ import { once } from 'node:events'
 import http from 'node:http'
 import net from 'node:net'
 import { describe, test } from 'node:test'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   buildWebHaproxyConfig,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -17,7 +18,6 @@ import {
   startTestHaproxy,
   startTestServerProcess,
   type TestCleanupScope,
-  type TestServer,
   waitUntilServersAlternate
 } from '../helper.ts'
 
@@ -63,7 +63,7 @@ async function startSite(t: TestCleanupScope) {
   const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database))
   const env = { ...database.envWithPort(proxy.port), ...longTimeouts }
   const server = await startTestServerProcess(t, env)
-  const client = await createSignedInBrowser(t, server)
+  const client = await createSignedInClient(t, server)
   const cookie = cookieHeader(client)
   return {
     env,
@@ -148,7 +148,7 @@ describe('behind HAProxy with a short server timeout', { skip: skipWithoutHaprox
         const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
         const front = await startTestHaproxy(t, balancer(servers))
         await waitUntilServersAlternate(front)
-        const client = await createSignedInBrowser(t, front)
+        const client = await createSignedInClient(t, front)
         const [frozen, other] = servers as [TestServer, TestServer]
         frozen.process.kill('SIGSTOP')
         t.after(() => frozen.process.kill('SIGCONT'))

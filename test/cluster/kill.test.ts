@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   assertItemsAddedOnce,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
   type LegacyJsonItem,
   legacyAddForm,
   startTestServerProcess,
-  type TestBrowser,
-  type TestServer
+  type TestClient
 } from '../helper.ts'
 
 /** Adds items continuously until the server dies, appending each acknowledged name to `acknowledged`. */
-async function writeUntilKilled(client: TestBrowser, label: string, acknowledged: string[]): Promise<void> {
+async function writeUntilKilled(client: TestClient, label: string, acknowledged: string[]): Promise<void> {
   for (let n = 1; n <= 10_000; n++) {
     const tipo = `${label} item ${n}`
     const form = {
@@ -33,7 +33,7 @@ async function writeUntilKilled(client: TestBrowser, label: string, acknowledged
   }
 }
 
-async function killWhileWriting(server: TestServer, client: TestBrowser, round: number, acknowledged: string[]) {
+async function killWhileWriting(server: TestServer, client: TestClient, round: number, acknowledged: string[]) {
   const before = acknowledged.length
   client.moveTo(server)
   const writers = [1, 2, 3].map(writer => writeUntilKilled(client, `round ${round} writer ${writer}`, acknowledged))
@@ -71,7 +71,7 @@ forEachEngine(
       const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
       let server = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       for (let round = 1; round <= 20; round++) {
         await killWhileWriting(server, client, round, acknowledged)
         server = await startTestServerProcess(t, env)
@@ -85,7 +85,7 @@ forEachEngine(
       const { env } = await createTestDatabase(t, engine)
       const acknowledged: string[] = []
       const survivor = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, survivor)
+      const client = await createSignedInClient(t, survivor)
       for (let round = 1; round <= 3; round++) {
         const victim = await startTestServerProcess(t, env)
         await killWhileWriting(victim, client, round, acknowledged)

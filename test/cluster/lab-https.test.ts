@@ -7,7 +7,7 @@ import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
 import { createLabCertificate, startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   eventually,
   generateTestJpeg,
@@ -15,9 +15,8 @@ import {
   setUpSuiteSite,
   signUpUserForPictureTest,
   skipWithoutHaproxy,
-  startTestServerProcess,
   submitPictureForm,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const run = promisify(execFile)
@@ -41,7 +40,7 @@ test('the lab CA is created once by concurrent balancers, and cannot sign for a 
 })
 
 describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, () => {
-  const site = setUpSuiteSite('sqlite', {}, startTestServerProcess)
+  const site = setUpSuiteSite('sqlite', { server: 'own-process' })
 
   test('has a certificate that is trusted only with the CA served at /lab.crt', async t => {
     const { site: plain, https } = await startHaproxyWithLabConfig(t, 'web.cfg', site.server.port)
@@ -59,10 +58,10 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
 
   test('gets __Host- cookies and HSTS over HTTPS, but not over plain HTTP', async t => {
     const { site: plain, https } = await startHaproxyWithLabConfig(t, 'web.cfg', site.server.port)
-    const ana = await createSignedInBrowser(t, { url: https })
+    const ana = await createSignedInClient(t, { url: https })
     assert.ok([...ana.cookies.keys()].every(name => name.startsWith('__Host-')))
     assert.ok((await ana.get('/conta')).headers['strict-transport-security'])
-    const rui = await createSignedInBrowser(t, { url: plain })
+    const rui = await createSignedInClient(t, { url: plain })
     assert.ok([...rui.cookies.keys()].every(name => !name.startsWith('__Host-')))
     assert.equal((await rui.get('/conta')).headers['strict-transport-security'], undefined)
   })
@@ -88,7 +87,7 @@ describe('the lab’s own balancer', { skip: skipWithoutHaproxy() ?? false }, ()
     t.after(() => stream.destroy())
     await eventually(() => assert.match(received, /^event: /m))
     const before = received.length
-    const phone = new TestBrowser(t, { url: https })
+    const phone = new TestClient(t, { url: https })
     await phone.login(client.account)
     await phone.addItem({ tipo: 'Peras' })
     await eventually(() => assert.match(received.slice(before), /^event: list$/m))

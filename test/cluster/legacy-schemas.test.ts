@@ -7,7 +7,7 @@ import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import type { Store } from '../../src/open-store.ts'
 import { inspectSchema, migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine } from '../helper.ts'
+import { forEachEngine, openTestStore } from '../helper.ts'
 import {
   buildLegacyMysqlSetupSql,
   buildLegacyPostgresSetupSql,
@@ -15,7 +15,6 @@ import {
   LEGACY_ROW_INSERT_STATEMENTS,
   LEGACY_SQLITE_SETUP_SQL,
   LEGACY_TEST_EMAIL_ADDRESSES,
-  openTestStore,
   TEST_PASSWORD
 } from './legacy-tables.ts'
 
@@ -235,7 +234,7 @@ forEachEngine('adopting an existing database', engine => {
     test(`works after migrate: ${title}`, async t => {
       const database = await createTestDatabaseFromSql(t, engine, tables)
       const [before] = await database.query('select count(*) as n from clientes')
-      const store = await openTestStore(t, database)
+      const store = await openTestStore(t, database.env)
       const report = await migrate(store.dialect)
       if (expectedRepair) assert.match(report.repaired.join('\n'), expectedRepair)
       const [after] = await database.query('select count(*) as n from clientes')

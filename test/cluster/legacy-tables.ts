@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict'
 import { mkdir } from 'node:fs/promises'
-import { readConfig } from '../../src/config/config.ts'
-import { openStore } from '../../src/open-store.ts'
-import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import {
   createTestDatabase,
-  registerTestCleanup,
   runCliInChildProcess,
   type TestCleanupScope,
   type TestDatabase,
@@ -13,16 +9,6 @@ import {
 } from '../helper.ts'
 
 export const TEST_PASSWORD = 'uma palavra-passe'
-
-/** Opens the store in this process, which is faster than starting a server for each of the many databases. */
-export async function openTestStore(t: TestCleanupScope, database: TestDatabase) {
-  const store = await openStore(
-    readConfig({ ...database.env, SESSION_SECRET: 'a secret of these tests' }),
-    NOOP_STORE_EVENTS
-  )
-  registerTestCleanup(t, () => store.dialect.close(0))
-  return store
-}
 
 export async function runMigrateCliOrFail(database: TestDatabase) {
   const result = await runCliInChildProcess(['migrate'], database.env)

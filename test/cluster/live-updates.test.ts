@@ -5,9 +5,10 @@ import { pathToFileURL } from 'node:url'
 import { createConnection } from 'mysql2/promise'
 import { countHints, openEventStream, waitForHints } from '../helper/event-stream.ts'
 import { startTestGaleraCluster } from '../helper/galera.ts'
-import { createInvitationLinkViaForm, setFirstListRoleViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTestDatabase,
   eventually,
@@ -15,20 +16,21 @@ import {
   REPO_ROOT,
   registerTestCleanup,
   sendTestRequest,
+  setFirstListRoleViaForm,
+  shareFirstListViaForms,
   skipUnlessInCi,
   sleepMs,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
-  type TestDatabase,
-  type TestServer
+  TestClient,
+  type TestDatabase
 } from '../helper.ts'
 
 const NO_POLL = { NODE_OPTIONS: `--import ${pathToFileURL(join(REPO_ROOT, 'test/helper/no-version-poll.mjs'))}` }
 
 /** Shares Ana's list with Rui, who listens on the second server. */
 async function shareList(t: TestCleanupScope, first: TestServer, second: TestServer) {
-  const [ana, rui] = [await createSignedInBrowser(t, first), await createSignedInBrowser(t, second)]
+  const [ana, rui] = [await createSignedInClient(t, first), await createSignedInClient(t, second)]
   await ana.addItem({ tipo: 'Maçãs' })
   const list = Number(/\d+/.exec(await shareFirstListViaForms(ana, rui))?.[0])
   const stream = await openEventStream(t, rui)
@@ -44,7 +46,7 @@ forEachEngine('live updates', engine => {
     database = await createTestDatabase(scope, engine)
     const start = () => startTestServerProcess(scope, { ...database.env, ...NO_POLL })
     ;[serverA, serverB] = await Promise.all([start(), start()])
-    await waitForHints(await createSignedInBrowser(scope, serverA), serverB)
+    await waitForHints(await createSignedInClient(scope, serverA), serverB)
   })
 
   test('reach the same and another web server without a poll, and stop when the member is removed', async t => {
@@ -68,8 +70,8 @@ forEachEngine('live updates', engine => {
   test('report a guest’s change, and reach guests until their link is revoked', async t => {
     const { ana, list, stream, version } = await shareList(t, serverA, serverB)
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })
-    const guestStream = await openEventStream(t, new TestBrowser(t, serverB), `${link}/eventos`)
-    const guest = new TestBrowser(t, serverA)
+    const guestStream = await openEventStream(t, new TestClient(t, serverB), `${link}/eventos`)
+    const guest = new TestClient(t, serverA)
     await guest.get(link)
     await guest.post(link, { entry: 'gelado' })
     for (const each of [stream, guestStream]) await each.expectVersion(list, version + 1)
@@ -117,8 +119,8 @@ test('web servers without a balancer exchange hints, and resume after one was fr
   const database = await createTestDatabase(t, 'sqlite')
   const start = () => startTestServerProcess(t, { ...database.env, ...NO_POLL, TRUST_PROXY: '' })
   const [first, second] = await Promise.all([start(), start()])
-  await openEventStream(t, await createSignedInBrowser(t, second))
-  await waitForHints(await createSignedInBrowser(t, first), second)
+  await openEventStream(t, await createSignedInClient(t, second))
+  await waitForHints(await createSignedInClient(t, first), second)
   assert.match((await sendTestRequest(`${first.url}/metrics`)).text, /^carrinho_siblings\{.*\} 0$/m)
   const { ana, list, stream, version } = await shareList(t, first, second)
 
@@ -139,7 +141,7 @@ test('a hint that arrives before a Galera node has applied the write still leads
     startTestServerProcess(t, database.env),
     startTestServerProcess(t, database.envWithPort(Number(new URL(nodes[1]).port)))
   ])
-  await waitForHints(await createSignedInBrowser(t, first), second)
+  await waitForHints(await createSignedInClient(t, first), second)
   const { ana, list, stream, version } = await shareList(t, first, second)
 
   // While it holds this lock, the second node receives writes but does not apply them.

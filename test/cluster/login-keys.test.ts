@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   extractVisibleText,
   forEachEngine,
   generateAccountDetails,
   runCliInChildProcess,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 import { buildLegacySetupSql, createTestDatabaseFromSql, runMigrateCliOrFail, TEST_PASSWORD } from './legacy-tables.ts'
 
@@ -77,7 +77,7 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
         TEST_PASSWORD
       )
       assert.equal(result.code, 0, `${JSON.stringify(email)}: ${result.stderr}`)
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       await client.login({ email, password: TEST_PASSWORD })
       assert.ok(extractVisibleText((await client.get('/conta')).text).includes(`Pessoa ${id}`), email)
     }
@@ -87,9 +87,9 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
     const database = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, database.env)
     const [clean, hidden, alone] = ['ana@example.org', 'an\u200ba@example.org', 'so\u00adzinha@example.org']
-    await new TestBrowser(t, server).signup({ email: clean, name: 'Ana', password: `${TEST_PASSWORD} 1` })
-    await new TestBrowser(t, server).signup({ email: 'x@example.org', name: 'Outra', password: `${TEST_PASSWORD} 2` })
-    await new TestBrowser(t, server).signup({ email: 'y@example.org', name: 'Só', password: `${TEST_PASSWORD} 3` })
+    await new TestClient(t, server).signup({ email: clean, name: 'Ana', password: `${TEST_PASSWORD} 1` })
+    await new TestClient(t, server).signup({ email: 'x@example.org', name: 'Outra', password: `${TEST_PASSWORD} 2` })
+    await new TestClient(t, server).signup({ email: 'y@example.org', name: 'Só', password: `${TEST_PASSWORD} 3` })
     const placeholder = (n: number) => (engine === 'postgres' ? `$${n}` : '?')
     const rekey = (to: string, from: string) =>
       database.query(
@@ -99,7 +99,7 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
     await rekey(hidden, 'x@example.org')
     await rekey(alone, 'y@example.org')
     const login = (email: string, n: number) =>
-      new TestBrowser(t, server).login({ email, password: `${TEST_PASSWORD} ${n}` })
+      new TestClient(t, server).login({ email, password: `${TEST_PASSWORD} ${n}` })
     await login(hidden, 2)
     await login(alone, 3)
     await login(clean, 1)
@@ -108,7 +108,7 @@ forEachEngine('accounts are matched by their normalised e-mail key, byte for byt
     await login(clean, 1)
     await login(alone, 3)
     await login('sozinha@example.org', 3)
-    const visitor = new TestBrowser(t, server)
+    const visitor = new TestClient(t, server)
     await visitor.get('/signup')
     const taken = await visitor.post('/signup', {
       email: '\u202aana@example.org\u202c',
@@ -123,13 +123,13 @@ forEachEngine('a unique violation on an unrelated index', engine => {
   test('returns 500, not "already added" or "e-mail taken", until migrate repairs the schema', async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, database.env)
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     assert.equal((await client.addItem({ tipo: 'Um' })).status, 303)
     await database.query('create unique index one_shop on compras (local)')
     await database.query('create unique index one_name on clientes (nome)')
     const rejected = await client.addItem({ tipo: 'Dois' })
     assert.equal(rejected.status, 500)
-    const visitor = new TestBrowser(t, server)
+    const visitor = new TestClient(t, server)
     await visitor.get('/signup')
     assert.equal(
       (await visitor.post('/signup', { ...generateAccountDetails(), name: client.account.name })).status,
@@ -141,6 +141,6 @@ forEachEngine('a unique violation on an unrelated index', engine => {
     client.moveTo(restarted)
     assert.equal((await client.addItem({ tipo: 'Dois' })).status, 303)
     assert.equal((await client.items()).length, 2)
-    await new TestBrowser(t, restarted).signup({ ...generateAccountDetails(), name: client.account.name })
+    await new TestClient(t, restarted).signup({ ...generateAccountDetails(), name: client.account.name })
   })
 })

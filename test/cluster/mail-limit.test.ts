@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { formatDateTime } from '../../src/i18n/index.ts'
 import { createTestSmtpServer, type TestSmtpServer } from '../helper/mailbox.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   createSuiteCleanupScope,
   createTestDatabase,
@@ -10,10 +11,9 @@ import {
   generateAccountDetails,
   queryTestAccountIdByEmail,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
-  type TestDatabase,
-  type TestServer
+  TestClient,
+  type TestDatabase
 } from '../helper.ts'
 
 const HOUR_MS = 60 * 60_000
@@ -33,7 +33,7 @@ forEachEngine('the mail limit, on two web servers', engine => {
   })
 
   const signUp = async (t: TestCleanupScope, email: string) => {
-    const client = new TestBrowser(t, servers[0])
+    const client = new TestClient(t, servers[0])
     let { password } = await client.signup({ ...generateAccountDetails(), email })
     let changes = 0
     const submit = async (page: string, action: string, form: Record<string, string>) => {

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { createTestSmtpServer, makeMailRetriesDue, type TestSmtpServer } from '../helper/mailbox.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTestDatabase,
   eventually,
@@ -10,10 +11,9 @@ import {
   generateAccountDetails,
   queryTestAccountIdByEmail,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
-  type TestDatabase,
-  type TestServer
+  TestClient,
+  type TestDatabase
 } from '../helper.ts'
 
 const MAIL_COUNT = 40
@@ -28,7 +28,7 @@ forEachEngine('mail delivery', engine => {
   const waitForEmptyQueue = () => eventually(async () => assert.deepEqual(await readQueue(), []))
 
   const requestReset = async (server: TestServer, email: string) => {
-    const client = new TestBrowser(scope, server)
+    const client = new TestClient(scope, server)
     await client.get('/recuperar')
     const reply = await client.post('/recuperar', { email })
     assert.equal(reply.status, 303)
@@ -48,9 +48,9 @@ forEachEngine('mail delivery', engine => {
   }
 
   /** Starts a web server whose delivery of a mail stalls until `release` is called. */
-  const startServerMidDelivery = async (t: Parameters<typeof createSignedInBrowser>[0]) => {
+  const startServerMidDelivery = async (t: Parameters<typeof createSignedInClient>[0]) => {
     const server = await start(t)
-    const { email } = (await createSignedInBrowser(t, server)).account
+    const { email } = (await createSignedInClient(t, server)).account
     const offered = mailbox.attemptCount
     const release = holdDeliveries()
     await requestReset(server, email)
@@ -65,7 +65,7 @@ forEachEngine('mail delivery', engine => {
 
   test('mail is queued while the SMTP server is down, then sent exactly once by two web servers', async t => {
     const [server, otherServer] = await Promise.all([start(t), start(t)])
-    const { email } = (await createSignedInBrowser(t, server)).account
+    const { email } = (await createSignedInClient(t, server)).account
     await requestReset(server, email)
     await eventually(() =>
       assert.match([...server.logs, ...otherServer.logs].join('\n'), /ECONNREFUSED.*mail delivery failed, will retry/)
@@ -119,8 +119,8 @@ forEachEngine('mail delivery', engine => {
   test('a permanent rejection is not retried, a temporary one is, and the log has no e-mail address', async t => {
     const server = await start(t)
     const [unknownEmail, fullEmail] = [
-      (await createSignedInBrowser(t, server)).account.email,
-      (await createSignedInBrowser(t, server)).account.email
+      (await createSignedInClient(t, server)).account.email,
+      (await createSignedInClient(t, server)).account.email
     ]
     mailbox.onMail = async to =>
       to === unknownEmail

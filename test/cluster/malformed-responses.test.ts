@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   assertItemsAddedOnce,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -52,7 +52,7 @@ forEachEngine(
         DB_STATEMENT_MS: scaledTimeout(300),
         DB_CONNECT_MS: scaledTimeout(300)
       })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await client.addItem({ tipo: 'leite' })
       const added = ['leite']
       for (const [title, corruption] of Object.entries(cases)) {

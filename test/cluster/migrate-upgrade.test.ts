@@ -3,8 +3,7 @@ import { test } from 'node:test'
 import type { DatabaseDialect, EngineMigrationAdapter } from '../../src/store/dialect.ts'
 import { loadMigrationFiles, type Migration } from '../../src/store/migrations/files.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { createTestDatabase, forEachEngine } from '../helper.ts'
-import { openTestStore } from './legacy-tables.ts'
+import { createTestDatabase, forEachEngine, openTestStore } from '../helper.ts'
 
 /**
  * Creates the schema from these migrations only, as the release that ended with them did, and inserts an account with
@@ -48,7 +47,7 @@ forEachEngine('migrate on a schema from an earlier release', engine => {
   const known = loadMigrationFiles(engine === 'mariadb' ? 'mysql' : engine)
   for (const [index, { name }] of known.entries()) {
     test(`runs no DDL except the pending migrations after ${name}`, async t => {
-      const { dialect } = await openTestStore(t, await createTestDatabase(t, engine, { migrate: false }))
+      const { dialect } = await openTestStore(t, (await createTestDatabase(t, engine, { migrate: false })).env)
       await createSchemaFrom(known.slice(0, index + 1), dialect)
       const pendingStatements = known.slice(index + 1).flatMap(({ statements }) => statements)
       const others = (await captureMigrateStatements(dialect)).filter(

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -28,7 +28,7 @@ forEachEngine(
       assert.doesNotMatch(rerun.stdout, /repaired/, 'a schema created by migrate needs no repair')
       assert.deepEqual(await database.query('select version from schema_migrations'), versions)
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       assert.equal((await client.addItem()).status, 303)
     })
 

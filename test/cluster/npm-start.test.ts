@@ -7,7 +7,7 @@ import { test } from 'node:test'
 import {
   addItemDuringShutdown,
   buildChildProcessEnv,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   eventually,
@@ -107,7 +107,7 @@ forEachEngine(
         const { env } = await createTestDatabase(t, engine)
         const npm = await npmStart(t, env, command)
         const ended = once(npm.process, 'exit')
-        const client = await createSignedInBrowser(t, npm)
+        const client = await createSignedInClient(t, npm)
         assert.equal(await addItemDuringShutdown(client, npm.url, () => end(npm)), 303, npm.output())
         assert.equal((await ended)[0], code, npm.output())
         const next = await startTestServerProcess(t, env)

@@ -5,7 +5,7 @@ import {
   assertFormValuesPreserved,
   assertItemsAddedOnce,
   buildAddItemFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   extractVisibleText,
@@ -14,8 +14,8 @@ import {
   sendTestRequest,
   startFaultInjectingTcpProxy,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
+  TestClient,
   type TestDatabase,
   type TestResponse
 } from '../helper.ts'
@@ -44,7 +44,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const directServer = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, directServer)
+      const client = await createSignedInClient(t, directServer)
       await proxy.cut()
 
       const server = await startTestServerProcess(t, env, { waitFor: 'live' })
@@ -76,7 +76,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await client.addItem({ tipo: 'Before' })
       await client.get('/carrinho/')
       const form = buildAddItemFormFields(client, { tipo: 'Typed during the outage' })
@@ -87,7 +87,7 @@ forEachEngine(
       const rejected = await client.postRaw('/carrinho/', form)
       assertUnavailable(rejected)
       const resubmittedForm = assertFormValuesPreserved(client, form)
-      const login = new TestBrowser(t, server)
+      const login = new TestClient(t, server)
       await login.get('/login')
       const attempt = await login.post('/login', { ...client.account })
       assertUnavailable(attempt)
@@ -117,7 +117,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await client.addItem({ tipo: 'Before' })
       await client.get('/carrinho/')
       proxy.freeze()
@@ -147,7 +147,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       for (let round = 1; round <= 5; round++) {
         await client.get('/carrinho/')
         await Promise.all([1, 2, 3, 4].map(() => client.get('/carrinho/')))
@@ -175,7 +175,7 @@ forEachEngine(
         ...shortTimeouts,
         DB_REQUEST_MS: scaledTimeout(8000)
       })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       for (let round = 1; round <= 8; round++) {
         await client.get('/carrinho/')
         marker = `lost-answer-${round}`
@@ -203,7 +203,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)
       const server = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await proxy.cut()
       const page = await client.get('/carrinho/', { 'accept-language': 'en' })
       assertUnavailable(page)
@@ -226,7 +226,7 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       const server = await startTestServerProcess(t, { ...database.env })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const admin = new pg.Client({ connectionString: database.url })
       await admin.connect()
       // A sequence advances even if the transaction is rolled back, so the error is raised only once.

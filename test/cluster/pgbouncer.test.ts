@@ -6,14 +6,15 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import pg from 'pg'
-import { killChildOnExit } from '../helper/processes.ts'
-import { createStoreFixture } from '../helper/store-fixture.ts'
 import {
-  createSignedInBrowser,
+  addTestAccount,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   eventually,
   forEachEngine,
+  killChildOnExit,
+  openTestStore,
   registerTestCleanup,
   reserveFreePort,
   runCliInChildProcess,
@@ -22,8 +23,8 @@ import {
   sleepMs,
   startFaultInjectingTcpProxy,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
+  TestClient,
   TIMEOUTS
 } from '../helper.ts'
 
@@ -78,7 +79,7 @@ forEachEngine(
       }
       const servers = await Promise.all([startTestServerProcess(t, env), startTestServerProcess(t, env)])
       const clients = await Promise.all(
-        [0, 1, 2, 3].map(n => createSignedInBrowser(t, servers[n % 2] as (typeof servers)[0]))
+        [0, 1, 2, 3].map(n => createSignedInClient(t, servers[n % 2] as (typeof servers)[0]))
       )
       await Promise.all(
         clients.map(async (client, n) => {
@@ -114,8 +115,8 @@ forEachEngine(
         startTestServerProcess(t, database.envWithPort(proxy.port)),
         startTestServerProcess(t, database.envWithPort(port))
       ])
-      const client = await createSignedInBrowser(t, frozen)
-      const otherClient = new TestBrowser(t, other)
+      const client = await createSignedInClient(t, frozen)
+      const otherClient = new TestClient(t, other)
       await otherClient.login(client.account)
       assert.equal((await otherClient.addItem({ tipo: 'Leite' })).status, 303)
 
@@ -141,7 +142,13 @@ forEachEngine(
     test('every transaction has the timeouts, and no prepared statement is lost twice', { skip }, async t => {
       const database = await createTestDatabase(t, 'postgres')
       const env = database.envWithPort(await startPgBouncer(t, String(database.url), RESET_SESSIONS))
-      const { store, accountId, retried } = await createStoreFixture(t, { ...env, DB_STATEMENT_MS: '30000' })
+      const retried: string[] = []
+      const store = await openTestStore(
+        t,
+        { ...env, DB_STATEMENT_MS: '30000', DB_POOL: '1' },
+        { retried: cause => retried.push(cause) }
+      )
+      const accountId = await addTestAccount(store)
       const query =
         "select current_setting('idle_in_transaction_session_timeout'), current_setting('statement_timeout')"
       const { rows } = await store.dialect.transaction(store.createSession(TIMEOUTS.response), run =>

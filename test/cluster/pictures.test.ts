@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { readdir, rename, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  ApiClient,
   assertProblemResponse,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestApiToken,
   createTestDatabase,
@@ -25,14 +25,14 @@ import {
   skipWithoutTmpfs,
   startTestServerProcess,
   submitPictureForm,
-  type TestBrowser,
-  type TestDatabase,
-  type TestServer
+  type TestCleanupScope,
+  TestClient,
+  type TestDatabase
 } from '../helper.ts'
 
 /** Signs up a user whose only item has a picture. */
-async function createUserWithPicture(t: Parameters<typeof createSignedInBrowser>[0], server: TestServer) {
-  const client = await createSignedInBrowser(t, server)
+async function createUserWithPicture(t: Parameters<typeof createSignedInClient>[0], server: TestServer) {
+  const client = await createSignedInClient(t, server)
   await client.addItem({ tipo: 'iogurte' })
   const id = Number((await client.items())[0]?.id)
   const page = `/carrinho/artigo/${id}/fotografias`
@@ -44,19 +44,20 @@ async function createUserWithPicture(t: Parameters<typeof createSignedInBrowser>
 
 /** Creates an API client for the user and adds another item. `send` uploads a picture to that item. */
 async function createApiClientWithItem(
+  t: TestCleanupScope,
   server: TestServer,
   database: TestDatabase,
   client: { account: { email: string } }
 ) {
-  const apiClient = new ApiClient(server, await createTestApiToken({ database }, client.account.email, 'write'))
-  const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'mel' }))
+  const api = new TestClient(t, server, await createTestApiToken({ database }, client.account.email, 'write')).api
+  const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'mel' }))
   const path = `/lists/first/items/${id}/pictures`
   const send = (raw: Buffer, key: string) =>
-    apiClient.post(path, undefined, { raw, headers: { 'content-type': 'image/jpeg', 'idempotency-key': key } })
-  return { apiClient, path, send }
+    api.post(path, undefined, { raw, headers: { 'content-type': 'image/jpeg', 'idempotency-key': key } })
+  return { api, path, send }
 }
 
-async function assertListWorks(server: TestServer, client: TestBrowser, type: string): Promise<void> {
+async function assertListWorks(server: TestServer, client: TestClient, type: string): Promise<void> {
   assert.equal((await client.addItem({ tipo: type })).status, 303)
   assert.ok((await client.items()).some(item => item.tipo === type))
   assert.equal((await sendTestRequest(`${server.url}/health/live`)).status, 200)
@@ -69,7 +70,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: folder })
     const { client, id, page, path } = await createUserWithPicture(t, server)
-    const { apiClient, send, path: pictures } = await createApiClientWithItem(server, database, client)
+    const { api, send, path: pictures } = await createApiClientWithItem(t, server, database, client)
     const jpeg = await generateTestJpeg(PHONE_PHOTO_DIMENSIONS)
     const first = await send(jpeg, 'first')
     const { url } = first.json() as { url: string }
@@ -81,7 +82,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     assert.match(extractVisibleText(responses[0]?.text ?? ''), /A lista funciona sem elas/)
     await Promise.all([
       client.get(path),
-      createSignedInBrowser(t, server).then(other => assertListWorks(server, other, 'pão'))
+      createSignedInClient(t, server).then(other => assertListWorks(server, other, 'pão'))
     ])
     await assertListWorks(server, client, 'leite')
     assert.match((await client.get(page)).text, /não estão disponíveis agora/)
@@ -89,7 +90,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     assert.equal(rejected.status, 503)
     assert.match(rejected.text, /id="e-fotografia">As fotografias não estão disponíveis/)
     const apiResponses = [
-      await apiClient.get(url.replace('/api/v1', '')),
+      await api.get(url.replace('/api/v1', '')),
       await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second')
     ]
     for (const reply of apiResponses) {
@@ -99,7 +100,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     // Replaying an idempotency key and listing an item's pictures do not need the folder.
     const repeated = await send(jpeg, 'first')
     assert.deepEqual([repeated.status, repeated.json()], [first.status, first.json()])
-    assert.equal((await apiClient.get(pictures)).status, 200)
+    assert.equal((await api.get(pictures)).status, 200)
 
     // Once the file server is dead, requests fail immediately.
     await hanging.killServer()
@@ -112,7 +113,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 303)
     assert.equal(findPictureLinksInHtml((await client.get(page)).text).length, 2)
     assert.equal((await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second')).status, 201)
-    assert.equal((await apiClient.get(url.replace('/api/v1', ''))).status, 200)
+    assert.equal((await api.get(url.replace('/api/v1', ''))).status, 200)
     assert.equal(await server.stop(), 0)
   })
 
@@ -121,7 +122,7 @@ describe('a picture folder that hangs', { skip: skipUnlessInCi(skipWithoutFuse()
     const database = await createTestDatabase(t, 'sqlite')
     await makeFolderAccessHang(t, folder)
     const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: folder })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await assertListWorks(server, client, 'pão')
     assert.equal(await server.stop(), 0)
   })
@@ -139,14 +140,14 @@ describe('an unmounted picture volume', () => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, { ...database.env, FILES_DIR, FILES_MS: '60000' })
     const { client, id, page, path } = await createUserWithPicture(t, server)
-    const { apiClient, send } = await createApiClientWithItem(server, database, client)
+    const { api, send } = await createApiClientWithItem(t, server, database, client)
     const { url } = (await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'first')).json() as { url: string }
 
     await mountAs(empty)
     assert.equal((await submitPictureForm(client, id, await generateTestJpeg())).status, 503)
     assertProblemResponse(await send(await generateTestJpeg(PHONE_PHOTO_DIMENSIONS), 'second'), 503, 'pictures_away')
     assert.equal((await client.get(path)).status, 503)
-    assertProblemResponse(await apiClient.get(url.replace('/api/v1', '')), 503, 'pictures_away')
+    assertProblemResponse(await api.get(url.replace('/api/v1', '')), 503, 'pictures_away')
     await assertListWorks(server, client, 'pão')
     assert.deepEqual(await readdir(empty), [])
 
@@ -163,7 +164,7 @@ describe('a picture folder on a full disk', { skip: skipUnlessInCi(skipWithoutTm
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '60000' })
     const { client, id, page, path } = await createUserWithPicture(t, server)
-    const { send } = await createApiClientWithItem(server, database, client)
+    const { send } = await createApiClientWithItem(t, server, database, client)
     disk.fill()
     const rejected = await submitPictureForm(client, id, await generateTestJpeg())
     assert.equal(rejected.status, 503)
@@ -194,10 +195,8 @@ forEachEngine(
       const original = (await client.get(path)).body
       await firstServer.kill()
       client.moveTo(secondServer)
-      const apiClient = new ApiClient(secondServer, await createTestApiToken({ database }, client.account.email))
-      const fromOtherServer = await apiClient.get(
-        `/lists/first/items/${page.split('/')[3]}/pictures/${path.slice(-64)}`
-      )
+      const api = new TestClient(t, secondServer, await createTestApiToken({ database }, client.account.email)).api
+      const fromOtherServer = await api.get(`/lists/first/items/${page.split('/')[3]}/pictures/${path.slice(-64)}`)
       assert.deepEqual(fromOtherServer.body, original)
       assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [path])
       assert.deepEqual((await client.get(path)).body, original)
@@ -265,7 +264,7 @@ forEachEngine(
     test('are disabled without FILES_DIR, which the pages, the API and `status` report', async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await client.addItem({ tipo: 'pão' })
       const id = (await client.items())[0]?.id
       assert.doesNotMatch((await client.get(`/carrinho/artigo/${id}`)).text, /fotografias/)
@@ -273,15 +272,15 @@ forEachEngine(
       assert.match(page.text, /As fotografias estão desligadas neste site/)
       assert.doesNotMatch(page.text, /type="file"/)
       assert.equal((await submitPictureForm(client, Number(id), await generateTestJpeg())).status, 503)
-      const apiClient = new ApiClient(server, await createTestApiToken({ database }, client.account.email, 'write'))
+      const api = new TestClient(t, server, await createTestApiToken({ database }, client.account.email, 'write')).api
       const path = `/lists/first/items/${id}/pictures`
       const headers = { 'content-type': 'image/jpeg' }
       assertProblemResponse(
-        await apiClient.post(path, undefined, { raw: await generateTestJpeg(), headers }),
+        await api.post(path, undefined, { raw: await generateTestJpeg(), headers }),
         503,
         'pictures_off'
       )
-      assert.deepEqual((await apiClient.get(path)).json(), { version: 1, pictures: [] })
+      assert.deepEqual((await api.get(path)).json(), { version: 1, pictures: [] })
       assert.match(
         (await runCliInChildProcess(['status'], database.env)).stdout,
         /pictures: no server has FILES_DIR set/

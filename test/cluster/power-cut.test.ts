@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { createPowerCutSimulator } from '../helper/power-cut.ts'
 import {
   assertItemsAddedOnce,
-  createSignedInBrowser,
+  createSignedInClient,
   forEachEngine,
   legacyAddForm,
   startTestServerProcess
@@ -61,7 +61,7 @@ forEachEngine(
       let disk = createDisk()
       let { flushedDir, env } = watch(disk)
       let server = await startTestServerProcess(t, { DATA_DIR: disk, ...secret, ...env })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const acknowledged: string[] = []
       for (let round = 1; round <= 5; round++) {
         let isOff = false

@@ -4,13 +4,12 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import pg from 'pg'
 import {
-  ApiClient,
   assertReadOnlyMode,
   assertRecoversFromReadOnly,
   buildAddItemFormFields,
   buildDatabaseHaproxyConfig,
   copyAccountsToTestDatabase,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   eventually,
@@ -26,6 +25,7 @@ import {
   startTestHaproxy,
   startTestServerProcess,
   type TestCleanupScope,
+  TestClient,
   type TestDatabase,
   type TestDatabaseEngine
 } from '../helper.ts'
@@ -120,15 +120,15 @@ const endSessions: Record<ServerEngine, (database: TestDatabase) => Promise<unkn
 
 async function startSite(t: TestCleanupScope, database: TestDatabase, env = {}) {
   const server = await startTestServerProcess(t, { ...database.env, DB_REQUEST_MS: scaledTimeout(2000), ...env })
-  const client = await createSignedInBrowser(t, server)
+  const client = await createSignedInClient(t, server)
   await client.addItem({ tipo: 'leite' })
   // Use a separate process, because this one would keep the embedded database's file open.
   const { stdout } = await runCliInChildProcess(
     ['token', 'add', client.account.email, '--scope', 'write'],
     database.env
   )
-  const apiClient = new ApiClient(server, stdout.trim())
-  return { server, client, apiClient }
+  const api = new TestClient(t, server, stdout.trim()).api
+  return { server, client, api }
 }
 
 forEachEngine(
@@ -139,10 +139,10 @@ forEachEngine(
       test(`reads work, and a rejected form keeps its input and succeeds once writable: ${title}`, async t => {
         const database = await createPrivateDatabase(t, engine)
         if (!database) return t.skip(skipUnlessInCi(`no ${engine} to start`))
-        const { server, client, apiClient } = await startSite(t, database)
+        const { server, client, api } = await startSite(t, database)
         for (const statement of enable) await database.query(statement)
         await endSessions[engine](database)
-        const form = await assertReadOnlyMode(t, server, client, apiClient)
+        const form = await assertReadOnlyMode(t, server, client, api)
         for (const statement of disable) await database.query(statement)
         await assertRecoversFromReadOnly(server, client, form)
       })
@@ -158,7 +158,7 @@ forEachEngine(
       ]
       if (!readOnlyNode || !writableNode) return t.skip(skipUnlessInCi(`no ${engine} to start`))
       const direct = await startTestServerProcess(t, writableNode.env)
-      const client = await createSignedInBrowser(t, direct)
+      const client = await createSignedInClient(t, direct)
       await copyAccountsToTestDatabase(writableNode, readOnlyNode)
       const { port } = await startTestHaproxy(t, ({ port }) =>
         buildDatabaseHaproxyConfig(port, [readOnlyNode, writableNode])
@@ -276,8 +276,8 @@ forEachEngine(
       const env = { ...primary.env, DB_HOST: url.href, DB_REQUEST_MS: scaledTimeout(2000) }
       const server = await startTestServerProcess(t, { ...env, CAUSAL_READS: 'off' })
       first.client.moveTo(server)
-      const apiClient = new ApiClient(server, first.apiClient.token)
-      const form = await assertReadOnlyMode(t, server, first.client, apiClient)
+      const api = new TestClient(t, server, first.api.token).api
+      const form = await assertReadOnlyMode(t, server, first.client, api)
       const admin = new pg.Client({ connectionString: standby })
       await admin.connect()
       await admin.query('select pg_promote()')
@@ -294,10 +294,10 @@ describe('the embedded database', () => {
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
     const site = { ...database, env: { DATA_DIR: disk.folder } }
-    const { server, client, apiClient } = await startSite(t, site)
+    const { server, client, api } = await startSite(t, site)
     const files = ['carrinho.db', 'carrinho.db-wal']
     disk.lock(...files)
-    const form = await assertReadOnlyMode(t, server, client, apiClient)
+    const form = await assertReadOnlyMode(t, server, client, api)
     disk.unlock(...files)
     await assertRecoversFromReadOnly(server, client, form)
     assert.equal(await server.stop(), 0)
@@ -308,9 +308,9 @@ describe('the embedded database', () => {
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
     const site = { ...database, env: { DATA_DIR: disk.folder } }
-    const { server, client, apiClient } = await startSite(t, site)
+    const { server, client, api } = await startSite(t, site)
     disk.fail()
-    const form = await assertReadOnlyMode(t, server, client, apiClient)
+    const form = await assertReadOnlyMode(t, server, client, api)
     assert.equal(await server.stop(), 0, server.logs.slice(-5).join('\n'))
     disk.repair()
     const next = await startTestServerProcess(t, site.env)

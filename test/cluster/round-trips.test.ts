@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import {
   buildAddItemFormFields,
   buildQuickEntryFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -49,7 +49,7 @@ forEachEngine(
       const counter = await startDbRoundTripCounter(t, database)
       // Use a single connection, so that the warm-up prepares every statement on it.
       const server = await startTestServerProcess(t, { ...counter.env, DB_POOL: '1' })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const send = async (form: Record<string, string>) => {
         const operation = randomBytes(16).toString('base64url')
         assert.equal((await client.postRaw('/carrinho/', { ...form, operation })).status, 303)
@@ -123,7 +123,7 @@ forEachEngine('GET requests', engine => {
   const site = setUpSuiteSite(engine)
 
   test('write nothing to the database', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     // The suggestion is recorded after the response, so wait for it.
     await eventually(async () =>

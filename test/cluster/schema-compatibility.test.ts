@@ -2,9 +2,10 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { before, test } from 'node:test'
 import { RELEASE_VERSION } from '../../src/shared/release.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   createFakeRelease,
-  createSignedInBrowser,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTempFolder,
   createTestDatabase,
@@ -14,8 +15,7 @@ import {
   sendTestRequest,
   startTestServerProcess,
   type TestCleanupScope,
-  type TestDatabase,
-  type TestServer
+  type TestDatabase
 } from '../helper.ts'
 
 const NEXT_RELEASE = '99.0.0'
@@ -99,7 +99,7 @@ forEachEngine('different releases on one schema', engine => {
     await assertStaysReady(oldServer)
 
     const newServer = await startTestServerProcess(t, { ...database.env, SERVER_NAME: 'young' }, { cli: nextCli })
-    const client = await createSignedInBrowser(t, oldServer)
+    const client = await createSignedInClient(t, oldServer)
     for (const [from, to] of [
       [oldServer, newServer],
       [newServer, oldServer],
@@ -142,7 +142,7 @@ forEachEngine('different releases on one schema', engine => {
   test('after an incompatible migration the old server is not ready and returns 503, and its migrate and status explain why', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
-    const client = await createSignedInBrowser(t, oldServer)
+    const client = await createSignedInClient(t, oldServer)
     await client.addItem()
     const { code, output } = await migrate(breakingCli, database)
     assert.equal(code, 0, output)
@@ -169,7 +169,7 @@ forEachEngine('different releases on one schema', engine => {
   test("a newer release's commands leave the schema unchanged and say to run migrate", async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
-    const client = await createSignedInBrowser(t, oldServer)
+    const client = await createSignedInClient(t, oldServer)
     const applied = await appliedMigrationNames(database)
     for (const args of [
       ['status'],
@@ -201,7 +201,7 @@ forEachEngine('different releases on one schema', engine => {
     )
     assert.deepEqual(await database.query('select * from schema_migrations order by version'), before)
     const server = await startTestServerProcess(t, database.env)
-    assert.equal((await (await createSignedInBrowser(t, server)).addItem()).status, 303)
+    assert.equal((await (await createSignedInClient(t, server)).addItem()).status, 303)
   })
 
   test('a contract migration is held back until the heartbeats of older servers have expired', async t => {
@@ -222,7 +222,7 @@ forEachEngine('different releases on one schema', engine => {
     assert.match(first.output, /held back 0006-drop-operations, .*: gone \(0\.1\.0\) still serving/)
     // The current release serves while the contract migration is pending.
     const server = await startTestServerProcess(t, database.env)
-    assert.equal((await (await createSignedInBrowser(t, server)).addItem()).status, 303)
+    assert.equal((await (await createSignedInClient(t, server)).addItem()).status, 303)
     const { stdout, code } = await runCliInChildProcess(['status'], database.env)
     assert.equal(code, 0)
     assert.match(stdout, /pending migration; run carrinho migrate when all servers are upgraded: 0006-drop-operations/)
@@ -272,7 +272,7 @@ forEachEngine('different releases on one schema', engine => {
     // Roll back: the schema stays, and the previous release serves again.
     assert.equal(await newServer.stop(), 0)
     const rolledBack = await startTestServerProcess(t, database.env)
-    assert.equal((await (await createSignedInBrowser(t, rolledBack)).addItem()).status, 303)
+    assert.equal((await (await createSignedInClient(t, rolledBack)).addItem()).status, 303)
   })
 
   test('a draining server holds back a contract migration, and a stopped one does not', async t => {

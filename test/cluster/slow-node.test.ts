@@ -5,13 +5,13 @@ import { test } from 'node:test'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { startTestGaleraCluster } from '../helper/galera.ts'
-import { killChildOnExit } from '../helper/processes.ts'
 import {
   buildDatabaseHaproxyConfig,
   createTempFolder,
   createTestDatabase,
   eventually,
   forEachEngine,
+  killChildOnExit,
   registerTestCleanup,
   runCliInChildProcess,
   skipUnlessInCi,
@@ -20,7 +20,7 @@ import {
   startPerTestDatabaseServer,
   startTestHaproxy,
   startTestServerProcess,
-  TestBrowser,
+  TestClient,
   type TestDatabase,
   TIMEOUTS
 } from '../helper.ts'
@@ -41,7 +41,7 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
   const env = database.envWithPort(balancer.port)
   const server = await startTestServerProcess(t, env)
   const getSlowNodes = async () =>
-    new TestBrowser(t, server).getJson('/cluster').then(reply => (reply.json() as { slowNodes: string[] }).slowNodes)
+    new TestClient(t, server).getJson('/cluster').then(reply => (reply.json() as { slowNodes: string[] }).slowNodes)
   await eventually(async () => assert.deepEqual(await getSlowNodes(), []))
   assert.doesNotMatch((await runCliInChildProcess(['status'], env)).stdout, SLOW_NODE_LINE)
 
@@ -96,7 +96,7 @@ test('status and /cluster name a node while the status table lists it as out of 
   await database.query('create database carrinho_cluster')
   await database.query(`create table carrinho_cluster.nodes_out select 'two' as name`)
   assert.match(await readStatus(), /^out of service, so a commit may be on one disk only: two /m)
-  const browser = new TestBrowser(t, await startTestServerProcess(t, database.env))
+  const browser = new TestClient(t, await startTestServerProcess(t, database.env))
   const getNodesOut = async () => ((await browser.getJson('/cluster')).json() as { nodesOut: string[] }).nodesOut
   await eventually(async () => assert.deepEqual(await getNodesOut(), ['two']))
   assert.match((await browser.get('/cluster')).text, /role="status">[^<]*fora de serviço: two\. [^<]*num só disco/)

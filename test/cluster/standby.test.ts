@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -38,7 +38,7 @@ forEachEngine(
       )
       const env = { ...database.envWithPort(proxy.port), DB_REQUEST_MS: scaledTimeout(4000) }
       const server = await startTestServerProcess(t, env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await client.addItem()
       isStandby = true
       await proxy.cut()
@@ -59,7 +59,7 @@ forEachEngine(
         return undefined
       })
       const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const countCommits = async (send: () => Promise<unknown>) => {
         sent = ''
         await send()
@@ -80,7 +80,7 @@ forEachEngine(
       assert.ok(database.url)
       const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), undefined, asStandby)
       const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), CAUSAL_READS: 'off' })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       assert.equal((await client.get('/carrinho/')).status, 200)
       assert.match((await sendTestRequest(`${server.url}/servidor`)).text, /standby/)
     })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   forEachEngine,
   runCliInChildProcess,
@@ -14,7 +14,7 @@ forEachEngine(
     test('is reported by status and repaired once by migrate', async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       for (const tipo of ['Leite', 'Sal', 'Alho']) assert.equal((await client.addItem({ tipo })).status, 303)
       await database.query('update lists set version = 1')
 

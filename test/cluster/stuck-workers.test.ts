@@ -4,7 +4,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, test } from 'node:test'
 import { createFileWorkerPool, type FileWorkerPool } from '../../src/files/worker-pool.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   type Ext4TestDisk,
   eventually,
@@ -99,7 +99,7 @@ describe('file workers that are stuck on a frozen disk', () => {
     if (!disk) return
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, { ...database.env, FILES_DIR: disk.folder, FILES_MS: '100' })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await client.addItem({ tipo: 'iogurte' })
     const id = Number((await client.items())[0]?.id)
     const page = `/carrinho/artigo/${id}/fotografias`

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { before, test } from 'node:test'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   assertItemsAddedOnce,
   buildAddItemFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTestDatabase,
   forEachEngine,
@@ -12,9 +13,8 @@ import {
   legacyAddForm,
   sendTestRequest,
   startTestServerProcess,
-  TestBrowser,
-  type TestDatabase,
-  type TestServer
+  TestClient,
+  type TestDatabase
 } from '../helper.ts'
 
 forEachEngine('two web servers on one database', engine => {
@@ -40,7 +40,7 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('a session and its list are shared by both servers', async t => {
-    const client = await createSignedInBrowser(t, serverA)
+    const client = await createSignedInClient(t, serverA)
     await client.addItem({ tipo: 'Added on A' })
     client.moveTo(serverB)
     assert.ok(await client.isSignedIn())
@@ -50,20 +50,20 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('a form from one server can be submitted to the other', async t => {
-    const client = await createSignedInBrowser(t, serverA)
+    const client = await createSignedInClient(t, serverA)
     await client.get('/carrinho/')
     client.moveTo(serverB)
     assert.equal((await client.addItem()).status, 303)
     client.moveTo(serverA)
-    const visitor = new TestBrowser(t, serverA)
+    const visitor = new TestClient(t, serverA)
     await visitor.get('/login')
     visitor.moveTo(serverB)
     assert.equal((await visitor.post('/login', { ...client.account })).status, 303)
   })
 
   test('logging out on one server ends the session on the other', async t => {
-    const client = await createSignedInBrowser(t, serverA)
-    const sameSession = new TestBrowser(t, serverB)
+    const client = await createSignedInClient(t, serverA)
+    const sameSession = new TestClient(t, serverB)
     for (const [name, value] of client.cookies) sameSession.cookies.set(name, value)
     assert.ok(await sameSession.isSignedIn())
     await client.logout()
@@ -71,20 +71,20 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('failed logins on either server count towards one limit', async t => {
-    const { account } = await createSignedInBrowser(t, serverA)
-    const attacker = new TestBrowser(t, serverA)
+    const { account } = await createSignedInClient(t, serverA)
+    const attacker = new TestClient(t, serverA)
     for (let failure = 1; failure <= 5; failure++) {
       attacker.moveTo(failure % 2 ? serverA : serverB)
       assert.notEqual((await attacker.tryLogin({ ...account, password: 'guess' })).status, 429)
     }
     for (const server of [serverA, serverB]) {
-      assert.equal((await new TestBrowser(t, server).tryLogin(account)).status, 429)
+      assert.equal((await new TestClient(t, server).tryLogin(account)).status, 429)
     }
   })
 
   test('one idempotency key sent to both servers concurrently adds once, in 25 rounds', async t => {
-    const onA = await createSignedInBrowser(t, serverA)
-    const onB = new TestBrowser(t, serverB)
+    const onA = await createSignedInClient(t, serverA)
+    const onB = new TestClient(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 25; round++) {
@@ -101,8 +101,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('an item deleted on both servers concurrently is deleted once', async t => {
-    const onA = await createSignedInBrowser(t, serverA)
-    const onB = new TestBrowser(t, serverB)
+    const onA = await createSignedInClient(t, serverA)
+    const onB = new TestClient(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     for (let round = 1; round <= 5; round++) {
@@ -118,7 +118,7 @@ forEachEngine('two web servers on one database', engine => {
   test('concurrent sign-ups with one e-mail address create one account', async t => {
     for (let round = 1; round <= 5; round++) {
       const account = generateAccountDetails()
-      const clients = [new TestBrowser(t, serverA), new TestBrowser(t, serverB)]
+      const clients = [new TestClient(t, serverA), new TestClient(t, serverB)]
       for (const client of clients) await client.get('/signup')
       const replies = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
       assert.deepEqual(replies.map(reply => reply.status).sort(), [303, 400], `round ${round}`)
@@ -126,8 +126,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('concurrent writers on both servers lose no item', async t => {
-    const onA = await createSignedInBrowser(t, serverA)
-    const onB = new TestBrowser(t, serverB)
+    const onA = await createSignedInClient(t, serverA)
+    const onB = new TestClient(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     const expected: string[] = []
@@ -148,8 +148,8 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('concurrent additions to one item on both servers are all counted', async t => {
-    const onA = await createSignedInBrowser(t, serverA)
-    const onB = new TestBrowser(t, serverB)
+    const onA = await createSignedInClient(t, serverA)
+    const onB = new TestClient(t, serverB)
     for (const [name, value] of onA.cookies) onB.cookies.set(name, value)
     await onB.get('/carrinho/')
     await Promise.all(
@@ -169,7 +169,7 @@ forEachEngine('two web servers on one database', engine => {
   })
 
   test('a session survives the restart of every web server', async t => {
-    const client = await createSignedInBrowser(t, serverA)
+    const client = await createSignedInClient(t, serverA)
     await client.addItem({ tipo: 'Before the restart' })
     assert.equal(await serverA.stop(), 0)
     assert.equal(await serverB.stop(), 0)

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { hostname } from 'node:os'
 import { describe, test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -13,10 +14,9 @@ import {
   startFaultInjectingTcpProxy,
   startTestHaproxy,
   startTestServerProcess,
-  type TestBrowser,
   type TestCleanupScope,
-  type TestDatabase,
-  type TestServer
+  type TestClient,
+  type TestDatabase
 } from '../helper.ts'
 
 /** A statement may use up the whole request deadline here, so waiting on an unresponsive node fails the request. */
@@ -41,7 +41,7 @@ async function nodeBehindProxy(t: TestCleanupScope, database: TestDatabase, lett
 }
 
 /** Lists and adds items continuously until stopped. `stop` returns the number added and the longest request. */
-function startShopping(client: TestBrowser) {
+function startShopping(client: TestClient) {
   const durationsMs: number[] = []
   const failures: string[] = []
   let added = 0
@@ -76,7 +76,7 @@ async function shopDuringFault(
   nodeCount: number,
   fault: () => Promise<unknown>
 ) {
-  const clients = await Promise.all(Array.from({ length: 3 }, () => createSignedInBrowser(t, server)))
+  const clients = await Promise.all(Array.from({ length: 3 }, () => createSignedInClient(t, server)))
   await Promise.all(clients.flatMap(client => [client.get('/carrinho/'), client.getJson('/carrinho/')]))
   await eventually(async () => {
     const { text } = await sendTestRequest(`${server.url}/metrics`)
@@ -131,7 +131,7 @@ listen database
       test('is not confused with a node that is only slow', async t => {
         const database = await createTestDatabase(t, engine)
         const server = await startTestServerProcess(t, { ...database.env, ...longTimeouts })
-        const client = await createSignedInBrowser(t, server)
+        const client = await createSignedInClient(t, server)
         await client.addItem()
         await client.get('/carrinho/')
         const { url } = database

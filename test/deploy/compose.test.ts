@@ -7,7 +7,6 @@ import { gzipSync } from 'node:zlib'
 import {
   BROWSER_SUITE_OPTIONS,
   expectOutboxDrained,
-  launchChromium,
   locateItemCheckbox,
   logInInBrowser,
   openIsolatedPage,
@@ -15,22 +14,26 @@ import {
   signUpInBrowser
 } from '../browser/browser.ts'
 import { expectListCached, expectUnsentChangeCount, openCachedPage, submitQuickEntry } from '../browser/outbox.ts'
-import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
-import { addPictureViaForm, findPictureLinksInHtml, signUpUserForPictureTest } from '../helper/pictures.ts'
+import { launchChromium } from '../helper/chromium.ts'
 import {
-  createSignedInBrowser,
+  addPictureViaForm,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTempFolder,
   eventually,
+  findPictureLinksInHtml,
   generateAccountDetails,
   generateTestJpeg,
   registerTestCleanup,
   sendTestRequest,
-  TestBrowser
+  shareFirstListViaForms,
+  signUpUserForPictureTest,
+  TestClient
 } from '../helper.ts'
 import { type ComposeInstallation, createComposeInstallation, skipWithoutDocker } from './installation.ts'
 
-const readItemNames = async (client: TestBrowser) => (await client.items()).map(({ tipo }) => tipo).sort()
+const readItemNames = async (client: TestClient) => (await client.items()).map(({ tipo }) => tipo).sort()
 
 describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_SUITE_OPTIONS.skip }, () => {
   const scope = createSuiteCleanupScope()
@@ -70,7 +73,7 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
     await signUpInBrowser(anaPage, account)
     await expectListCached(anaPage)
 
-    const [ana, rui] = [new TestBrowser(t, site), await createSignedInBrowser(t, site)]
+    const [ana, rui] = [new TestClient(t, site), await createSignedInClient(t, site)]
     await ana.login(account)
     const listPath = await shareFirstListViaForms(ana, rui)
     await logInInBrowser(ruiPage, rui.account)
@@ -93,7 +96,7 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
   test('redirects HTTP, trusts only the headers of Caddy, and reads other settings from .env', async t => {
     const redirect = await sendTestRequest(`${site.plainUrl}/login`)
     assert.equal(redirect.headers.location, `${site.url}/login`)
-    const client = await createSignedInBrowser(t, site)
+    const client = await createSignedInClient(t, site)
     assert.ok(client.cookies.has('__Host-carrinho_session'))
     const { headers, text } = await client.get('/conta', { 'x-request-id': 'forged', 'x-forwarded-proto': 'http' })
     assert.ok(headers['strict-transport-security'])
@@ -119,7 +122,7 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
   })
 
   test("keeps a guest link out of Caddy's log", async t => {
-    const link = await createInvitationLinkViaForm(await createSignedInBrowser(t, site), { guest: '1' })
+    const link = await createInvitationLinkViaForm(await createSignedInClient(t, site), { guest: '1' })
     await site.compose('stop', 'carrinho')
     t.after(() => startSite())
     const paths = [`${link}/eventos`, `/login?next=${encodeURIComponent(link)}`]

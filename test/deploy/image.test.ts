@@ -4,19 +4,21 @@ import { chown, readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
 import { openEventStream } from '../helper/event-stream.ts'
-import { addPictureViaForm, findPictureLinksInHtml, signUpUserForPictureTest } from '../helper/pictures.ts'
 import { reserveFreePort } from '../helper/ports.ts'
-import { REPO_ROOT } from '../helper/processes.ts'
 import {
-  createSignedInBrowser,
+  addPictureViaForm,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTempFolder,
   createTestDatabase,
   eventually,
+  findPictureLinksInHtml,
   forEachEngine,
   generateTestJpeg,
+  REPO_ROOT,
   registerTestCleanup,
-  sendTestRequest
+  sendTestRequest,
+  signUpUserForPictureTest
 } from '../helper.ts'
 import { createComposeInstallation, docker, skipWithoutDocker, TEST_IMAGE } from './installation.ts'
 
@@ -77,7 +79,7 @@ describe('the production image', { skip: skipWithoutDocker() }, () => {
 
   test('runs commands by docker exec', async t => {
     const server = await startContainer(t, await reserveFreePort(), '--read-only')
-    const { account } = await createSignedInBrowser(t, server)
+    const { account } = await createSignedInClient(t, server)
     assert.ok((await docker('exec', server.id, 'carrinho', 'user', 'list')).includes(account.email))
     await docker('exec', server.id, 'carrinho', 'backup', '/data/copy.db')
     assert.equal(await docker('exec', server.id, 'head', '-c', '15', '/data/copy.db'), 'SQLite format 3')
@@ -121,7 +123,7 @@ describe('the production image', { skip: skipWithoutDocker() }, () => {
         `${folder}:${path}`,
         ...settings
       )
-      await createSignedInBrowser(t, server)
+      await createSignedInClient(t, server)
       assert.ok((await readdir(folder)).includes('carrinho.db'))
     })
   }
@@ -135,7 +137,7 @@ describe('the production image', { skip: skipWithoutDocker() }, () => {
         const settings = [`DB_HOST=${url}`, `SESSION_SECRET=${randomUUID()}`, 'HOST=127.0.0.1', `PORT=${port}`]
         const options = ['--network=host', '--user=900', ...settings.flatMap(setting => ['-e', setting])]
         await docker('run', '--rm', ...options, TEST_IMAGE, 'carrinho', 'migrate')
-        const client = await createSignedInBrowser(t, await startContainer(t, port, ...options))
+        const client = await createSignedInClient(t, await startContainer(t, port, ...options))
         await client.addItem({ tipo: 'Peras' })
         assert.equal((await client.items())[0]?.tipo, 'Peras')
       })

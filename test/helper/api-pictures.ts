@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
-import type { ApiClient, ApiClientRequestOptions } from './api.ts'
-import type { PictureResponseBody } from './api-site.ts'
+import type { ApiRequestOptions, TestApi } from './api.ts'
+import type { PictureResponseBody } from './api-responses.ts'
 import type { TestResponse } from './requests.ts'
 
 /** Uploads a picture through the API, as `image/jpeg` unless the headers override it. */
 export const uploadPictureViaApi = (
-  apiClient: ApiClient,
+  api: TestApi,
   path: string,
   raw: Buffer | undefined,
-  { headers, ...options }: ApiClientRequestOptions = {}
+  { headers, ...options }: ApiRequestOptions = {}
 ): Promise<TestResponse> =>
-  apiClient.post(path, undefined, {
+  api.post(path, undefined, {
     ...options,
     ...(raw && { raw }),
     headers: { 'content-type': 'image/jpeg', ...headers }
@@ -23,5 +23,5 @@ export const parsePictureUploadResponse = (
   return response.json() as PictureResponseBody & { list: string; version: number }
 }
 
-/** Converts a URL from an API response to the path that `ApiClient` takes. */
+/** Converts a URL from an API response to the path that `TestApi` takes. */
 export const stripApiPrefix = (url: string): string => url.replace('/api/v1', '')

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
 import { type ScrapedHtmlForm, scrapeHtmlForms, scrapeListPageForms } from '../../lab/workload/forms.ts'
+import { createApiMethods, type TestApi } from './api.ts'
 import { extractVisibleText, findHtmlInputByName, findHtmlTagAttributes } from './html.ts'
 import { sendTestRequest, type TestRequestHeaders, type TestRequestOptions, type TestResponse } from './requests.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
@@ -46,23 +47,25 @@ function nextClientAddress(): string {
 }
 
 /**
- * An HTTP client that acts like a browser without JavaScript: it stores cookies, submits forms with the page's hidden
- * fields, and has its own IP address.
+ * The HTTP client of the tests. It acts like a browser without JavaScript: it stores cookies, submits forms with the
+ * page's hidden fields, and has its own IP address. `api` sends requests to the API instead.
  */
-export class TestBrowser {
+export class TestClient {
   url: string
   readonly cookies = new Map<string, string>()
   readonly address = nextClientAddress()
   /** The last HTML page received, which supplies the hidden fields. */
   page = ''
+  readonly api: TestApi
   readonly #agent: http.Agent
   /** The page from which an item was last added. The next addition needs a new page, for a new idempotency key. */
   #lastSubmittedPage = ''
 
-  constructor(t: TestCleanupScope, server: { url: string }) {
+  constructor(t: TestCleanupScope, server: { url: string }, apiToken?: string) {
     this.url = server.url
     this.#agent = new (server.url.startsWith('https:') ? https : http).Agent({ keepAlive: true })
     registerTestCleanup(t, () => this.#agent.destroy())
+    this.api = createApiMethods(this, this.#agent, apiToken)
   }
 
   /** Sends later requests to another web server, with the same cookies. */
@@ -207,13 +210,16 @@ export function assertItemsAddedOnce(items: LegacyJsonItem[], quantity: number):
   assert.deepEqual([...new Set(names)], names, 'duplicate items')
 }
 
+export type SignedInClient = TestClient & { account: TestAccountDetails }
+
 /** Signs up a new account, and returns its signed-in client. */
-export async function createSignedInBrowser(
+export async function createSignedInClient(
   t: TestCleanupScope,
-  server: { url: string }
-): Promise<TestBrowser & { account: TestAccountDetails }> {
-  const client = new TestBrowser(t, server)
-  const account = await client.signup()
+  server: { url: string },
+  name?: string
+): Promise<SignedInClient> {
+  const client = new TestClient(t, server)
+  const account = await client.signup({ ...generateAccountDetails(), ...(name !== undefined && { name }) })
   await client.get('/carrinho/')
   return Object.assign(client, { account })
 }
@@ -225,10 +231,10 @@ const toItemFields = ({ tipo = 'Laranjas', quantidade = 5, local = 'Mercado' }: 
 })
 
 /** Finds a form on the client's last page, as it would be after the page's scripts have run. */
-const findForm = (client: TestBrowser, id: 'add' | 'quick'): ScrapedHtmlForm | undefined =>
+const findForm = (client: TestClient, id: 'add' | 'quick'): ScrapedHtmlForm | undefined =>
   scrapeListPageForms(client.page, true).find(form => form.id === id)
 
-function getForm(client: TestBrowser, id: 'add' | 'quick'): ScrapedHtmlForm {
+function getForm(client: TestClient, id: 'add' | 'quick'): ScrapedHtmlForm {
   return findForm(client, id) ?? assert.fail(`the last page has no form "${id}"`)
 }
 
@@ -244,25 +250,25 @@ const fillForm = (form: ScrapedHtmlForm, values: Record<string, string> = {}) =>
  * unit and shop.
  */
 export const buildAddItemFormFields = (
-  client: TestBrowser,
+  client: TestClient,
   item: Partial<LegacyJsonItem> = {}
 ): Record<string, string> => fillForm(getForm(client, 'add'), toItemFields(item))
 
 /** Returns the fields of the list page's quick-entry form, where `entry` has one item per line. */
-export const buildQuickEntryFormFields = (client: TestBrowser, entry: string): Record<string, string> =>
+export const buildQuickEntryFormFields = (client: TestClient, entry: string): Record<string, string> =>
   fillForm(getForm(client, 'quick'), { entry })
 
 /**
  * Returns the add-item fields that early releases sent, and scripts still send. They are never merged, so an addition
  * that is applied twice shows as two rows.
  */
-export function legacyAddForm(client: TestBrowser, item: Partial<LegacyJsonItem> = {}): Record<string, string> {
+export function legacyAddForm(client: TestClient, item: Partial<LegacyJsonItem> = {}): Record<string, string> {
   const { csrf_token = '', operation = '' } = buildAddItemFormFields(client)
   return { csrf_token, operation, ...toItemFields(item) }
 }
 
 /** Asserts that the last page has an add-item form that preserves all submitted values. Returns that form's fields. */
-export function assertFormValuesPreserved(client: TestBrowser, sent: Record<string, string>): Record<string, string> {
+export function assertFormValuesPreserved(client: TestClient, sent: Record<string, string>): Record<string, string> {
   const form = scrapeHtmlForms(client.page, true).find(candidate => candidate.has('product_type'))
   const preserved = fillForm(form ?? assert.fail('the page has no form to resubmit'))
   assert.deepEqual(preserved, { ...sent, csrf_token: preserved.csrf_token })

@@ -120,3 +120,6 @@ export async function migrateTestDatabase(env: TestEnvVariables): Promise<void> 
     await dialect.close(0)
   }
 }
+
+export const countTableRows = async (database: TestDatabase, table: string): Promise<number> =>
+  Number((await database.query(`select count(*) as n from ${table}`))[0]?.n)

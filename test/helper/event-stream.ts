@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import http from 'node:http'
 import https from 'node:https'
-import type { TestBrowser } from './client.ts'
+import type { TestClient } from './client.ts'
 import { sendTestRequest } from './requests.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import { eventually } from './timeouts.ts'
@@ -13,7 +13,7 @@ export interface ListUpdate {
 }
 
 /** Opens an event stream as a browser's EventSource would and, if that succeeds, waits for its first versions. */
-export async function openEventStream(t: TestCleanupScope, client: TestBrowser, path = '/eventos', extraHeaders = {}) {
+export async function openEventStream(t: TestCleanupScope, client: TestClient, path = '/eventos', extraHeaders = {}) {
   const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     const headers = { accept: 'text/event-stream', cookie, ...extraHeaders }
@@ -48,7 +48,7 @@ export async function countHints({ url }: { url: string }, result: string): Prom
 }
 
 /** Adds items until the writer's server has discovered `peer`, and its hints arrive there. */
-export const waitForHints = (writer: TestBrowser, peer: { url: string }): Promise<void> =>
+export const waitForHints = (writer: TestClient, peer: { url: string }): Promise<void> =>
   eventually(
     async () => {
       await writer.addItem({ tipo: randomUUID() })

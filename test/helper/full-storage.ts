@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { assertFormValuesPreserved, buildAddItemFormFields, type TestBrowser } from './client.ts'
+import { assertFormValuesPreserved, buildAddItemFormFields, type TestClient } from './client.ts'
 import { extractVisibleText } from './html.ts'
 import { sendTestRequest, type TestResponse } from './requests.ts'
-import type { TestServer } from './servers.ts'
+import type { TestServer } from './test-server.ts'
 import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
@@ -18,7 +18,7 @@ export interface StorageFullTestResult {
  * Adds up to `maxItems` items until one is rejected because the storage is full, and checks that response. A small
  * write may fit where a large one did not, so it then adds small items until one of those is rejected too.
  */
-export async function addItemsUntilStorageFull(client: TestBrowser, maxItems: number): Promise<StorageFullTestResult> {
+export async function addItemsUntilStorageFull(client: TestClient, maxItems: number): Promise<StorageFullTestResult> {
   const added: string[] = []
   while (added.length < maxItems) {
     await client.get('/carrinho/', english)
@@ -56,7 +56,7 @@ export function assertStorageFullResponse(response: TestResponse): void {
 /** Asserts that the server is live but not ready because its storage is full, and that the list can still be read. */
 export async function assertServerReportsStorageFull(
   server: TestServer,
-  client: TestBrowser,
+  client: TestClient,
   added: string[]
 ): Promise<void> {
   const ready = await sendTestRequest(`${server.url}/health/ready`)
@@ -73,7 +73,7 @@ export async function assertServerReportsStorageFull(
  */
 export async function assertRecoversFromFullStorage(
   server: TestServer,
-  client: TestBrowser,
+  client: TestClient,
   { added, form }: StorageFullTestResult
 ): Promise<void> {
   await eventually(async () => {

@@ -71,7 +71,6 @@ export async function startInProcessServerWithNewDb(
     const { url } = await startInProcessServer(t, {
       ...database.env,
       LOGIN_LIMIT: '10000',
-      API_LIMIT: '100000',
       ...env
     })
     return { url, database }

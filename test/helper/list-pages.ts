@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { queryTestAccountIdByEmail } from './accounts.ts'
-import type { TestBrowser } from './client.ts'
+import type { TestClient } from './client.ts'
 import { extractVisibleText } from './html.ts'
-import type { TestSite } from './servers.ts'
+import type { TestSite } from './site.ts'
 
 interface ListJson {
   id: number
@@ -19,11 +19,11 @@ interface AllLists {
   removed: ListJson[]
 }
 
-export const fetchListsOverviewJson = async (client: TestBrowser) =>
+export const fetchListsOverviewJson = async (client: TestClient) =>
   (await client.getJson('/listas/')).json() as AllLists
 
 export async function createListViaForm(
-  client: TestBrowser,
+  client: TestClient,
   name: string,
   form: Record<string, string> = {}
 ): Promise<number> {
@@ -42,7 +42,7 @@ export const queryTestBrowserAccountId = (site: TestSite, client: { account: { e
 /** Returns the names of a list's items, read from the database. */
 export const queryItemNames = async (
   site: TestSite,
-  client: TestBrowser & { account: { email: string } },
+  client: TestClient & { account: { email: string } },
   list: number
 ) => {
   const rows = await site.database.query(
@@ -51,11 +51,11 @@ export const queryItemNames = async (
   return rows.map(({ tipo }) => String(tipo))
 }
 
-export const fetchItemIds = async (client: TestBrowser) => (await client.items()).map(({ id }) => String(id))
+export const fetchItemIds = async (client: TestClient) => (await client.items()).map(({ id }) => String(id))
 
 /** Loads the page `from`, and posts a form with that page's idempotency key. */
 export const submitForm = async (
-  client: TestBrowser,
+  client: TestClient,
   path: string,
   form: Record<string, string> = {},
   from = '/listas/'

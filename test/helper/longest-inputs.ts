@@ -2,24 +2,19 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import type { FastifyInstance, RouteOptions } from 'fastify'
-import {
-  buildMultipartForm,
-  createSignedInBrowser,
-  createTestApiToken,
-  reduceCaseCountInQuickRun,
-  SESSION_COOKIE_NAME,
-  sendTestRequest,
-  TestBrowser,
-  type TestCleanupScope,
-  type TestResponse
-} from '../helper.ts'
+import { createTestApiToken } from './api.ts'
 import { createSampleBodyGenerator, type JsonPathSegments, type OpenApiSpecForRequests } from './api-bodies.ts'
+import { createSignedInClient, SESSION_COOKIE_NAME, TestClient } from './client.ts'
 import { fc } from './fast-check.ts'
 import { startInProcessServerWithNewDb } from './in-process.ts'
-import { createInvitationLinkViaForm } from './invitations.ts'
 import { createTestSmtpServer } from './mailbox.ts'
 import { startTestOpenIdProvider } from './openid.ts'
+import { reduceCaseCountInQuickRun } from './quick-run.ts'
+import { sendTestRequest, type TestResponse } from './requests.ts'
+import type { TestCleanupScope } from './scope.ts'
 import { TEST_RANDOM_SEED } from './seed.ts'
+import { createInvitationLinkViaForm } from './sharing.ts'
+import { buildMultipartForm } from './uploads.ts'
 
 /** The size limits of a request's body and headers, less some space for their other content. */
 const BODY_BYTES = 62_000
@@ -157,10 +152,10 @@ export async function forEachWorstCaseInput(
     }
   }
 
-  let member = await createSignedInBrowser(t, site)
+  let member = await createSignedInClient(t, site)
   await member.addItem()
   const [item] = await member.items()
-  const anonymous = new TestBrowser(t, site)
+  const anonymous = new TestClient(t, site)
   const params: Record<string, string> = { list: 'first', item: String(item?.id), version: '1' }
   const guestLink = await createInvitationLinkViaForm(member, { guest: '1', role: 'writer' })
   const toPath = (url: string) =>
@@ -202,7 +197,7 @@ export async function forEachWorstCaseInput(
     ])
     for (const name of names) {
       await measureTarget(`POST ${url} ${name}`, async input => {
-        if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await createSignedInBrowser(t, site)
+        if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await createSignedInClient(t, site)
         const sender = isPublic ? anonymous : member
         // The text of an import counts as a file and has its own limits: see test/unit/formats/limits.test.ts.
         if (config.hasFileUpload && name !== 'text') {

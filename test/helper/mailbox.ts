@@ -1,14 +1,10 @@
 import assert from 'node:assert/strict'
 import { text } from 'node:stream/consumers'
-import { before } from 'node:test'
 import { SMTPServer } from 'smtp-server'
-import { createTestDatabase, type TestDatabase } from './databases.ts'
-import type { TestDatabaseEngine } from './engines.ts'
+import type { TestDatabase } from './databases.ts'
 import { reserveFreePort } from './ports.ts'
 import type { TestEnvVariables } from './processes.ts'
-import { isQuickTestRun } from './quick-run.ts'
-import { createSuiteCleanupScope, registerTestCleanup, type TestCleanupScope } from './scope.ts'
-import { startTestServerProcess, type TestSite } from './servers.ts'
+import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import { eventually } from './timeouts.ts'
 
 export interface CapturedTestMail {
@@ -98,23 +94,6 @@ export const createTestSmtpServer = async (): Promise<TestSmtpServer> => new Tes
  */
 export async function makeMailRetriesDue(database: TestDatabase): Promise<void> {
   await database.query(`update mails set due_at = 0 where due_at < ${Date.now() + 60_000}`)
-}
-
-/** Sets up a site like `setUpSuiteSite`, with a test SMTP server that receives the site's mail. */
-export function setUpSuiteSiteWithMail(
-  engine: TestDatabaseEngine,
-  env: TestEnvVariables = {}
-): TestSite & { mailbox: TestSmtpServer } {
-  const scope = createSuiteCleanupScope()
-  const site = { scope } as TestSite & { mailbox: TestSmtpServer }
-  before(async () => {
-    site.mailbox = await createTestSmtpServer()
-    await site.mailbox.open(scope)
-    site.database = await createTestDatabase(scope, engine)
-    const start = isQuickTestRun ? (await import('./in-process.ts')).startInProcessServer : startTestServerProcess
-    site.server = await start(scope, { ...site.database.env, ...site.mailbox.env, ...env })
-  })
-  return site
 }
 
 interface MimePart {

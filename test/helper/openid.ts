@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Provider } from 'oidc-provider'
-import { TestBrowser } from './client.ts'
+import { TestClient } from './client.ts'
 import type { TestEnvVariables } from './processes.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 
@@ -101,7 +101,7 @@ export async function submitLoginAtTestProvider(
   form: { login: string } | { cancel: string }
 ): Promise<string> {
   assert.ok(authorizationUrl.startsWith(`${issuer}/`), `unexpected redirect to ${authorizationUrl}`)
-  const browser = new TestBrowser(t, { url: issuer })
+  const browser = new TestClient(t, { url: issuer })
   const toPath = (location: string | undefined) => {
     const { pathname, search } = new URL(location ?? assert.fail('the response has no Location header'), issuer)
     return pathname + search

@@ -4,17 +4,15 @@ import { mkdtempSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createSignedInBrowser, type TestBrowser } from './client.ts'
-import type { TestDatabaseEngine } from './engines.ts'
+import { createSignedInClient, type TestClient } from './client.ts'
 import { extractVisibleText } from './html.ts'
 import type { TestResponse } from './requests.ts'
 import type { TestCleanupScope } from './scope.ts'
-import { setUpSuiteSite } from './servers.ts'
 import { buildMultipartForm, type TestUploadFile } from './uploads.ts'
 
 /** Submits the upload form on an item's pictures page, like a browser without JavaScript. */
 export async function submitPictureForm(
-  client: TestBrowser,
+  client: TestClient,
   item: number | string,
   file: Buffer | TestUploadFile,
   { fields = {}, headers = {} }: { fields?: Record<string, string>; headers?: Record<string, string> } = {}
@@ -28,7 +26,7 @@ export async function submitPictureForm(
 
 /** Uploads a picture with `submitPictureForm`, and asserts that it was accepted. */
 export async function addPictureViaForm(
-  client: TestBrowser,
+  client: TestClient,
   item: number,
   file: Buffer | TestUploadFile
 ): Promise<void> {
@@ -50,16 +48,9 @@ export const listPictureFileNames = async (folder: string) =>
 /** Creates an empty temporary folder to use as `FILES_DIR`. */
 export const createTempPictureFolder = (): string => mkdtempSync(join(tmpdir(), 'carrinho-'))
 
-/** Sets up a site like `setUpSuiteSite`, with a temporary folder for pictures. */
-export function setUpSuiteSiteWithPictures(engine: TestDatabaseEngine) {
-  const folder = createTempPictureFolder()
-  const site = setUpSuiteSite(engine, { FILES_DIR: folder, FILES_MS: '60000' })
-  return { site, folder }
-}
-
 /** Signs up a user and adds one item. Returns the client, the item's id and the path of its pictures page. */
 export async function signUpUserForPictureTest(t: TestCleanupScope, site: { url: string }) {
-  const client = await createSignedInBrowser(t, site)
+  const client = await createSignedInClient(t, site)
   await client.addItem({ tipo: 'iogurte' })
   const [item] = await client.items()
   assert.ok(item)

@@ -38,6 +38,7 @@ export const DEFAULT_TEST_SERVER_ENV: TestEnvVariables = {
   SIGNUP_LIMIT: '10000',
   // Load tests and the simulation write much faster than a person.
   WRITE_LIMIT: '1000000',
+  API_LIMIT: '100000',
   ...scaledTimeouts
 }
 

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
-import { type ApiClient, assertProblemResponse } from './api.ts'
+import { assertProblemResponse, type TestApi } from './api.ts'
 import {
   assertFormValuesPreserved,
   buildAddItemFormFields,
   generateAccountDetails,
   type TestAccountDetails,
-  TestBrowser
+  TestClient
 } from './client.ts'
 import { extractVisibleText } from './html.ts'
 import { sendTestRequest } from './requests.ts'
 import type { TestCleanupScope } from './scope.ts'
-import type { TestServer } from './servers.ts'
+import type { TestServer } from './test-server.ts'
 import { eventually } from './timeouts.ts'
 
 const english = { 'accept-language': 'en' }
@@ -53,8 +53,8 @@ export type PreservedFormValues = Record<string, string>
 export async function assertReadOnlyMode(
   t: TestCleanupScope,
   server: TestServer,
-  client: TestBrowser & { account: TestAccountDetails },
-  apiClient: ApiClient
+  client: TestClient & { account: TestAccountDetails },
+  api: TestApi
 ): Promise<PreservedFormValues> {
   const before = (await client.items()).map(item => item.tipo)
   for (const path of PAGES) {
@@ -72,9 +72,9 @@ export async function assertReadOnlyMode(
   const removal = await client.postJson('/apagar_artigo', { id: item?.id })
   assert.equal(removal.status, 503)
   assert.equal((removal.json() as { error: string }).error, 'database_read_only')
-  assertProblemResponse(await apiClient.call('POST', '/lists', { body: { name: 'Feira' } }), 503, 'database_read_only')
-  assert.equal((await apiClient.call('GET', '/lists')).status, 200)
-  const other = new TestBrowser(t, server)
+  assertProblemResponse(await api.call('POST', '/lists', { body: { name: 'Feira' } }), 503, 'database_read_only')
+  assert.equal((await api.call('GET', '/lists')).status, 200)
+  const other = new TestClient(t, server)
   assert.equal((await other.tryLogin(client.account)).status, 503)
   assert.equal(
     (await other.tryLogin({ ...client.account, password: 'not this one' })).status,
@@ -106,7 +106,7 @@ export async function assertReadOnlyMode(
  */
 export async function assertRecoversFromReadOnly(
   server: TestServer,
-  client: TestBrowser,
+  client: TestClient,
   form: PreservedFormValues
 ): Promise<void> {
   const before = (await client.items()).map(item => item.tipo)

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
-import { createSignedInBrowser, type TestBrowser } from './client.ts'
+import { createSignedInClient, type TestClient } from './client.ts'
 import { extractVisibleText, findHtmlTagAttributes, type HtmlAttributes } from './html.ts'
 import type { TestCleanupScope } from './scope.ts'
-import type { TestSite } from './servers.ts'
+import type { TestSite } from './site.ts'
 
 export interface ListPageJsonItem {
   id: number
@@ -17,8 +17,8 @@ export interface ListPageJsonItem {
   version: number
 }
 
-export const fetchListPageItems = async (client: TestBrowser) => (await client.items()) as unknown as ListPageJsonItem[]
-export const fetchListPageItemByName = async (client: TestBrowser, type: string) =>
+export const fetchListPageItems = async (client: TestClient) => (await client.items()) as unknown as ListPageJsonItem[]
+export const fetchListPageItemByName = async (client: TestClient, type: string) =>
   (await fetchListPageItems(client)).find(({ tipo }) => tipo === type)
 
 /**
@@ -26,7 +26,7 @@ export const fetchListPageItemByName = async (client: TestBrowser, type: string)
  * checked.
  */
 export async function buildTickedItemsFormFields(
-  client: TestBrowser,
+  client: TestClient,
   ...[path, ...ticked]: string[]
 ): Promise<[string, string][]> {
   const { text } = await client.get(path ?? '/carrinho/')
@@ -38,13 +38,13 @@ export async function buildTickedItemsFormFields(
   const boxes = inputs.filter(isTicked)
   return [...hidden, ...boxes].map(({ name = '', value = '' }) => [name, value])
 }
-export const submitRowForm = async (client: TestBrowser, path: string, form: [string, string][]) => {
+export const submitRowForm = async (client: TestClient, path: string, form: [string, string][]) => {
   const response = await client.postRaw(path, form)
   assert.equal(response.status, 303, extractVisibleText(response.text))
   return response
 }
 /** Submits the undo button of the list page's message, and returns the visible text of the list page afterwards. */
-export async function submitUndoForm(client: TestBrowser): Promise<string> {
+export async function submitUndoForm(client: TestClient): Promise<string> {
   const { text } = await client.get('/carrinho/')
   const [form = ''] = /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec(text) ?? []
   const fields = findHtmlTagAttributes(form, 'input').map(({ name = '', value = '' }): [string, string] => [
@@ -58,7 +58,7 @@ export async function submitUndoForm(client: TestBrowser): Promise<string> {
 }
 
 /** Submits the follow-up button in the last page's message, after asserting that its label is `text`. */
-export async function submitFollowUpButton(client: TestBrowser, text: string): Promise<void> {
+export async function submitFollowUpButton(client: TestClient, text: string): Promise<void> {
   const form = scrapeHtmlForms(client.page, true).find(({ action }) => /\/(?:mais|quantidade)$/.test(action))
   assert.ok(form, extractVisibleText(client.page))
   const buttonPattern = new RegExp(`name="(?:linhas|step)"[^>]*>${text}</button>`)
@@ -68,14 +68,14 @@ export async function submitFollowUpButton(client: TestBrowser, text: string): P
 }
 
 /** Returns the id of the account's only list other than its first list. */
-export const fetchSecondListId = async (client: TestBrowser) =>
+export const fetchSecondListId = async (client: TestClient) =>
   findHtmlTagAttributes((await client.get('/listas/')).text, 'a')
     .flatMap(({ href = '' }) => /^\/listas\/(\d+)\/$/.exec(href)?.[1] ?? [])
     .at(-1) ?? ''
 
 /** Signs up a user and adds these items, each with quantity 2. Returns the client. */
 export async function createSignedInBrowserWithItems(t: TestCleanupScope, { server }: TestSite, ...names: string[]) {
-  const client = await createSignedInBrowser(t, server)
+  const client = await createSignedInClient(t, server)
   for (const tipo of names) await client.addItem({ tipo, quantidade: 2 })
   return client
 }

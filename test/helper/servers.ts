@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
-import { before } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createTestDatabase, type TestDatabase } from './databases.ts'
-import type { TestDatabaseEngine } from './engines.ts'
 import { reserveFreePort } from './ports.ts'
 import {
   buildChildProcessEnv,
@@ -16,7 +13,7 @@ import {
 } from './processes.ts'
 import { isQuickTestRun } from './quick-run.ts'
 import { sendTestRequest } from './requests.ts'
-import { createSuiteCleanupScope, isSuiteCleanupScope, registerTestCleanup, type TestCleanupScope } from './scope.ts'
+import { isSuiteCleanupScope, registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import type { TestServer } from './test-server.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
@@ -102,29 +99,4 @@ export async function startTestServerProcess(
   await eventually(isUp, { timeoutMs: TIMEOUTS.start })
   assert.ok(!hasExited(), `the server exited:\n${logs.slice(-20).join('\n')}`)
   return server
-}
-
-export interface TestSite {
-  scope: TestCleanupScope
-  database: TestDatabase
-  server: TestServer
-}
-
-/**
- * Sets up one database and one web server for all tests of a file or `describe`. The fields are filled in before the
- * first test. Under `npm test` the server runs in the test process to save CPU time, unless `start` is `startServer`.
- */
-export function setUpSuiteSite(
-  engine: TestDatabaseEngine,
-  env: TestEnvVariables = {},
-  start?: typeof startTestServerProcess
-): TestSite {
-  const scope = createSuiteCleanupScope()
-  const site = { scope } as TestSite
-  before(async () => {
-    site.database = await createTestDatabase(scope, engine)
-    start ??= isQuickTestRun ? (await import('./in-process.ts')).startInProcessServer : startTestServerProcess
-    site.server = await start(scope, { ...site.database.env, ...env })
-  })
-  return site
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import http from 'node:http'
-import { buildAddItemFormFields, type TestBrowser } from './client.ts'
+import { buildAddItemFormFields, type TestClient } from './client.ts'
 import { sendTestRequest } from './requests.ts'
 import { eventually } from './timeouts.ts'
 
@@ -8,7 +8,7 @@ import { eventually } from './timeouts.ts'
  * Adds the item "Sent slowly" with a request that is in flight while `interrupt` shuts the server down. The rest of the
  * body is sent once the server refuses new connections. Resolves with the response status.
  */
-export function addItemDuringShutdown(client: TestBrowser, url: string, interrupt: () => void): Promise<number> {
+export function addItemDuringShutdown(client: TestClient, url: string, interrupt: () => void): Promise<number> {
   const body = new URLSearchParams(buildAddItemFormFields(client, { tipo: 'Sent slowly' })).toString()
   return new Promise((resolve, reject) => {
     const slowRequest = http.request(`${url}/carrinho/`, {

@@ -12,7 +12,7 @@ import {
   TABLES_WITH_ROWS_ON_OTHERS_LISTS
 } from '../../src/store/tables.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   extractVisibleText,
@@ -22,10 +22,11 @@ import {
   insertLegacyAccount,
   needsManyRows,
   needsOwnProcess,
+  openTestStore,
   queryTestAccountIdByEmail,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser,
+  TestClient,
   type TestDatabase,
   type TestDatabaseEngine,
   TIMEOUTS
@@ -134,9 +135,9 @@ forEachEngine('account data export', engine => {
   const site = setUpSuiteSite(engine)
 
   test('contains the account, lists, items, changes and sessions, but no secrets or other accounts’ data', async t => {
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'segredo de outra' })
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Pão "de" água', 'Leite 🥛']) await client.addItem({ tipo })
     await client.addItem({ tipo: 'Sai' })
     const removed = (await client.items()).find(({ tipo }) => tipo === 'Sai')
@@ -184,7 +185,7 @@ forEachEngine('account data export', engine => {
   })
 
   test('is complete for a long list and a long history', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     await insertItemsAndChanges(
       site.database,
@@ -199,7 +200,7 @@ forEachEngine('account data export', engine => {
   })
 
   test('redirects an anonymous client to the login page', async t => {
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     const response = await anonymous.get('/conta/copia.json')
     assert.equal(response.status, 302)
     assert.match(response.headers.location ?? '', /^\/login\?next=/)
@@ -209,13 +210,13 @@ forEachEngine('account data export', engine => {
 forEachEngine('account deletion', engine => {
   const site = setUpSuiteSite(engine)
 
-  const postDeletion = async (client: TestBrowser, password: string) => {
+  const postDeletion = async (client: TestClient, password: string) => {
     await client.get('/conta/apagar')
     return client.post('/conta/apagar', { password })
   }
 
   test('shows a confirmation page, and requires the password and a CSRF token', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     const account = await client.get('/conta')
     assert.match(account.text, /href="\/conta\/apagar"/)
@@ -236,14 +237,14 @@ forEachEngine('account deletion', engine => {
   })
 
   test('deletes all of the account’s rows, ends all its sessions and frees the e-mail address', async t => {
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem()
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { account } = client
     await client.addItem()
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     await phone.login(account)
-    await new TestBrowser(t, site.server).tryLogin({ ...account, password: 'a wrong guess' })
+    await new TestClient(t, site.server).tryLogin({ ...account, password: 'a wrong guess' })
     const id = await queryTestAccountIdByEmail(site.database, account.email)
     const lists = await getOwnedListIds(site.database, id)
     const [before] = await site.database.query('select count(*) as n from login_failures')
@@ -260,17 +261,17 @@ forEachEngine('account deletion', engine => {
     )
     assert.equal(await client.isSignedIn(), false)
     assert.equal(await phone.isSignedIn(), false)
-    assert.equal((await new TestBrowser(t, site.server).tryLogin(account)).status, 401)
+    assert.equal((await new TestClient(t, site.server).tryLogin(account)).status, 401)
     assert.equal((await other.items()).length, 1, 'other accounts are unaffected')
 
-    const newcomer = new TestBrowser(t, site.server)
+    const newcomer = new TestClient(t, site.server)
     await newcomer.signup(account)
     assert.deepEqual(await newcomer.items(), [])
   })
 
   test('also deletes an account created by the Flask application', async t => {
     const flask = await insertLegacyAccount(site.database)
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.login(flask)
     await client.addItem()
     const lists = await getOwnedListIds(site.database, flask.id)
@@ -284,13 +285,13 @@ forEachEngine('account deletion', engine => {
     async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, database.env)
-      const first = await createSignedInBrowser(t, server)
+      const first = await createSignedInClient(t, server)
       await first.addItem({ tipo: 'do primeiro' })
       const id = await queryTestAccountIdByEmail(database, first.account.email)
       assert.equal((await postDeletion(first, first.account.password)).status, 303)
       await waitUntilPurged(database, id, [])
       await resetAccountIdSequence(database, id)
-      const second = await createSignedInBrowser(t, server)
+      const second = await createSignedInClient(t, server)
       assert.equal(await queryTestAccountIdByEmail(database, second.account.email), id)
       assert.deepEqual(await second.items(), [])
       assert.equal(await first.isSignedIn(), false)
@@ -300,7 +301,7 @@ forEachEngine('account deletion', engine => {
       await database.query(`delete from compras where id_cliente = ${id}`)
       await database.query(`delete from clientes where id_cliente = ${id}`)
       await resetAccountIdSequence(database, id)
-      const third = await createSignedInBrowser(t, server)
+      const third = await createSignedInClient(t, server)
       assert.equal(await queryTestAccountIdByEmail(database, third.account.email), id)
       const exported = await third.get('/conta/copia.json')
       assert.doesNotMatch(exported.text, /da segunda/)
@@ -312,7 +313,7 @@ forEachEngine('account deletion', engine => {
       await resetAccountIdSequence(database, id)
       const flask = await insertLegacyAccount(database)
       assert.equal(flask.id, id)
-      const fourth = new TestBrowser(t, server)
+      const fourth = new TestClient(t, server)
       await fourth.login(flask)
       assert.equal((await fourth.items()).length, 2, 'the items inserted with the account remain')
       assert.equal(((await fourth.get('/conta/copia.json')).json() as DataExport).changes.length, 0)
@@ -321,7 +322,7 @@ forEachEngine('account deletion', engine => {
   )
 
   test('purges an account with 10,000 items and 100,000 changes', needsManyRows, async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     const id = await queryTestAccountIdByEmail(site.database, client.account.email)
     const lists = await getOwnedListIds(site.database, id)
@@ -338,7 +339,7 @@ forEachEngine(
     test('also deletes a change that is committed while the deletion is running', async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       await client.addItem()
       const id = await queryTestAccountIdByEmail(database, client.account.email)
       const lists = await getOwnedListIds(database, id)
@@ -369,7 +370,7 @@ forEachEngine(
     }, async t => {
       const database = await createTestDatabase(t, engine)
       const doomedServer = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, doomedServer)
+      const client = await createSignedInClient(t, doomedServer)
       await client.addItem()
       const id = await queryTestAccountIdByEmail(database, client.account.email)
       const lists = await getOwnedListIds(database, id)
@@ -389,16 +390,12 @@ forEachEngine(
       assert.equal(before.clientes, 1, 'the server was killed too late: the deletion had finished')
 
       const nextServer = await startTestServerProcess(t, database.env)
-      assert.equal((await new TestBrowser(t, nextServer).tryLogin(client.account)).status, 401)
+      assert.equal((await new TestClient(t, nextServer).tryLogin(client.account)).status, 401)
       client.moveTo(nextServer)
       assert.equal(await client.isSignedIn(), false)
-      await new TestBrowser(t, nextServer).signup({ ...generateAccountDetails(), email: client.account.email })
-      const { openStore } = await import('../../src/open-store.ts')
-      const { readAdminCommandConfig } = await import('../../src/config/config.ts')
-      const { NOOP_STORE_EVENTS } = await import('../../src/store/events.ts')
+      await new TestClient(t, nextServer).signup({ ...generateAccountDetails(), email: client.account.email })
       const { pruneExpiredData } = await import('../../src/pruning.ts')
-      const store = await openStore(readAdminCommandConfig(database.env), NOOP_STORE_EVENTS)
-      t.after(() => store.dialect.close(0))
+      const store = await openTestStore(t, database.env)
       // Every server runs this periodically.
       await pruneExpiredData(store)
       const after = await countOwnedRows(database, id, lists)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
@@ -9,13 +9,13 @@ import {
   generateAccountDetails,
   insertLegacyAccount,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 forEachEngine('changing an account’s name and e-mail address', engine => {
-  const site = setUpSuiteSite(engine, { SIGNUP_LIMIT: '10000' })
+  const site = setUpSuiteSite(engine, { env: { SIGNUP_LIMIT: '10000' } })
 
-  const postIdentity = async (client: TestBrowser, form: Record<string, string>) => {
+  const postIdentity = async (client: TestClient, form: Record<string, string>) => {
     await client.get('/conta')
     const shown = Object.fromEntries(
       ['name', 'email', 'was_name', 'was_email'].map(name => [name, client.hidden(name) ?? ''])
@@ -24,8 +24,8 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
   }
 
   test('keeps the sessions, moves the login to the new e-mail address and frees the old one', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const phone = new TestBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const phone = new TestClient(t, site.server)
     await phone.login(client.account)
     await client.addItem()
     const { password, email: oldEmail } = client.account
@@ -42,11 +42,11 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
     assert.ok(await phone.isSignedIn(), 'other sessions remain valid')
     assert.ok(extractVisibleText((await phone.get('/conta')).text).includes(email.toUpperCase()))
 
-    const otherClient = new TestBrowser(t, site.server)
+    const otherClient = new TestClient(t, site.server)
     await otherClient.login({ email, password })
     assert.equal((await otherClient.items()).length, 1)
-    assert.equal((await new TestBrowser(t, site.server).tryLogin({ email: oldEmail, password })).status, 401)
-    const newcomer = new TestBrowser(t, site.server)
+    assert.equal((await new TestClient(t, site.server).tryLogin({ email: oldEmail, password })).status, 401)
+    const newcomer = new TestClient(t, site.server)
     await newcomer.get('/signup')
     assert.equal(
       (await newcomer.post('/signup', { ...generateAccountDetails(), email: oldEmail })).status,
@@ -57,9 +57,9 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
   })
 
   test('changing the name from a stale page does not revert a newer e-mail address', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { password, email: oldEmail, name } = client.account
-    const staleClient = new TestBrowser(t, site.server)
+    const staleClient = new TestClient(t, site.server)
     await staleClient.login(client.account)
     await staleClient.get('/conta')
     const email = generateAccountDetails().email
@@ -71,15 +71,15 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
   })
 
   test('accepts the account’s own e-mail address in a different case', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { password, email } = client.account
     assert.equal((await postIdentity(client, { email: email.toUpperCase(), password })).status, 303)
-    await new TestBrowser(t, site.server).login({ email, password })
+    await new TestClient(t, site.server).login({ email, password })
   })
 
   test('rejects another account’s e-mail address with a field error, ignoring case and spaces, also for a Flask account', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const { account: other } = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const { account: other } = await createSignedInClient(t, site.server)
     const flask = await insertLegacyAccount(site.database)
     const { password } = client.account
     for (const email of [other.email, other.email.toUpperCase(), ` ${flask.email}`]) {
@@ -91,12 +91,12 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
     }
     const text = extractVisibleText((await client.get('/conta')).text)
     assert.ok(text.includes(client.account.email) && text.includes(client.account.name), 'nothing changed')
-    await new TestBrowser(t, site.server).login(flask)
+    await new TestClient(t, site.server).login(flask)
   })
 
   test('only one of two concurrent requests for the same e-mail address succeeds', async t => {
     for (let round = 0; round < 5; round++) {
-      const clients = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+      const clients = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
       const email = generateAccountDetails().email
       const responses = await Promise.all(
         clients.map(client => postIdentity(client, { email, password: client.account.password }))
@@ -106,7 +106,7 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
   })
 
   test('invalid input gets a field error and changes nothing', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { password } = client.account
     for (const [field, form] of [
       ['name', { name: '', password }],
@@ -129,7 +129,7 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
   })
 
   test('asks for confirmation of an e-mail address that looks mistyped', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { password, email: oldEmail } = client.account
     const email = `${oldEmail.split('@')[0]}@gmial.com`
     const confirmation = await postIdentity(client, { email, password, ask: '1' })
@@ -141,29 +141,29 @@ forEachEngine('changing an account’s name and e-mail address', engine => {
       [corrected, email]
     )
     assert.equal((await postIdentity(client, { email, password, sure: corrected })).status, 303)
-    await new TestBrowser(t, site.server).login({ email: corrected, password })
+    await new TestClient(t, site.server).login({ email: corrected, password })
   })
 
   test('works for a Flask account, even if its stored e-mail address is invalid', async t => {
     const flask = await insertLegacyAccount(site.database)
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.login(flask)
     // Sign-up and login both reject such an address, but an account that is already signed in may have one.
     await site.database.query(`update clientes set email = 'lia' where id_cliente = ${flask.id}`)
     assert.equal((await postIdentity(client, { name: 'Lia', password: flask.password })).status, 303)
     const email = generateAccountDetails().email
     assert.equal((await postIdentity(client, { email, password: flask.password })).status, 303)
-    const otherClient = new TestBrowser(t, site.server)
+    const otherClient = new TestClient(t, site.server)
     await otherClient.login({ email, password: flask.password })
     assert.equal((await otherClient.items()).length, 2)
   })
 })
 
 forEachEngine('throttling on the account page', engine => {
-  const site = setUpSuiteSite(engine, { SIGNUP_LIMIT: '10' })
+  const site = setUpSuiteSite(engine, { env: { SIGNUP_LIMIT: '10' } })
 
   test('wrong passwords are counted across forms, and then every form returns 429', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const password = 'a wrong guess'
     const forms = [
       ['/conta/identidade', { name: 'Outra', email: client.account.email, password }],
@@ -185,8 +185,8 @@ forEachEngine('throttling on the account page', engine => {
   })
 
   test('repeated attempts to use a taken e-mail address return 429, as do sign-ups from that network', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const taken = (await createSignedInBrowser(t, site.server)).account.email
+    const client = await createSignedInClient(t, site.server)
+    const taken = (await createSignedInClient(t, site.server)).account.email
     const { password } = client.account
     const changeEmail = async (email: string) => {
       await client.get('/conta')

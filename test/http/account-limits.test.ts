@@ -1,33 +1,34 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parsePictureUploadResponse, stripApiPrefix, uploadPictureViaApi } from '../helper/api-pictures.ts'
 import {
   addTestItemWithPictures,
+  assertProblemResponse,
   createListViaApi,
   createShareTokenViaApi,
+  createTestUser,
   deleteAccountViaForm,
-  getChangeVersionFromResponse,
-  setUpSuiteSiteWithUsers,
-  shareListViaApi,
-  submitMemberRoleForm,
-  type TestUser
-} from '../helper/users.ts'
-import {
-  assertProblemResponse,
   eventually,
   extractVisibleText,
   forEachEngine,
   generateTestJpeg,
+  getChangeVersionFromResponse,
   IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
-  type TestResponse
+  parsePictureUploadResponse,
+  setUpSuiteSite,
+  shareListViaApi,
+  stripApiPrefix,
+  submitMemberRoleForm,
+  type TestResponse,
+  type TestUser,
+  uploadPictureViaApi
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 
 forEachEngine('account quotas', engine => {
-  const { site, createTestUser, getItems } = setUpSuiteSiteWithUsers(engine)
+  const site = setUpSuiteSite(engine, { pictures: true })
 
   let serial = 0
   const insert = (into: string, count: number, row: (n: number) => string) =>
@@ -44,42 +45,42 @@ forEachEngine('account quotas', engine => {
     insert('lists (owner_id, name, version, created_at, removed_at)', count, n => `${id}, 'l${n}', 1, 1, ${removedAt}`)
   const countPictures = async ({ id }: TestUser) =>
     Number((await site.database.query(`select count(*) as n from pictures where account_id = ${id}`))[0]?.n)
-  const upload = async ({ apiClient }: TestUser, list: string, item: string) =>
-    uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
+  const upload = async ({ api }: TestUser, list: string, item: string) =>
+    uploadPictureViaApi(api, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
   const getStatusAndError = (response: TestResponse) => [response.status, (response.json() as { error: string }).error]
 
   test('pictures: copy, move, fill from a template and ownership transfer are rejected if they exceed the new owner’s quota', async t => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const [anaList, ruiList] = [
       await shareListViaApi(ana, await createListViaApi(ana), rui),
       await shareListViaApi(rui, await createListViaApi(rui), ana)
     ]
     await addTestItemWithPictures(rui, ruiList, 'milk', 3)
     await fillPictures(ana, 498)
-    for (const { apiClient } of [ana, rui]) {
+    for (const { api } of [ana, rui]) {
       for (const action of ['copy', 'move']) {
         assertProblemResponse(
-          await apiClient.post(`/lists/${ruiList}/${action}`, { items: ['milk'], to: anaList }),
+          await api.post(`/lists/${ruiList}/${action}`, { items: ['milk'], to: anaList }),
           409,
           'account_pictures_full'
         )
       }
-      assertProblemResponse(
-        await apiClient.post(`/lists/${anaList}/fill`, { from: ruiList }),
-        409,
-        'account_pictures_full'
-      )
+      assertProblemResponse(await api.post(`/lists/${anaList}/fill`, { from: ruiList }), 409, 'account_pictures_full')
     }
     assert.deepEqual(getStatusAndError(await submitMemberRoleForm(rui, ruiList, ana, 'owner')), [409, 'account_full'])
     const [row] = await site.database.query(`select id_compras as id from compras where id_cliente = ${rui.id}`)
-    await ana.client.get(`/listas/${ruiList}/mover`)
-    const page = await ana.client.post(`/listas/${ruiList}/mover`, { id: String(row?.id), to: anaList, do: 'copiar' })
+    await ana.get(`/listas/${ruiList}/mover`)
+    const page = await ana.post(`/listas/${ruiList}/mover`, { id: String(row?.id), to: anaList, do: 'copiar' })
     assert.match(extractVisibleText(page.text), /até 500 fotografias/)
-    assert.deepEqual([await countPictures(ana), await getItems(ana.apiClient, anaList)], [498, []])
+    assert.deepEqual([await countPictures(ana), await ana.api.getItems(anaList)], [498, []])
   })
 
   test('pictures: an editor’s upload counts against the editor’s quota, and after a month against the owner’s if still in use', async t => {
-    const [ana, rui, eva] = [await createTestUser(t), await createTestUser(t), await createTestUser(t)]
+    const [ana, rui, eva] = [
+      await createTestUser(t, site),
+      await createTestUser(t, site),
+      await createTestUser(t, site)
+    ]
     const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
     const other = await shareListViaApi(eva, await createListViaApi(eva), rui)
     await fillPictures(ana, 497)
@@ -98,7 +99,7 @@ forEachEngine('account quotas', engine => {
   })
 
   test('pictures: a list received from an account that is then deleted does not use up the new owner’s quota', async t => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const list = await shareListViaApi(rui, await createListViaApi(rui), ana)
     await addTestItemWithPictures(rui, list, 'beer', 2)
     await fillPictures(ana, 498)
@@ -108,7 +109,7 @@ forEachEngine('account quotas', engine => {
   })
 
   test('a list is inherited even beyond the heir’s quotas, and the heir can read, edit, delete and restore it', async t => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const list = await shareListViaApi(rui, await createListViaApi(rui), ana)
     const [hash] = await addTestItemWithPictures(rui, list, 'milk')
     await fillLists(ana, 200)
@@ -118,59 +119,57 @@ forEachEngine('account quotas', engine => {
       `update pictures set hash = ${engine === 'mariadb' ? "concat('0', hash)" : "'0' || hash"} where account_id = ${ana.id}`
     )
     await deleteAccountViaForm(rui)
-    await eventually(async () =>
-      assert.equal(parseListResponse(await ana.apiClient.get(`/lists/${list}`)).role, 'owner')
-    )
+    await eventually(async () => assert.equal(parseListResponse(await ana.api.get(`/lists/${list}`)).role, 'owner'))
     const milk = parseItemResponse(
-      await ana.apiClient.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY_OPTIONS)
+      await ana.api.patch(`/lists/${list}/items/milk`, { note: 'magro' }, IF_MATCH_ANY_OPTIONS)
     )
-    assert.equal((await ana.apiClient.get(stripApiPrefix(milk.pictures[0]?.url ?? ''))).status, 200)
-    assert.ok((await ana.client.get(`/listas/${list}/historico/${milk.version}`)).text.includes(`/${hash}`))
-    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
-    parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
+    assert.equal((await ana.api.get(stripApiPrefix(milk.pictures[0]?.url ?? ''))).status, 200)
+    assert.ok((await ana.get(`/listas/${list}/historico/${milk.version}`)).text.includes(`/${hash}`))
+    getChangeVersionFromResponse(await ana.api.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+    parseListResponse(await ana.api.post(`/lists/${list}/restore`))
   })
 
   test('deleted lists: the quota blocks new lists for 30 days, but not deleting or restoring', async t => {
-    const ana = await createTestUser(t)
+    const ana = await createTestUser(t, site)
     const list = await createListViaApi(ana)
     await fillLists(ana, 999, Date.now() - 29 * DAY_MS)
-    assertProblemResponse(await ana.apiClient.post('/lists', { name: 'Festa' }), 409, 'deleted_lists_full')
+    assertProblemResponse(await ana.api.post('/lists', { name: 'Festa' }), 409, 'deleted_lists_full')
     const file = { raw: Buffer.from('leite'), headers: { 'content-type': 'text/plain' } }
-    assertProblemResponse(await ana.apiClient.post('/import', undefined, file), 409, 'deleted_lists_full')
-    await ana.client.get('/listas/')
-    assert.match(extractVisibleText((await ana.client.post('/listas/', { name: 'Festa' })).text), /últimos 30 dias/)
-    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
-    parseListResponse(await ana.apiClient.post(`/lists/${list}/restore`))
+    assertProblemResponse(await ana.api.post('/import', undefined, file), 409, 'deleted_lists_full')
+    await ana.get('/listas/')
+    assert.match(extractVisibleText((await ana.post('/listas/', { name: 'Festa' })).text), /últimos 30 dias/)
+    getChangeVersionFromResponse(await ana.api.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+    parseListResponse(await ana.api.post(`/lists/${list}/restore`))
     await site.database.query(`update lists set removed_at = removed_at - ${2 * DAY_MS} where owner_id = ${ana.id}`)
     await createListViaApi(ana)
   })
 
   test('joined lists: the 201st is rejected without consuming the invitation, and so is an ownership transfer', async t => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const token = await createShareTokenViaApi(ana, await createListViaApi(ana))
     const own = await shareListViaApi(rui, await createListViaApi(rui), ana)
-    const eva = await createTestUser(t)
+    const eva = await createTestUser(t, site)
     await fillLists(eva, 200)
     await site.database.query(
       `insert into list_members (list_id, account_id, role, joined_at) select id, ${rui.id}, 'reader', 1 from lists where owner_id = ${eva.id}`
     )
-    assertProblemResponse(await rui.apiClient.post(`/invitations/${token}/accept`), 409, 'joined_lists_full')
+    assertProblemResponse(await rui.api.post(`/invitations/${token}/accept`), 409, 'joined_lists_full')
     assert.deepEqual(getStatusAndError(await submitMemberRoleForm(rui, own, ana, 'owner')), [
       409,
       'too_many_joined_lists'
     ])
     const [row] = await site.database.query(`select min(id) as id from lists where owner_id = ${eva.id}`)
-    getChangeVersionFromResponse(await rui.apiClient.delete(`/lists/${row?.id}/members/${rui.id}`))
-    parseListResponse(await rui.apiClient.post(`/invitations/${token}/accept`))
+    getChangeVersionFromResponse(await rui.api.delete(`/lists/${row?.id}/members/${rui.id}`))
+    parseListResponse(await rui.api.post(`/invitations/${token}/accept`))
   })
 
   test('shops: the 201st item order is rejected, whether or not an order of the shops is stored', async t => {
-    const ana = await createTestUser(t)
+    const ana = await createTestUser(t, site)
     const columns = 'shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)'
     await insert(columns, 200, n => `${ana.id}, 's${n}', 's${n}', '[]', 0, '[]', 1, 1`)
-    const setOrder = () => ana.apiClient.put('/shops/items?shop=Lidl', { items: ['leite'] }, IF_MATCH_ANY_OPTIONS)
+    const setOrder = () => ana.api.put('/shops/items?shop=Lidl', { items: ['leite'] }, IF_MATCH_ANY_OPTIONS)
     assertProblemResponse(await setOrder(), 409, 'shops_full')
-    assert.equal((await ana.apiClient.put('/shops', { shops: ['Lidl'] }, IF_MATCH_ANY_OPTIONS)).status, 200)
+    assert.equal((await ana.api.put('/shops', { shops: ['Lidl'] }, IF_MATCH_ANY_OPTIONS)).status, 200)
     assertProblemResponse(await setOrder(), 409, 'shops_full')
   })
 })

@@ -3,7 +3,7 @@ import { pbkdf2Sync } from 'node:crypto'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   extractVisibleText,
   findHtmlInputByName,
@@ -14,14 +14,14 @@ import {
   sendTestRequest,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 forEachEngine('accounts', engine => {
   const site = setUpSuiteSite(engine)
 
   test('sign-up signs the user in, with an empty list', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/signup')
     const account = generateAccountDetails()
     const response = await client.post('/signup', { ...account })
@@ -31,8 +31,8 @@ forEachEngine('accounts', engine => {
   })
 
   test('the list redirects an anonymous client to the login page, and back after login', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    const client = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    const client = new TestClient(t, site.server)
     const redirect = await client.get('/carrinho/')
     assert.equal(redirect.status, 302)
     assert.equal(redirect.headers.location, '/login?next=%2Fcarrinho%2F')
@@ -53,7 +53,7 @@ forEachEngine('accounts', engine => {
       `insert into compras (id_cliente, tipo, quantidade, local) select max(id_cliente), 'pão', 2, 'padaria' from clientes`
     )
 
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     await anonymous.get('/signup')
     assert.equal(
       (await anonymous.post('/signup', { ...generateAccountDetails(), email })).status,
@@ -62,7 +62,7 @@ forEachEngine('accounts', engine => {
     )
     assert.notEqual((await anonymous.tryLogin({ email, password: 'not the password' })).status, 303)
 
-    const owner = new TestBrowser(t, site.server)
+    const owner = new TestClient(t, site.server)
     await owner.login({ email, password })
     assert.deepEqual(
       (await owner.items()).map(({ tipo }) => tipo),
@@ -70,13 +70,13 @@ forEachEngine('accounts', engine => {
     )
     const [row] = await site.database.query(`select email_key from clientes where email_key = '${email}'`)
     assert.ok(row, 'the login filled in email_key')
-    await new TestBrowser(t, site.server).login({ email, password })
+    await new TestClient(t, site.server).login({ email, password })
   })
 
   test('a deleted account’s session is not valid for a new account with the same id', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, database.env)
-    const deletedClient = await createSignedInBrowser(t, server)
+    const deletedClient = await createSignedInClient(t, server)
     await database.query('delete from clientes')
     // Reuse the id, as happens after an import or in a table created without AUTOINCREMENT.
     await database.query(
@@ -86,7 +86,7 @@ forEachEngine('accounts', engine => {
         postgres: `select setval(pg_get_serial_sequence('clientes', 'id_cliente'), 1, false)`
       }[engine]
     )
-    const newClient = await createSignedInBrowser(t, server)
+    const newClient = await createSignedInClient(t, server)
     const rows = await database.query('select id_cliente from clientes')
     assert.deepEqual(
       rows.map(row => Number(row.id_cliente)),
@@ -97,7 +97,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('login redirects to a local next path, and never to another site', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
     for (const [next, expected] of [
       ['/conta', '/conta'],
       ['/carrinho/?before=7', '/carrinho/?before=7'],
@@ -113,7 +113,7 @@ forEachEngine('accounts', engine => {
       ['evil.example', undefined],
       ['/\r\nset-cookie: a=b', undefined]
     ]) {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       await client.get('/login')
       const response = await client.post('/login', { ...account, next: next ?? '' })
       assert.equal(response.status, 303)
@@ -125,10 +125,10 @@ forEachEngine('accounts', engine => {
   })
 
   test('a wrong password and an unknown account get the same response', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
     const results = []
     for (const email of [account.email, generateAccountDetails().email]) {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const response = await client.tryLogin({ email, password: 'not the password' })
       assert.equal(findHtmlInputByName(response.text, 'email')?.value, email, 'the e-mail input is preserved')
       assert.doesNotMatch(response.text, /not the password/)
@@ -140,8 +140,8 @@ forEachEngine('accounts', engine => {
   })
 
   test('a wrong password and an unknown account take about the same CPU time', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    const client = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/login')
     // Measure CPU time, which other processes do not inflate.
     const readCpuSeconds = async () => {
@@ -164,9 +164,9 @@ forEachEngine('accounts', engine => {
   })
 
   test('e-mail addresses are case-insensitive at login and sign-up', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    await new TestBrowser(t, site.server).login({ ...account, email: account.email.toUpperCase() })
-    const second = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    await new TestClient(t, site.server).login({ ...account, email: account.email.toUpperCase() })
+    const second = new TestClient(t, site.server)
     await second.get('/signup')
     const response = await second.post('/signup', { ...generateAccountDetails(), email: account.email.toUpperCase() })
     assert.equal(response.status, 400)
@@ -175,7 +175,7 @@ forEachEngine('accounts', engine => {
 
   test('two concurrent sign-ups with the same e-mail address create one account', async t => {
     const account = generateAccountDetails()
-    const clients = [new TestBrowser(t, site.server), new TestBrowser(t, site.server)]
+    const clients = [new TestClient(t, site.server), new TestClient(t, site.server)]
     for (const client of clients) await client.get('/signup')
     const responses = await Promise.all(clients.map(client => client.post('/signup', { ...account })))
     assert.deepEqual(responses.map(response => response.status).sort(), [303, 400])
@@ -197,7 +197,7 @@ forEachEngine('accounts', engine => {
       ['password', 'short'],
       ['password', 'x'.repeat(5000)]
     ] as const) {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       await client.get('/signup')
       const response = await client.post('/signup', { ...valid, [field]: value })
       const label = `${field}=${JSON.stringify(value.slice(0, 20))}`
@@ -216,7 +216,7 @@ forEachEngine('accounts', engine => {
       [`${tag}.a@gmail.com`, `${tag}.a@gmail`],
       [`${tag}.b@gmail`, `${tag}.b@gmail`]
     ] as const) {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       await client.get('/signup')
       const account = { ...generateAccountDetails(), email: entered }
       const confirmation = await client.post('/signup', { ...account, ask: '1' })
@@ -228,24 +228,24 @@ forEachEngine('accounts', engine => {
       const [, form = ''] = confirmation.text.split(`action="/signup"`)
       assert.equal(findHtmlTagAttributes(form, 'button')[0]?.name, 'ask', 'the default button, which Enter submits')
       assert.equal((await client.post('/signup', { ...account, sure: chosen })).status, 303)
-      await new TestBrowser(t, site.server).login({ ...account, email: chosen })
+      await new TestClient(t, site.server).login({ ...account, email: chosen })
     }
   })
 
   test('sign-up without the ask field (a script or a pre-upgrade page) skips the e-mail typo check', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/signup')
     const account = { ...generateAccountDetails(), email: `${generateAccountDetails().email.split('@')[0]}@localhost` }
     assert.equal((await client.post('/signup', account)).status, 303)
   })
 
   test('the login page explains what to do about a forgotten password', async t => {
-    const { text } = await new TestBrowser(t, site.server).get('/login')
+    const { text } = await new TestClient(t, site.server).get('/login')
     assert.ok(extractVisibleText(text).includes(getTranslatorForLanguage('pt')('login.forgotten')))
   })
 
   test('a password change requires the current password, and the new one twice', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { password } = client.account
     const newPassword = 'uma frase bem comprida'
     for (const [field, form] of [
@@ -268,14 +268,14 @@ forEachEngine('accounts', engine => {
     })
     assert.equal(response.status, 303)
     assert.ok(await client.isSignedIn(), 'the current session remains valid')
-    const other = new TestBrowser(t, site.server)
+    const other = new TestClient(t, site.server)
     assert.notEqual((await other.tryLogin(client.account)).status, 303)
     await other.login({ ...client.account, password: newPassword })
   })
 
   test('the account page has collapsed sections with summaries, and expands the one whose form was rejected', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    await new TestBrowser(t, site.server).login(client.account)
+    const client = await createSignedInClient(t, site.server)
+    await new TestClient(t, site.server).login(client.account)
     const getOpenStates = (html: string) => findHtmlTagAttributes(html, 'details').map(({ open }) => open !== undefined)
     const { text } = await client.get('/conta')
     assert.deepEqual(getOpenStates(text), [false, false, false, false])
@@ -297,7 +297,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('the account page has a working logout form', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { text } = await client.get('/conta')
     const [, main = ''] = text.split('<main')
     assert.ok(findHtmlTagAttributes(main, 'form').some(({ action }) => action === '/logout'))
@@ -306,8 +306,8 @@ forEachEngine('accounts', engine => {
   })
 
   test('a password change ends the other sessions', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const other = new TestBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const other = new TestClient(t, site.server)
     await other.login(client.account)
     const newPassword = 'outra frase bem comprida'
     await client.get('/conta')
@@ -317,7 +317,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('account and list routes redirect an anonymous client to the login page', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const page = await client.get('/conta')
     assert.equal(page.status, 302)
     assert.equal(page.headers.location, '/login?next=%2Fconta')
@@ -330,7 +330,7 @@ forEachEngine('accounts', engine => {
   })
 
   test('JSON requests without a session get 401 as JSON', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const list = await client.getJson('/carrinho/')
     assert.equal(list.status, 401)
     assert.equal((list.json() as { error: string }).error, 'unauthenticated')
@@ -344,10 +344,10 @@ forEachEngine('accounts', engine => {
 forEachEngine(
   'SIGNUP=closed',
   engine => {
-    const site = setUpSuiteSite(engine, { SIGNUP: 'closed' })
+    const site = setUpSuiteSite(engine, { env: { SIGNUP: 'closed' } })
 
     test('rejects sign-ups and hides the links to the sign-up page', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const page = await client.get('/signup')
       assert.ok([403, 404].includes(page.status), `status ${page.status}`)
       for (const path of ['/', '/signup', '/login']) {

@@ -2,10 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { AISLES } from '../../src/lists/aisles/aisle.ts'
 import { MAX_AISLE_CORRECTIONS_PER_LIST } from '../../src/lists/limits.ts'
-import { setUpSuiteHousehold, TestListClient } from '../helper/households.ts'
-import { createShareTokenViaApi } from '../helper/users.ts'
 import {
   assertProblemResponse,
+  createSharedTestList,
+  createShareTokenViaApi,
+  createTestList,
+  createTestUser,
   eventually,
   extractVisibleText,
   findHtmlTagAttributes,
@@ -13,7 +15,9 @@ import {
   IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
-  TestBrowser
+  setUpSuiteSite,
+  TestClient,
+  TestList
 } from '../helper.ts'
 
 const FIVE_ITEMS = ['detergente', 'leite', 'bananas', 'pão', 'maçãs']
@@ -21,33 +25,33 @@ const USUAL_ORDER = ['produce', 'bakery', 'dairy', 'household']
 
 const getHeadings = (page: string) => findHtmlTagAttributes(page, 'h3').flatMap(tag => tag['data-aisle'] ?? [])
 const getRowNames = (page: string) => [...page.matchAll(/<span class="i">([^<]*)</g)].map(([, name]) => name)
-const getAisles = async (list: TestListClient) =>
+const getAisles = async (list: TestList) =>
   Object.fromEntries((await list.getItems()).map(({ name, aisle }) => [name, aisle]))
 
 /** Returns the aisle that a new item of this name gets. */
-const addAndGetAisle = async ({ user, api }: TestListClient, name: string, language = 'pt') =>
-  parseItemResponse(await user.apiClient.post(`${api}/items`, { name }, { headers: { 'accept-language': language } }))
+const addAndGetAisle = async ({ user, apiPath }: TestList, name: string, language = 'pt') =>
+  parseItemResponse(await user.api.post(`${apiPath}/items`, { name }, { headers: { 'accept-language': language } }))
     .aisle
 
 forEachEngine('aisles', engine => {
-  const { site, users, createTestUser, createList, createSharedList } = setUpSuiteHousehold(engine)
+  const site = setUpSuiteSite(engine, { pictures: true, household: true })
 
-  const createGuestPath = async ({ user, id }: TestListClient) =>
+  const createGuestPath = async ({ user, id }: TestList) =>
     `/p/${await createShareTokenViaApi(user, id, { may: 'write' }, 'guest-links')}`
 
   const importFile = async (raw: string, language = 'pt') => {
     const headers = { 'content-type': 'text/plain', 'accept-language': language }
-    const response = await users.ana.apiClient.post('/import', undefined, { raw, headers })
-    return new TestListClient(users.ana, (response.json() as { lists: [{ id: string }] }).lists[0].id)
+    const response = await site.users.ana.api.post('/import', undefined, { raw, headers })
+    return new TestList(site.users.ana, (response.json() as { lists: [{ id: string }] }).lists[0].id)
   }
 
   describe('of added items', () => {
     test('are guessed and stored for the form, quick entry, a guest and the API', async t => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.submit('/novo', '/', { product_type: 'pão' })
       await list.type('2 kg bananas\nxyzzy')
       await list.add('leite')
-      const [guest, path] = [new TestBrowser(t, site.server), await createGuestPath(list)]
+      const [guest, path] = [new TestClient(t, site.server), await createGuestPath(list)]
       await guest.get(path)
       await guest.post(path, { entry: 'detergente' })
       const rows = await site.database.query(`select tipo, aisle from compras where list_id = ${list.id}`)
@@ -61,10 +65,10 @@ forEachEngine('aisles', engine => {
     })
 
     test('follow the writer’s language, and are the same for every reader', async t => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       assert.equal(await addAndGetAisle(ana, 'salsa', 'pt-PT'), 'produce')
       assert.equal(await addAndGetAisle(ana, 'salsa', 'es'), 'pantry')
-      const [guest, path] = [new TestBrowser(t, site.server), await createGuestPath(ana)]
+      const [guest, path] = [new TestClient(t, site.server), await createGuestPath(ana)]
       await guest.get(path)
       await guest.post(path, { entry: 'pan' }, { 'accept-language': 'es' })
       const rows = findHtmlTagAttributes(await rui.getPage('/', { 'accept-language': 'en' }), 'li')
@@ -75,7 +79,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('can be sent with the item, which is no correction', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add({ name: 'bananas', aisle: 'frozen' })
       assert.deepEqual(await getAisles(list), { bananas: 'frozen' })
       assert.equal(await addAndGetAisle(list, 'bananas'), 'produce')
@@ -98,7 +102,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('come from a template, unless the list has a correction or the item already', async () => {
-      const [template, list] = [await createList(), await createList()]
+      const [template, list] = [await createTestList(site.users.ana), await createTestList(site.users.ana)]
       await template.add({ name: 'bananas', aisle: 'frozen' }, 'leite', 'pão')
       await list.add('leite', { name: 'pão', aisle: 'frozen' })
       await list.edit('leite', { aisle: 'drinks' })
@@ -108,13 +112,13 @@ forEachEngine('aisles', engine => {
     })
 
     test('are guessed alike for every reader if a row was written without one', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await site.database.query(
-        `insert into compras (id_cliente, tipo, quantidade, local, list_id) values (${users.ana.id}, 'salsa', 1, '', ${list.id})`
+        `insert into compras (id_cliente, tipo, quantidade, local, list_id) values (${site.users.ana.id}, 'salsa', 1, '', ${list.id})`
       )
       for (const language of ['pt', 'es']) {
         const headers = { 'accept-language': language }
-        assert.match((await users.ana.apiClient.get(`${list.api}/items`, { headers })).text, /"aisle":"produce"/)
+        assert.match((await site.users.ana.api.get(`${list.apiPath}/items`, { headers })).text, /"aisle":"produce"/)
         assert.match(await list.getPage('/', headers), /<li [^>]*data-aisle="produce"/)
       }
       await list.post(`/changes/${await list.edit('salsa', { aisle: 'frozen' })}/undo`)
@@ -123,14 +127,14 @@ forEachEngine('aisles', engine => {
   })
 
   test('an unknown key is a 400 that lists the keys', async () => {
-    const list = await createList()
+    const list = await createTestList(site.users.ana)
     await list.add({ id: 'milk', name: 'leite' })
-    const { apiClient } = list.user
+    const { api } = list.user
     for (const aisle of ['garden', '']) {
       for (const response of [
-        await apiClient.post(`${list.api}/items`, { name: 'pão', aisle }),
-        await apiClient.post(`${list.api}/add`, { items: [{ name: 'pão', aisle }] }),
-        await apiClient.patch(`${list.api}/items/milk`, { aisle }, IF_MATCH_ANY_OPTIONS)
+        await api.post(`${list.apiPath}/items`, { name: 'pão', aisle }),
+        await api.post(`${list.apiPath}/add`, { items: [{ name: 'pão', aisle }] }),
+        await api.patch(`${list.apiPath}/items/milk`, { aisle }, IF_MATCH_ANY_OPTIONS)
       ]) {
         const detail = assertProblemResponse(response, 400, 'invalid').errors?.[0]?.detail ?? ''
         for (const key of AISLES) assert.ok(detail.includes(key), detail)
@@ -144,7 +148,7 @@ forEachEngine('aisles', engine => {
 
   describe('corrections', () => {
     test('apply to every member and to the plural, on that list only', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add('Limão')
       const page = `/artigo/${findHtmlTagAttributes(await ana.getPage(), 'li').find(row => row['data-item'])?.['data-item']}`
       assert.equal((await ana.submit(page, page, { aisle: 'drinks' })).status, 303)
@@ -152,18 +156,18 @@ forEachEngine('aisles', engine => {
       await ana.buy('Limão')
       await rui.type('limoes')
       assert.deepEqual(await getAisles(rui), { limoes: 'drinks' })
-      assert.equal(await addAndGetAisle(await createList(), 'limão'), 'produce')
+      assert.equal(await addAndGetAisle(await createTestList(site.users.ana), 'limão'), 'produce')
     })
 
     test('are found whatever ends the name', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('leite-')
       await list.edit('leite-', { aisle: 'drinks' })
       assert.equal(await addAndGetAisle(list, 'leite'), 'drinks')
     })
 
     test('are reverted by undo, and return with redo', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add({ id: 'milk', name: 'leite' })
       await list.edit('leite', { aisle: 'drinks' })
       const undo = await list.post(`/changes/${await list.edit('leite', { aisle: 'baby' })}/undo`)
@@ -175,7 +179,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('survive the undo of an earlier correction of the same name', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('leite', 'Leite')
       const earlier = await list.edit('leite', { aisle: 'drinks' })
       await list.edit('Leite', { aisle: 'baby' })
@@ -184,7 +188,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('are reverted by restoring a version, and return when that is undone', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('leite', 'pão')
       const since = await list.edit('pão', { aisle: 'frozen' })
       for (const aisle of ['drinks', 'baby']) await list.edit('leite', { aisle })
@@ -196,7 +200,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('are limited for each list, and the oldest gives way', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('leite', 'pão')
       const oldest = await list.edit('leite', { aisle: 'drinks' })
       const rows = Array.from(
@@ -214,7 +218,7 @@ forEachEngine('aisles', engine => {
 
   describe('of renamed items', () => {
     test('are guessed again, also if the first guess was in another language', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('leite')
       await addAndGetAisle(list, 'salsa', 'es')
       await list.edit('salsa', { name: 'bananas' })
@@ -225,7 +229,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('stay if they were chosen, unless the new name has a correction', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add({ name: 'bananas', aisle: 'frozen' }, 'salsa', 'leite')
       // This is also the Spanish guess.
       await list.edit('salsa', { aisle: 'pantry' })
@@ -240,7 +244,7 @@ forEachEngine('aisles', engine => {
 
   describe('as headings', () => {
     test('appear from five items on, ticked ones included, in the usual order', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add(...FIVE_ITEMS.slice(0, 4))
       assert.deepEqual(getHeadings(await list.getPage()), [])
       await list.add(...FIVE_ITEMS.slice(4))
@@ -252,10 +256,10 @@ forEachEngine('aisles', engine => {
     })
 
     test('appear within each shop on the guest page and in print, in the reader’s language', async t => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add(...FIVE_ITEMS, { name: 'peras', shop: 'Praça' })
       const headers = { 'accept-language': 'en' }
-      const guestPage = (await new TestBrowser(t, site.server).get(await createGuestPath(list), headers)).text
+      const guestPage = (await new TestClient(t, site.server).get(await createGuestPath(list), headers)).text
       for (const page of [guestPage, await list.getPage('/imprimir', headers)]) {
         assert.deepEqual(getHeadings(page), [...USUAL_ORDER, 'produce'])
         assert.match(extractVisibleText(page), /Bakery pão Dairy and eggs leite .* Praça Fruit and veg peras/)
@@ -263,7 +267,7 @@ forEachEngine('aisles', engine => {
     })
 
     test('can be switched off on the options page, with undo', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add(...FIVE_ITEMS)
       assert.equal((await list.submit('/opcoes', '/corredores', { aisles: 'no' })).status, 400)
       assert.equal((await list.submit('/opcoes', '/corredores', { aisles: '0' })).status, 303)
@@ -279,9 +283,9 @@ forEachEngine('aisles', engine => {
     })
 
     test('can be switched off through the API, while items still get their aisles', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       const setAisles = async (hasAisles: boolean) =>
-        parseListResponse(await list.user.apiClient.patch(list.api, { hasAisles }, IF_MATCH_ANY_OPTIONS)).hasAisles
+        parseListResponse(await list.user.api.patch(list.apiPath, { hasAisles }, IF_MATCH_ANY_OPTIONS)).hasAisles
       assert.equal(await setAisles(false), false)
       await list.add(...FIVE_ITEMS)
       assert.deepEqual(getHeadings(await list.getPage()), [])
@@ -290,10 +294,10 @@ forEachEngine('aisles', engine => {
     })
 
     test('follow a shop’s stored order, and stay in place while items are ticked', async t => {
-      const list = await createList(await createTestUser(t))
+      const list = await createTestList(await createTestUser(t, site))
       // The median place of fruit is before the milk. That of the fruit that is left after two ticks is not.
       const order = ['detergente', 'bananas', 'peras', 'leite', 'maçãs']
-      await list.user.apiClient.put('/shops/items?shop=Lidl', { items: order }, IF_MATCH_ANY_OPTIONS)
+      await list.user.api.put('/shops/items?shop=Lidl', { items: order }, IF_MATCH_ANY_OPTIONS)
       await list.add(...[...order, 'arroz', 'pão', 'uvas'].map(name => ({ name, shop: 'Lidl' })))
       const page = await list.getPage()
       assert.deepEqual(getHeadings(page), ['household', 'produce', 'dairy', 'bakery', 'pantry'])
@@ -303,8 +307,8 @@ forEachEngine('aisles', engine => {
     })
 
     test('follow the order that items without a shop learn from a trip, until it is reset', async t => {
-      const list = await createList(await createTestUser(t))
-      const { client } = list.user
+      const list = await createTestList(await createTestUser(t, site))
+      const client = list.user
       await list.add(...FIVE_ITEMS)
       await list.buy(...FIVE_ITEMS)
       await list.add(...FIVE_ITEMS.toSorted())

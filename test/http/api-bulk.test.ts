@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
-  type ApiClient,
   assertProblemResponse,
+  countTableRows,
+  createTestUser,
   eventually,
   forEachEngine,
   IF_MATCH_ANY_OPTIONS,
@@ -11,9 +12,11 @@ import {
   parseItemResponse,
   parseListResponse,
   pluckNames,
-  setUpSuiteApiSite,
+  setUpSuiteSite,
+  type TestApi,
   type TestCleanupScope,
-  type TestResponse
+  type TestResponse,
+  testResponseCoverage
 } from '../helper.ts'
 
 interface AddResult {
@@ -33,25 +36,25 @@ const parseOkJson = <T>(response: TestResponse): T => {
 const withKey = (key: string) => ({ headers: { 'idempotency-key': key } })
 
 forEachEngine('API: bulk operations', engine => {
-  const { site, createUser, getItems, countRows, testResponseCoverage } = setUpSuiteApiSite(engine, 'many')
+  const site = setUpSuiteSite(engine)
 
   /** Creates an account with these items on its first list, and a second, empty list. */
   const createUserWithItems = async (t: TestCleanupScope, ...names: string[]) => {
-    const { client, apiClient } = await createUser(t)
-    const other = parseListResponse(await apiClient.post('/lists', { name: 'Outra' }))
+    const client = await createTestUser(t, site)
+    const other = parseListResponse(await client.api.post('/lists', { name: 'Outra' }))
     const added: ItemResponseBody[] = []
     for (const name of names) {
       // Every other item gets a client-chosen id.
       const id = added.length % 2 === 0 ? { id: randomUUID() } : {}
-      added.push(parseItemResponse(await apiClient.post('/lists/first/items', { name, ...id })))
+      added.push(parseItemResponse(await client.api.post('/lists/first/items', { name, ...id })))
     }
-    return { client, apiClient, other, added, ids: added.map(({ id }) => id) }
+    return { client, api: client.api, other, added, ids: added.map(({ id }) => id) }
   }
-  const getSortedNames = async (apiClient: ApiClient, ...lists: string[]) =>
-    Promise.all(lists.map(async list => pluckNames(await getItems(apiClient, list)).sort()))
+  const getSortedNames = async (api: TestApi, ...lists: string[]) =>
+    Promise.all(lists.map(async list => pluckNames(await api.getItems(list)).sort()))
 
   test('POST /add adds up to 200 items atomically, in order, as one change', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const key = randomUUID()
     const clientId = randomUUID()
     const newItems = [
@@ -59,33 +62,33 @@ forEachEngine('API: bulk operations', engine => {
       { name: 'Pão', shop: 'Padaria', note: 'cortado' },
       { name: 'Ovos', quantity: 12, id: clientId }
     ]
-    const response = await apiClient.post('/lists/first/add', { items: newItems }, withKey(key))
+    const response = await api.post('/lists/first/add', { items: newItems }, withKey(key))
     const { items: added, version } = parseAddResult(response)
     assert.deepEqual(pluckNames(added), ['Leite', 'Pão', 'Ovos'])
     assert.ok(added.every(item => item.version === version && item.merged === undefined && !item.done))
     assert.equal(added[2]?.id, clientId)
     assert.equal(new Set(added.map(({ id }) => id)).size, 3)
     for (const { id, name } of added)
-      assert.equal(parseItemResponse(await apiClient.get(`/lists/first/items/${id}`)).name, name)
+      assert.equal(parseItemResponse(await api.get(`/lists/first/items/${id}`)).name, name)
 
-    await apiClient.delete(`/lists/first/items/${added[0]?.id}`)
-    await apiClient.patch(`/lists/first/items/${added[1]?.id}`, { name: 'Broa' }, IF_MATCH_ANY_OPTIONS)
-    const replay = await apiClient.post('/lists/first/add', { items: newItems }, withKey(key))
+    await api.delete(`/lists/first/items/${added[0]?.id}`)
+    await api.patch(`/lists/first/items/${added[1]?.id}`, { name: 'Broa' }, IF_MATCH_ANY_OPTIONS)
+    const replay = await api.post('/lists/first/add', { items: newItems }, withKey(key))
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [response.json(), 'true'])
     assertProblemResponse(
-      await apiClient.post('/lists/first/add', { items: newItems.slice(1) }, withKey(key)),
+      await api.post('/lists/first/add', { items: newItems.slice(1) }, withKey(key)),
       422,
       'key_reused'
     )
-    assertProblemResponse(await apiClient.post(`/lists/first/changes/${version}/undo`), 409, 'overtaken')
+    assertProblemResponse(await api.post(`/lists/first/changes/${version}/undo`), 409, 'overtaken')
 
     const many = Array.from({ length: 200 }, (_, n) => ({ name: `coisa ${n}` }))
-    const before = await countRows('changes')
-    const largeAdd = parseAddResult(await apiClient.post('/lists/first/add', { items: many }))
+    const before = await countTableRows(site.database, 'changes')
+    const largeAdd = parseAddResult(await api.post('/lists/first/add', { items: many }))
     assert.equal(largeAdd.items.length, 200)
-    assert.equal(await countRows('changes'), before + 1)
-    assert.equal((await apiClient.post(`/lists/first/changes/${largeAdd.version}/undo`)).status, 200)
-    assert.deepEqual((await getSortedNames(apiClient, 'first'))[0], ['Broa', 'Ovos'])
+    assert.equal(await countTableRows(site.database, 'changes'), before + 1)
+    assert.equal((await api.post(`/lists/first/changes/${largeAdd.version}/undo`)).status, 200)
+    assert.deepEqual((await getSortedNames(api, 'first'))[0], ['Broa', 'Ovos'])
 
     for (const [body, pointers] of [
       [{}, ['/items']],
@@ -99,22 +102,18 @@ forEachEngine('API: bulk operations', engine => {
       [{ items: [{ name: 'a' }], colour: 'red' }, ['/colour']],
       [[{ name: 'a' }], ['']]
     ] as const) {
-      const { errors } = assertProblemResponse(await apiClient.post('/lists/first/add', body), 400, 'invalid')
+      const { errors } = assertProblemResponse(await api.post('/lists/first/add', body), 400, 'invalid')
       assert.deepEqual(errors?.map(({ pointer }) => pointer).sort(), [...pointers].sort(), JSON.stringify(body))
     }
     const takenBody = { items: [{ name: 'a' }, { name: 'b', id: clientId }] }
-    const takenProblem = assertProblemResponse(await apiClient.post('/lists/first/add', takenBody), 409, 'id_taken')
+    const takenProblem = assertProblemResponse(await api.post('/lists/first/add', takenBody), 409, 'id_taken')
     assert.deepEqual(
       [takenProblem.detail, takenProblem.errors],
       ['Another item on the list has this id. Nothing was done.', undefined]
     )
     const repeatedId = randomUUID()
     const duplicateBody = { items: [repeatedId, repeatedId].map(id => ({ name: 'a', id })) }
-    const duplicateProblem = assertProblemResponse(
-      await apiClient.post('/lists/first/add', duplicateBody),
-      409,
-      'id_taken'
-    )
+    const duplicateProblem = assertProblemResponse(await api.post('/lists/first/add', duplicateBody), 409, 'id_taken')
     assert.equal(duplicateProblem.detail, 'The same id is in this request twice. Nothing was done.')
     assert.deepEqual(
       duplicateProblem.errors?.map(({ pointer }) => pointer),
@@ -125,7 +124,7 @@ forEachEngine('API: bulk operations', engine => {
       merge: true
     }
     const doubleDuplicateProblem = assertProblemResponse(
-      await apiClient.post('/lists/first/add', doubleDuplicateBody),
+      await api.post('/lists/first/add', doubleDuplicateBody),
       409,
       'id_taken'
     )
@@ -133,60 +132,60 @@ forEachEngine('API: bulk operations', engine => {
       doubleDuplicateProblem.errors?.map(({ pointer }) => pointer),
       ['/items/2/id', '/items/3/id']
     )
-    assert.deepEqual((await getSortedNames(apiClient, 'first'))[0], ['Broa', 'Ovos'])
+    assert.deepEqual((await getSortedNames(api, 'first'))[0], ['Broa', 'Ovos'])
   })
 
   test('POST /add with merge increases existing items, and combines duplicates within the request', async t => {
-    const { apiClient, added } = await createUserWithItems(t, 'Leite')
+    const { api, added } = await createUserWithItems(t, 'Leite')
     const key = randomUUID()
     const body = {
       items: [{ name: 'Pão' }, { name: 'leite', quantity: 2 }, { name: 'PÃO', quantity: 3 }, { name: 'Leite' }],
       merge: true
     }
-    const response = await apiClient.post('/lists/first/add', body, withKey(key))
+    const response = await api.post('/lists/first/add', body, withKey(key))
     const results = parseAddResult(response).items.map(({ id, name, quantity, merged }) => [id, name, quantity, merged])
     const bread = results[0]?.[0]
     const milk = [added[0]?.id, 'Leite', 4, true]
     assert.deepEqual(results, [[bread, 'Pão', 4, false], milk, [bread, 'Pão', 4, false], milk])
-    assert.equal((await getItems(apiClient)).length, 2)
-    await apiClient.patch(`/lists/first/items/${added[0]?.id}`, { quantity: 9, done: true }, IF_MATCH_ANY_OPTIONS)
-    await apiClient.delete(`/lists/first/items/${added[0]?.id}`)
-    assert.deepEqual((await apiClient.post('/lists/first/add', body, withKey(key))).json(), response.json())
+    assert.equal((await api.getItems()).length, 2)
+    await api.patch(`/lists/first/items/${added[0]?.id}`, { quantity: 9, done: true }, IF_MATCH_ANY_OPTIONS)
+    await api.delete(`/lists/first/items/${added[0]?.id}`)
+    assert.deepEqual((await api.post('/lists/first/add', body, withKey(key))).json(), response.json())
     const tooMuch = { items: [{ name: 'Pão', quantity: 9998 }], merge: true }
-    assertProblemResponse(await apiClient.post('/lists/first/add', tooMuch), 409, 'out_of_bounds')
+    assertProblemResponse(await api.post('/lists/first/add', tooMuch), 409, 'out_of_bounds')
   })
 
   test('POST /clear removes ticked items at the given versions, and keeps those that have changed since', async t => {
-    const { apiClient, ids } = await createUserWithItems(t, 'Um', 'Dois', 'Três', 'Quatro', 'Cinco')
+    const { api, ids } = await createUserWithItems(t, 'Um', 'Dois', 'Três', 'Quatro', 'Cinco')
     const tickedVersions: { id: string; version: number }[] = []
     for (const id of ids) {
       const { version } = parseItemResponse(
-        await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+        await api.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
       )
       tickedVersions.push({ id, version })
     }
     const [firstId, secondId, thirdId, fourthId, fifthId] = ids as [string, string, string, string, string]
-    await apiClient.patch(`/lists/first/items/${secondId}`, { done: false }, IF_MATCH_ANY_OPTIONS)
-    await apiClient.post(`/lists/first/items/${thirdId}/adjust`, { by: 1 })
-    await apiClient.delete(`/lists/first/items/${fourthId}`)
+    await api.patch(`/lists/first/items/${secondId}`, { done: false }, IF_MATCH_ANY_OPTIONS)
+    await api.post(`/lists/first/items/${thirdId}/adjust`, { by: 1 })
+    await api.delete(`/lists/first/items/${fourthId}`)
     const key = randomUUID()
-    const response = await apiClient.post('/lists/first/clear', { items: tickedVersions }, withKey(key))
+    const response = await api.post('/lists/first/clear', { items: tickedVersions }, withKey(key))
     const cleared = parseOkJson<{ version: number; removed: string[]; kept: string[]; missing: string[] }>(response)
     assert.deepEqual(
       [cleared.removed.sort(), cleared.kept.sort(), cleared.missing],
       [[firstId, fifthId].sort(), [secondId, thirdId].sort(), [fourthId]]
     )
     assert.deepEqual(
-      (await apiClient.post('/lists/first/clear', { items: tickedVersions }, withKey(key))).json(),
+      (await api.post('/lists/first/clear', { items: tickedVersions }, withKey(key))).json(),
       response.json()
     )
-    assert.deepEqual(await getSortedNames(apiClient, 'first'), [['Dois', 'Três']])
-    await apiClient.post(`/lists/first/changes/${cleared.version}/undo`)
-    assert.deepEqual(await getSortedNames(apiClient, 'first'), [['Cinco', 'Dois', 'Três', 'Um']])
-    const before = await countRows('changes')
-    assertProblemResponse(await apiClient.post('/lists/first/clear', { items: [tickedVersions[3]] }), 404, 'not_found')
+    assert.deepEqual(await getSortedNames(api, 'first'), [['Dois', 'Três']])
+    await api.post(`/lists/first/changes/${cleared.version}/undo`)
+    assert.deepEqual(await getSortedNames(api, 'first'), [['Cinco', 'Dois', 'Três', 'Um']])
+    const before = await countTableRows(site.database, 'changes')
+    assertProblemResponse(await api.post('/lists/first/clear', { items: [tickedVersions[3]] }), 404, 'not_found')
     assertProblemResponse(
-      await apiClient.post('/lists/first/clear', { items: [{ id: '404', version: 1 }] }),
+      await api.post('/lists/first/clear', { items: [{ id: '404', version: 1 }] }),
       404,
       'not_found'
     )
@@ -202,32 +201,31 @@ forEachEngine('API: bulk operations', engine => {
       ],
       undefined
     ]) {
-      assertProblemResponse(await apiClient.post('/lists/first/clear', { items: invalid }), 400, 'invalid')
+      assertProblemResponse(await api.post('/lists/first/clear', { items: invalid }), 400, 'invalid')
     }
-    assert.equal(await countRows('changes'), before)
+    assert.equal(await countTableRows(site.database, 'changes'), before)
   })
 
   test('POST /move and /copy transfer items to another list atomically, and a move can be undone', async t => {
-    const { apiClient, other, ids } = await createUserWithItems(t, 'Um', 'Dois', 'Três')
+    const { api, other, ids } = await createUserWithItems(t, 'Um', 'Dois', 'Três')
     const key = randomUUID()
     const move = { items: ids.slice(0, 2), to: other.id }
-    const response = await apiClient.post('/lists/first/move', move, withKey(key))
+    const response = await api.post('/lists/first/move', move, withKey(key))
     const moved = parseOkJson<{ list: string; version: number; to: { list: string; version: number } }>(response)
     assert.equal(moved.to.list, other.id)
-    assert.deepEqual(await getSortedNames(apiClient, 'first', other.id), [['Três'], ['Dois', 'Um']])
-    for (const id of ids.slice(0, 2))
-      assert.ok(parseItemResponse(await apiClient.get(`/lists/${other.id}/items/${id}`)))
-    const replay = await apiClient.post('/lists/first/move', move, withKey(key))
+    assert.deepEqual(await getSortedNames(api, 'first', other.id), [['Três'], ['Dois', 'Um']])
+    for (const id of ids.slice(0, 2)) assert.ok(parseItemResponse(await api.get(`/lists/${other.id}/items/${id}`)))
+    const replay = await api.post('/lists/first/move', move, withKey(key))
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [response.json(), 'true'])
     assertProblemResponse(
-      await apiClient.post('/lists/first/move', { ...move, to: 'first' }, withKey(key)),
+      await api.post('/lists/first/move', { ...move, to: 'first' }, withKey(key)),
       422,
       'key_reused'
     )
 
-    const before = await countRows('changes')
+    const before = await countTableRows(site.database, 'changes')
     const partlyMissing = assertProblemResponse(
-      await apiClient.post('/lists/first/move', { items: [ids[2], ids[0]], to: other.id }),
+      await api.post('/lists/first/move', { items: [ids[2], ids[0]], to: other.id }),
       404,
       'not_found'
     )
@@ -236,16 +234,12 @@ forEachEngine('API: bulk operations', engine => {
       ['/items/1']
     )
     assertProblemResponse(
-      await apiClient.post('/lists/first/copy', { items: [ids[2], ids[0]], to: other.id }),
+      await api.post('/lists/first/copy', { items: [ids[2], ids[0]], to: other.id }),
       404,
       'not_found'
     )
     for (const path of ['move', 'copy']) {
-      assertProblemResponse(
-        await apiClient.post(`/lists/first/${path}`, { items: [ids[2]], to: 'first' }),
-        409,
-        'same_list'
-      )
+      assertProblemResponse(await api.post(`/lists/first/${path}`, { items: [ids[2]], to: 'first' }), 409, 'same_list')
       for (const body of [
         { items: [ids[2]] },
         { items: [], to: other.id },
@@ -255,62 +249,62 @@ forEachEngine('API: bulk operations', engine => {
         { items: ['a/b'], to: other.id },
         { items: [ids[2]], to: other.id, colour: 'red' }
       ]) {
-        assertProblemResponse(await apiClient.post(`/lists/first/${path}`, body), 400, 'invalid')
+        assertProblemResponse(await api.post(`/lists/first/${path}`, body), 400, 'invalid')
       }
       for (const to of ['404', '99999999999', 'none']) {
-        assertProblemResponse(await apiClient.post(`/lists/first/${path}`, { items: [ids[2]], to }), 404, 'not_found')
+        assertProblemResponse(await api.post(`/lists/first/${path}`, { items: [ids[2]], to }), 404, 'not_found')
       }
     }
-    assert.equal(await countRows('changes'), before)
-    assert.equal((await apiClient.post(`/lists/first/changes/${moved.version}/undo`)).status, 200)
-    assert.deepEqual(await getSortedNames(apiClient, 'first', other.id), [['Dois', 'Três', 'Um'], []])
+    assert.equal(await countTableRows(site.database, 'changes'), before)
+    assert.equal((await api.post(`/lists/first/changes/${moved.version}/undo`)).status, 200)
+    assert.deepEqual(await getSortedNames(api, 'first', other.id), [['Dois', 'Três', 'Um'], []])
 
     const copy = { items: ids, to: other.id, merge: true }
     const copyKey = randomUUID()
-    const copied = await apiClient.post('/lists/first/copy', copy, withKey(copyKey))
+    const copied = await api.post('/lists/first/copy', copy, withKey(copyKey))
     const first = parseAddResult(copied)
     assert.deepEqual(
       [first.list, first.items.length, first.items.some(({ id }) => ids.includes(id))],
       [other.id, 3, false]
     )
     assert.ok(first.items.every(({ merged }) => merged === false))
-    const second = parseAddResult(await apiClient.post('/lists/first/copy', copy))
+    const second = parseAddResult(await api.post('/lists/first/copy', copy))
     assert.ok(second.items.every(({ merged, quantity }) => merged === true && quantity === 2))
-    assert.deepEqual((await apiClient.post('/lists/first/copy', copy, withKey(copyKey))).json(), copied.json())
-    assert.equal((await getItems(apiClient, other.id)).length, 3)
+    assert.deepEqual((await api.post('/lists/first/copy', copy, withKey(copyKey))).json(), copied.json())
+    assert.equal((await api.getItems(other.id)).length, 3)
   })
 
   test('POST /fill adds a template’s items to a list, repeatedly, without changing the template', async t => {
-    const { apiClient, other, ids } = await createUserWithItems(t, 'Leite', 'Pão')
-    await apiClient.post('/lists/first/move', { items: ids, to: other.id })
-    await apiClient.patch(`/lists/${other.id}`, { isTemplate: true }, IF_MATCH_ANY_OPTIONS)
-    await apiClient.post('/lists/first/items', { name: 'Pão', quantity: 2 })
+    const { api, other, ids } = await createUserWithItems(t, 'Leite', 'Pão')
+    await api.post('/lists/first/move', { items: ids, to: other.id })
+    await api.patch(`/lists/${other.id}`, { isTemplate: true }, IF_MATCH_ANY_OPTIONS)
+    await api.post('/lists/first/items', { name: 'Pão', quantity: 2 })
     const key = randomUUID()
-    const filled = await apiClient.post('/lists/first/fill', { from: other.id }, withKey(key))
+    const filled = await api.post('/lists/first/fill', { from: other.id }, withKey(key))
     const outcome = parseAddResult(filled)
     assert.deepEqual(outcome.items.map(({ name, merged, quantity }) => [name, merged, quantity]).sort(), [
       ['Leite', false, 1],
       ['Pão', true, 3]
     ])
-    await apiClient.delete(`/lists/${other.id}`, IF_MATCH_ANY_OPTIONS)
-    const replay = await apiClient.post('/lists/first/fill', { from: other.id }, withKey(key))
+    await api.delete(`/lists/${other.id}`, IF_MATCH_ANY_OPTIONS)
+    const replay = await api.post('/lists/first/fill', { from: other.id }, withKey(key))
     assert.deepEqual(replay.json(), filled.json(), 'replayed although the template is deleted')
-    await apiClient.post(`/lists/${other.id}/restore`)
-    const unmerged = parseAddResult(await apiClient.post('/lists/first/fill', { from: other.id, merge: false }))
+    await api.post(`/lists/${other.id}/restore`)
+    const unmerged = parseAddResult(await api.post('/lists/first/fill', { from: other.id, merge: false }))
     assert.ok(unmerged.items.every(({ merged }) => merged === undefined))
-    assert.deepEqual(await getSortedNames(apiClient, 'first', other.id), [
+    assert.deepEqual(await getSortedNames(api, 'first', other.id), [
       ['Leite', 'Leite', 'Pão', 'Pão'],
       ['Leite', 'Pão']
     ])
-    assertProblemResponse(await apiClient.post('/lists/first/fill', { from: 'first' }), 409, 'same_list')
-    assertProblemResponse(await apiClient.post('/lists/first/fill', { from: '404' }), 404, 'not_found')
-    assertProblemResponse(await apiClient.post('/lists/first/fill', {}), 400, 'invalid')
+    assertProblemResponse(await api.post('/lists/first/fill', { from: 'first' }), 409, 'same_list')
+    assertProblemResponse(await api.post('/lists/first/fill', { from: '404' }), 404, 'not_found')
+    assertProblemResponse(await api.post('/lists/first/fill', {}), 400, 'invalid')
   })
 
   test('GET /lists/:id/shops groups items by shop, in the account’s order', async t => {
-    const { client, apiClient } = await createUser(t)
+    const client = await createTestUser(t, site)
     const added = parseAddResult(
-      await apiClient.post('/lists/first/add', {
+      await client.api.post('/lists/first/add', {
         items: [
           { name: 'Leite', shop: 'Lidl' },
           { name: 'Alface', shop: 'Lidl' },
@@ -322,16 +316,16 @@ forEachEngine('API: bulk operations', engine => {
       })
     ).items
     const sal = added[5]?.id
-    await apiClient.patch(`/lists/first/items/${sal}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+    await client.api.patch(`/lists/first/items/${sal}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     const getItemsByShop = async () => {
       const { shops, done, version } = parseOkJson<{
         version: number
         shops: { name: string; items: string[] }[]
         done: string[]
-      }>(await apiClient.get('/lists/first/shops'))
+      }>(await client.api.get('/lists/first/shops'))
       const getName = (id: string) => added.find(item => item.id === id)?.name
       assert.deepEqual(done, [sal])
-      assert.equal(version, parseListResponse(await apiClient.get('/lists/first')).version)
+      assert.equal(version, parseListResponse(await client.api.get('/lists/first')).version)
       return shops.map(({ name, items }) => [name, ...items.map(getName)])
     }
     assert.deepEqual(
@@ -367,12 +361,12 @@ forEachEngine('API: bulk operations', engine => {
     const [ownItemId] = otherUser.ids
     const foreignListId = owner.other.id
     const tables = ['changes', 'compras', 'lists'] as const
-    const before = await Promise.all(tables.map(countRows))
+    const before = await Promise.all(tables.map(table => countTableRows(site.database, table)))
     const states = await Promise.all([
-      getSortedNames(owner.apiClient, 'first', foreignListId),
-      getSortedNames(otherUser.apiClient, 'first')
+      getSortedNames(owner.api, 'first', foreignListId),
+      getSortedNames(otherUser.api, 'first')
     ])
-    const { apiClient } = otherUser
+    const { api } = otherUser
     const withVersions = (ids: readonly string[]) => ids.map(id => ({ id, version: 1 }))
     const mixed = [...owner.ids, ownItemId]
     for (const [path, body] of [
@@ -391,15 +385,12 @@ forEachEngine('API: bulk operations', engine => {
       [`/lists/${foreignListId}/fill`, { from: 'first' }],
       [`/lists/${foreignListId}/undo`, { since: 0 }]
     ] as const) {
-      assertProblemResponse(await apiClient.post(path, body), 404, 'not_found')
+      assertProblemResponse(await api.post(path, body), 404, 'not_found')
     }
-    assertProblemResponse(await apiClient.get(`/lists/${foreignListId}/shops`), 404, 'not_found')
-    assert.deepEqual(await Promise.all(tables.map(countRows)), before)
+    assertProblemResponse(await api.get(`/lists/${foreignListId}/shops`), 404, 'not_found')
+    assert.deepEqual(await Promise.all(tables.map(table => countTableRows(site.database, table))), before)
     assert.deepEqual(
-      await Promise.all([
-        getSortedNames(owner.apiClient, 'first', foreignListId),
-        getSortedNames(otherUser.apiClient, 'first')
-      ]),
+      await Promise.all([getSortedNames(owner.api, 'first', foreignListId), getSortedNames(otherUser.api, 'first')]),
       states
     )
 
@@ -419,11 +410,11 @@ forEachEngine('API: bulk operations', engine => {
       ['DELETE', ''],
       ['POST', '/adjust', { by: 1 }]
     ] as const) {
-      const missing = await apiClient.call(method, `/lists/first/items/404${suffix}`, {
+      const missing = await api.call(method, `/lists/first/items/404${suffix}`, {
         body: sent,
         headers: { 'if-match': '*' }
       })
-      const foreign = await apiClient.call(method, path + suffix, { body: sent, headers: { 'if-match': '*' } })
+      const foreign = await api.call(method, path + suffix, { body: sent, headers: { 'if-match': '*' } })
       assertProblemResponse(foreign, 404, 'not_found')
       const withoutRequestId = ({ requestId: _, ...rest }: Record<string, unknown>) => rest
       assert.deepEqual(withoutRequestId(foreign.json() as never), withoutRequestId(missing.json() as never))
@@ -435,5 +426,5 @@ forEachEngine('API: bulk operations', engine => {
     assert.ok(getLogLines().every(line => line.includes(`"account":${row?.id_cliente},`)))
   })
 
-  testResponseCoverage()
+  testResponseCoverage(site, 'many')
 })

@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  type ApiClient,
   assertProblemResponse,
   createTempPictureFolder,
+  createTestUser,
   forEachEngine,
   generateTestJpeg,
   parseItemResponse,
   parsePictureUploadResponse,
   sendTestRequest,
-  setUpSuiteApiSite,
+  setUpSuiteSite,
   stripApiPrefix,
+  type TestApi,
   type TestCleanupScope,
   type TestResponse,
   uploadPictureViaApi
@@ -60,24 +61,26 @@ const nonMatchingHeaders = (tag: string): string[] => {
 forEachEngine(
   'ETags',
   engine => {
-    const { site, createUser } = setUpSuiteApiSite(engine, undefined, {
-      FILES_DIR: createTempPictureFolder(),
-      FILES_MS: '60000'
+    const site = setUpSuiteSite(engine, {
+      env: {
+        FILES_DIR: createTempPictureFolder(),
+        FILES_MS: '60000'
+      }
     })
 
     const createItemWithPicture = async (t: TestCleanupScope) => {
-      const { client, apiClient } = await createUser(t)
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
+      const client = await createTestUser(t, site)
+      const { id } = parseItemResponse(await client.api.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
       const path = `/lists/first/items/${id}`
       const picture = parsePictureUploadResponse(
-        await uploadPictureViaApi(apiClient, `${path}/pictures`, await generateTestJpeg())
+        await uploadPictureViaApi(client.api, `${path}/pictures`, await generateTestJpeg())
       )
-      return { client, apiClient, path, picture }
+      return { client, api: client.api, path, picture }
     }
 
     test('If-None-Match returns 304 for weak, listed and proxy-rewritten forms of the ETag', async t => {
-      const { client, apiClient, path, picture } = await createItemWithPicture(t)
-      const token = { authorization: `Bearer ${apiClient.token}` }
+      const { client, api, path, picture } = await createItemWithPicture(t)
+      const token = { authorization: `Bearer ${api.token}` }
       await client.get('/carrinho/')
       const stylesheetPath = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
       const page = `/carrinho/fotografia/${picture.id}`
@@ -114,7 +117,7 @@ forEachEngine(
     })
 
     test('the ETag of a compressed asset does not match the uncompressed one, which a cache may store separately', async t => {
-      const { client } = await createUser(t)
+      const client = await createTestUser(t, site)
       const stylesheetPath = /\/static\/main\.\w+\.css/.exec((await client.get('/carrinho/')).text)?.[0] ?? ''
       const get = (headers: Record<string, string>) =>
         sendTestRequest(`${site.server.url}${stylesheetPath}`, { headers })
@@ -124,23 +127,20 @@ forEachEngine(
     })
 
     test('every write accepts weak, listed and proxy-rewritten forms of the ETag in If-Match', async t => {
-      const { apiClient, path, picture } = await createItemWithPicture(t)
-      const list = (await apiClient.post('/lists', { name: 'Praia' })).json() as { id: string }
+      const { api, path, picture } = await createItemWithPicture(t)
+      const list = (await api.post('/lists', { name: 'Praia' })).json() as { id: string }
       let n = 0
       const writes: Record<string, [string, (options: object) => Promise<TestResponse>]> = {
-        'an item': [path, options => apiClient.patch(path, { quantity: ++n }, options)],
-        'a list': [
-          `/lists/${list.id}`,
-          options => apiClient.patch(`/lists/${list.id}`, { name: `Praia ${++n}` }, options)
-        ],
-        'the order of shops': ['/shops', options => apiClient.put('/shops', { shops: [`Loja ${++n}`] }, options)],
+        'an item': [path, options => api.patch(path, { quantity: ++n }, options)],
+        'a list': [`/lists/${list.id}`, options => api.patch(`/lists/${list.id}`, { name: `Praia ${++n}` }, options)],
+        'the order of shops': ['/shops', options => api.put('/shops', { shops: [`Loja ${++n}`] }, options)],
         'the order in a shop': [
           '/shops/items?shop=Lidl',
-          options => apiClient.put('/shops/items?shop=Lidl', { items: [`Pão ${++n}`] }, options)
+          options => api.put('/shops/items?shop=Lidl', { items: [`Pão ${++n}`] }, options)
         ]
       }
       for (const [label, [etagPath, write]] of Object.entries(writes)) {
-        const getCurrentEtag = async () => String((await apiClient.get(etagPath)).headers.etag)
+        const getCurrentEtag = async () => String((await api.get(etagPath)).headers.etag)
         const [nonMatching, matching] =
           etagPath === path
             ? [nonMatchingHeaders(await getCurrentEtag()), matchingHeaders]
@@ -160,15 +160,15 @@ forEachEngine(
         [`/lists/${list.id}`, `/lists/${list.id}`, 'a list']
       ]
       for (const [etagPath, deletePath, label] of removals)
-        await assertConditionalDelete(apiClient, etagPath, deletePath, label)
+        await assertConditionalDelete(api, etagPath, deletePath, label)
     })
 
     test('a retry with the weak form of the If-Match ETag is replayed under the same idempotency key', async t => {
-      const { apiClient, path } = await createItemWithPicture(t)
-      const tag = String((await apiClient.get(path)).headers.etag)
+      const { api, path } = await createItemWithPicture(t)
+      const tag = String((await api.get(path)).headers.etag)
       const key = { 'idempotency-key': 'once' }
-      const first = await apiClient.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': tag } })
-      const replay = await apiClient.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': `W/${tag}` } })
+      const first = await api.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': tag } })
+      const replay = await api.patch(path, { quantity: 7 }, { headers: { ...key, 'if-match': `W/${tag}` } })
       assert.deepEqual([replay.status, replay.headers['idempotency-replayed']], [200, 'true'])
       assert.deepEqual(replay.json(), first.json())
     })
@@ -180,15 +180,15 @@ forEachEngine(
  * Asserts that DELETE fails with an ETag that never existed, and succeeds with the current one as a proxy rewrites it.
  */
 async function assertConditionalDelete(
-  apiClient: ApiClient,
+  api: TestApi,
   etagPath: string,
   deletePath: string,
   label: string
 ): Promise<void> {
-  const tag = String((await apiClient.get(etagPath)).headers.etag)
-  const rejected = await apiClient.delete(deletePath, { headers: { 'if-match': 'W/"0-gzip"' } })
+  const tag = String((await api.get(etagPath)).headers.etag)
+  const rejected = await api.delete(deletePath, { headers: { 'if-match': 'W/"0-gzip"' } })
   assertProblemResponse(rejected, 412, 'precondition_failed')
-  const accepted = await apiClient.delete(deletePath, {
+  const accepted = await api.delete(deletePath, {
     headers: { 'if-match': `"0", W/${tag.replace(/"$/, '-gzip"')}` }
   })
   assert.equal(accepted.status, 200, `${label}: ${accepted.text}`)

@@ -4,44 +4,45 @@ import { test } from 'node:test'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
-  ApiClient,
   assertProblemResponse,
-  createSignedInBrowser,
+  countTableRows,
+  createSignedInClient,
   createTestApiToken,
   createTestDatabase,
+  createTestUser,
   eventually,
   forEachEngine,
   IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
   registerTestCleanup,
-  setUpSuiteApiSite,
   setUpSuiteSite,
   startFaultInjectingTcpProxy,
   startTestServerProcess,
   type TestCleanupScope,
+  TestClient,
   type TestDatabaseEngine,
   type TestResponse
 } from '../helper.ts'
 
 forEachEngine('API: idempotency keys', engine => {
-  const { site, createUser, getItems, countRows } = setUpSuiteApiSite(engine)
+  const site = setUpSuiteSite(engine)
 
   test('a write with a missing or malformed key is rejected; a retry with the same key is applied once and replayed', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const body = { name: 'Ovos', quantity: 12 }
     for (const key of [undefined, '', ' ', 'two words', '"', '""', 'x'.repeat(201), 'chave é', 'a"b']) {
       const raw = Buffer.from(key ?? '', 'utf8').toString('latin1')
-      const rejected = await apiClient.post('/lists/first/items', body, {
+      const rejected = await api.post('/lists/first/items', body, {
         headers: { 'idempotency-key': key === undefined ? undefined : raw }
       })
       assert.equal(rejected.status, 400, String(key))
       assertProblemResponse(rejected, 400, key === undefined ? 'key_missing' : 'key_malformed')
     }
-    assert.equal((await getItems(apiClient)).length, 0)
+    assert.equal((await api.getItems()).length, 0)
 
-    const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))
-    const id = parseItemResponse(await apiClient.post('/lists/first/items', { ...body, id: randomUUID() })).id
+    const list = parseListResponse(await api.post('/lists', { name: 'Festa' }))
+    const id = parseItemResponse(await api.post('/lists/first/items', { ...body, id: randomUUID() })).id
     const steps: [string, string, unknown, unknown][] = [
       ['POST', '/lists/first/items', body, { ...body, quantity: 6 }],
       ['POST', '/lists/first/items', { ...body, id: randomUUID() }, { ...body, id: randomUUID() }],
@@ -56,12 +57,12 @@ forEachEngine('API: idempotency keys', engine => {
     for (const [method, path, originalBody, otherBody] of steps) {
       const key = `"${randomUUID()}"`
       const headers = { 'idempotency-key': key, ...(method === 'POST' ? {} : { 'if-match': '*' }) }
-      const first = await apiClient.call(method, path, { body: originalBody, headers })
+      const first = await api.call(method, path, { body: originalBody, headers })
       assert.ok(first.status < 300, `${method} ${path}: ${first.text}`)
       assert.equal(first.headers['idempotency-replayed'], undefined)
-      const before = await countRows('changes')
+      const before = await countTableRows(site.database, 'changes')
       const [replay, secondReplay] = await Promise.all(
-        [1, 2].map(() => apiClient.call(method, path, { body: originalBody, headers }))
+        [1, 2].map(() => api.call(method, path, { body: originalBody, headers }))
       )
       for (const response of [replay, secondReplay]) {
         assert.equal(response?.status, first.status, `${method} ${path}: ${response?.text}`)
@@ -69,26 +70,26 @@ forEachEngine('API: idempotency keys', engine => {
         assert.equal(response?.headers['idempotency-replayed'], 'true')
       }
       if (otherBody !== undefined) {
-        assertProblemResponse(await apiClient.call(method, path, { body: otherBody, headers }), 422, 'key_reused')
+        assertProblemResponse(await api.call(method, path, { body: otherBody, headers }), 422, 'key_reused')
       }
       assertProblemResponse(
-        await apiClient.post('/lists/first/items', { name: 'Outra coisa' }, { headers }),
+        await api.post('/lists/first/items', { name: 'Outra coisa' }, { headers }),
         422,
         'key_reused'
       )
-      assert.equal(await countRows('changes'), before, `${method} ${path} was applied again`)
+      assert.equal(await countTableRows(site.database, 'changes'), before, `${method} ${path} was applied again`)
     }
   })
 
   test('concurrent requests with the same key are applied once, also across servers', async t => {
-    const { client, apiClient } = await createUser(t)
-    const startSecondServer = () => startTestServerProcess(t, { ...site.database.env, API_LIMIT: '100000' })
+    const client = await createTestUser(t, site)
+    const startSecondServer = () => startTestServerProcess(t, site.database.env)
     const otherServerClient =
-      engine === 'sqlite' ? apiClient : new ApiClient(await startSecondServer(), apiClient.token)
+      engine === 'sqlite' ? client.api : new TestClient(t, await startSecondServer(), client.api.token).api
     for (let round = 0; round < 10; round++) {
       const headers = { 'idempotency-key': randomUUID() }
       const responses = await Promise.all(
-        [apiClient, otherServerClient, apiClient, otherServerClient].map(sender =>
+        [client.api, otherServerClient, client.api, otherServerClient].map(sender =>
           sender.post('/lists/first/items', { name: `Pera ${round}` }, { headers })
         )
       )
@@ -102,12 +103,12 @@ forEachEngine('API: idempotency keys', engine => {
   })
 
   test('a retry gets the original response, whatever has changed since', async t => {
-    const { apiClient } = await createUser(t)
-    const list = parseListResponse(await apiClient.post('/lists', { name: 'Festa' }))
+    const { api } = await createTestUser(t, site)
+    const list = parseListResponse(await api.post('/lists', { name: 'Festa' }))
     const base = `/lists/${list.id}`
     const id = randomUUID()
-    await apiClient.post(`${base}/items`, { name: 'Leite', quantity: 2, note: 'fresco', id })
-    const { id: numericId } = parseItemResponse(await apiClient.post(`${base}/items`, { name: 'Pão', shop: 'Padaria' }))
+    await api.post(`${base}/items`, { name: 'Leite', quantity: 2, note: 'fresco', id })
+    const { id: numericId } = parseItemResponse(await api.post(`${base}/items`, { name: 'Pão', shop: 'Padaria' }))
     const writes: [string, string, unknown][] = [
       ['PATCH', `${base}/items/${id}`, { done: true }],
       ['POST', `${base}/items/${id}/adjust`, { by: 1 }],
@@ -131,32 +132,32 @@ forEachEngine('API: idempotency keys', engine => {
     }))
     const originals: TestResponse[] = []
     for (const { method, path, ...call } of calls) {
-      const response = await apiClient.call(method, path, call)
+      const response = await api.call(method, path, call)
       assert.ok(response.status < 300, `${method} ${path}: ${response.text}`)
       originals.push(response)
     }
     const assertReplayed = async (label: string) => {
-      const before = await countRows('changes')
+      const before = await countTableRows(site.database, 'changes')
       for (const [index, { method, path, ...call }] of calls.entries()) {
-        const [first, replay] = [originals[index], await apiClient.call(method, path, call)]
+        const [first, replay] = [originals[index], await api.call(method, path, call)]
         assert.deepEqual(
           [replay.status, replay.json(), replay.headers.etag, replay.headers['idempotency-replayed']],
           [first?.status, first?.json(), first?.headers.etag, 'true'],
           `${label}: ${method} ${path} ${JSON.stringify(call.body)}`
         )
       }
-      assert.equal(await countRows('changes'), before)
+      assert.equal(await countTableRows(site.database, 'changes'), before)
     }
     await assertReplayed('immediately')
-    await apiClient.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, IF_MATCH_ANY_OPTIONS)
-    await apiClient.patch(base, { name: 'Outra' }, IF_MATCH_ANY_OPTIONS)
+    await api.patch(`${base}/items/${id}`, { quantity: 9, note: '', done: false }, IF_MATCH_ANY_OPTIONS)
+    await api.patch(base, { name: 'Outra' }, IF_MATCH_ANY_OPTIONS)
     await assertReplayed('after edits')
-    await apiClient.delete(`${base}/items/${id}`)
-    await apiClient.post(`${base}/move`, { items: [numericId], to: 'first' })
+    await api.delete(`${base}/items/${id}`)
+    await api.post(`${base}/move`, { items: [numericId], to: 'first' })
     await assertReplayed('after deleting and moving the items')
-    await apiClient.delete(base, IF_MATCH_ANY_OPTIONS)
+    await api.delete(base, IF_MATCH_ANY_OPTIONS)
     await assertReplayed('after deleting the list')
-    await apiClient.post(`${base}/restore`)
+    await api.post(`${base}/restore`)
     await assertReplayed('after restoring the list')
   })
 })
@@ -164,21 +165,21 @@ forEachEngine('API: idempotency keys', engine => {
 forEachEngine(
   'API: a write that waits for a database lock',
   engine => {
-    const site = setUpSuiteSite(engine, { DB_REQUEST_MS: '60000', DB_STATEMENT_MS: '60000' })
+    const site = setUpSuiteSite(engine, { env: { DB_REQUEST_MS: '60000', DB_STATEMENT_MS: '60000' } })
 
     test('a retry gets 409 in_progress while the write waits, and a replay once it has finished', async t => {
-      const { account } = await createSignedInBrowser(t, site.server)
-      const apiClient = new ApiClient(site.server, await createTestApiToken(site, account.email, 'write'))
-      await apiClient.post('/lists/first/items', { name: 'Sal' })
+      const { account } = await createSignedInClient(t, site.server)
+      const api = new TestClient(t, site.server, await createTestApiToken(site, account.email, 'write')).api
+      await api.post('/lists/first/items', { name: 'Sal' })
       const lock = await lockAllLists(t, engine, site.database.url as string)
       const headers = { 'idempotency-key': randomUUID() }
-      const send = () => apiClient.post('/lists/first/items', { name: 'Açúcar' }, { headers })
+      const send = () => api.post('/lists/first/items', { name: 'Açúcar' }, { headers })
       const pending = [send(), send()]
       const early = await Promise.race(pending)
       assertProblemResponse(early, 409, 'in_progress')
       assert.equal(early.headers['retry-after'], '1')
       // A request with another key also waits, and is not treated as a retry.
-      const other = apiClient.post('/lists/first/items', { name: 'Mel' })
+      const other = api.post('/lists/first/items', { name: 'Mel' })
       await lock.release()
       const responses = await Promise.all(pending)
       assert.deepEqual(responses.map(({ status }) => status).sort(), [201, 409])
@@ -189,7 +190,7 @@ forEachEngine(
         [replay.status, replay.json(), replay.headers['idempotency-replayed']],
         [201, succeeded?.json(), 'true']
       )
-      assertProblemResponse(await apiClient.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
+      assertProblemResponse(await api.post('/lists/first/items', { name: 'Fel' }, { headers }), 422, 'key_reused')
     })
   },
   { only: ['mariadb', 'postgres'] }
@@ -202,20 +203,19 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url as string).port))
       const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
-      const { account } = await createSignedInBrowser(t, server)
-      const apiClient = new ApiClient(server, await createTestApiToken({ database }, account.email, 'write'))
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Sal' }))
+      const { account } = await createSignedInClient(t, server)
+      const api = new TestClient(t, server, await createTestApiToken({ database }, account.email, 'write')).api
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Sal' }))
       let added = 1
       for (const breakConnection of [() => proxy.cut(), () => proxy.freeze()]) {
         const writes = ['Mel', 'Pera'].map(
-          name => () =>
-            apiClient.post('/lists/first/items', { name }, { headers: { 'idempotency-key': `${name}-${added}` } })
+          name => () => api.post('/lists/first/items', { name }, { headers: { 'idempotency-key': `${name}-${added}` } })
         )
         await breakConnection()
         const responses = await Promise.all([
-          apiClient.get('/lists/first/items'),
-          apiClient.get('/account'),
-          apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
+          api.get('/lists/first/items'),
+          api.get('/account'),
+          api.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
           ...writes.map(write => write())
         ])
         for (const response of responses) {
@@ -223,14 +223,14 @@ forEachEngine(
           assert.ok(Number(response.headers['retry-after']) > 0, response.headers['retry-after'])
         }
         await proxy.restore()
-        await eventually(async () => assert.equal((await apiClient.get('/account')).status, 200))
+        await eventually(async () => assert.equal((await api.get('/account')).status, 200))
         for (const write of writes) {
           const response = await write()
           assert.equal(response.status, 201, response.text)
           assert.deepEqual((await write()).json(), response.json())
         }
         added += writes.length
-        const { items } = (await apiClient.get('/lists/first/items')).json() as { items: unknown[] }
+        const { items } = (await api.get('/lists/first/items')).json() as { items: unknown[] }
         assert.equal(items.length, added)
       }
     })

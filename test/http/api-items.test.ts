@@ -3,23 +3,25 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
   assertProblemResponse,
+  createTestUser,
   forEachEngine,
   IF_MATCH_ANY_OPTIONS,
   type ItemResponseBody,
   type ListResponseBody,
   parseItemResponse,
   pluckNames,
-  setUpSuiteApiSite,
-  type TestResponse
+  setUpSuiteSite,
+  type TestResponse,
+  testResponseCoverage
 } from '../helper.ts'
 
 forEachEngine('API: items', engine => {
-  const { site, createUser, getItems, testResponseCoverage } = setUpSuiteApiSite(engine, 'items')
+  const site = setUpSuiteSite(engine)
 
   test('an item with a client-chosen id can be added, read, edited, ticked and deleted', async t => {
-    const { client, apiClient } = await createUser(t)
+    const client = await createTestUser(t, site)
     const id = randomUUID()
-    const added = await apiClient.post('/lists/first/items', {
+    const added = await client.api.post('/lists/first/items', {
       id,
       name: ' Laranjas ',
       quantity: 1.5,
@@ -54,14 +56,14 @@ forEachEngine('API: items', engine => {
       'the legacy quantity column is filled'
     )
 
-    const fetched = await apiClient.get(`/lists/first/items/${id}`)
+    const fetched = await client.api.get(`/lists/first/items/${id}`)
     assert.deepEqual([parseItemResponse(fetched), fetched.headers.etag], [item, added.headers.etag])
-    const conditional = await apiClient.get(`/lists/first/items/${id}`, {
+    const conditional = await client.api.get(`/lists/first/items/${id}`, {
       headers: { 'if-none-match': String(fetched.headers.etag) }
     })
     assert.equal(conditional.status, 304)
 
-    const edited = await apiClient.patch(
+    const edited = await client.api.patch(
       `/lists/first/items/${id}`,
       { quantity: 0.25, note: '' },
       { headers: { 'if-match': String(fetched.headers.etag) } }
@@ -71,39 +73,39 @@ forEachEngine('API: items', engine => {
       [0.25, '', 'Laranjas']
     )
     const ticked = parseItemResponse(
-      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+      await client.api.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     )
     assert.ok(ticked.done && Math.abs(Date.parse(ticked.doneAt ?? '') - Date.now()) < 10 * 60_000)
     const tickedAgain = parseItemResponse(
-      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+      await client.api.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     )
     assert.equal(tickedAgain.doneAt, ticked.doneAt, 'done is a state, not a toggle')
     assert.equal(
-      parseItemResponse(await apiClient.patch(`/lists/first/items/${id}`, { done: false }, IF_MATCH_ANY_OPTIONS))
+      parseItemResponse(await client.api.patch(`/lists/first/items/${id}`, { done: false }, IF_MATCH_ANY_OPTIONS))
         .doneAt,
       null
     )
 
-    const removed = await apiClient.delete(`/lists/first/items/${id}`)
+    const removed = await client.api.delete(`/lists/first/items/${id}`)
     assert.equal(removed.status, 200)
-    assertProblemResponse(await apiClient.get(`/lists/first/items/${id}`), 404, 'not_found')
-    assertProblemResponse(await apiClient.delete(`/lists/first/items/${id}`), 404, 'not_found')
+    assertProblemResponse(await client.api.get(`/lists/first/items/${id}`), 404, 'not_found')
+    assertProblemResponse(await client.api.delete(`/lists/first/items/${id}`), 404, 'not_found')
     assertProblemResponse(
-      await apiClient.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
+      await client.api.patch(`/lists/first/items/${id}`, { done: true }, IF_MATCH_ANY_OPTIONS),
       404,
       'not_found'
     )
   })
 
   test('items added on the page are available in the API, and vice versa', async t => {
-    const { client, apiClient } = await createUser(t)
+    const client = await createTestUser(t, site)
     await client.addItem({ tipo: 'Pão', local: 'Padaria', quantidade: 2 })
-    const [bread] = await getItems(apiClient)
+    const [bread] = await client.api.getItems()
     assert.deepEqual([bread?.name, bread?.quantity, bread?.shop], ['Pão', 2, 'Padaria'])
-    assert.equal(parseItemResponse(await apiClient.get(`/lists/first/items/${bread?.id}`)).name, 'Pão')
-    const milk = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Leite' }))
+    assert.equal(parseItemResponse(await client.api.get(`/lists/first/items/${bread?.id}`)).name, 'Pão')
+    const milk = parseItemResponse(await client.api.post('/lists/first/items', { name: 'Leite' }))
     assert.deepEqual([milk.quantity, milk.unit, milk.shop, milk.note], [1, '', '', ''])
-    assert.equal(parseItemResponse(await apiClient.get(`/lists/first/items/${milk.id}`)).name, 'Leite')
+    assert.equal(parseItemResponse(await client.api.get(`/lists/first/items/${milk.id}`)).name, 'Leite')
     assert.deepEqual(
       (await client.items()).map(({ tipo }) => tipo),
       ['Leite', 'Pão']
@@ -111,41 +113,39 @@ forEachEngine('API: items', engine => {
   })
 
   test('POST /adjust applies all concurrent increments, and rejects invalid amounts', async t => {
-    const { apiClient } = await createUser(t)
-    const { id } = parseItemResponse(
-      await apiClient.post('/lists/first/items', { name: 'Maçãs', quantity: 1, unit: 'kg' })
-    )
+    const { api } = await createTestUser(t, site)
+    const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Maçãs', quantity: 1, unit: 'kg' }))
     const responses = await Promise.all(
-      Array.from({ length: 8 }, () => apiClient.post(`/lists/first/items/${id}/adjust`, { by: 0.25 }))
+      Array.from({ length: 8 }, () => api.post(`/lists/first/items/${id}/adjust`, { by: 0.25 }))
     )
     for (const response of responses) assert.equal(response.status, 200, response.text)
-    assert.equal(parseItemResponse(await apiClient.get(`/lists/first/items/${id}`)).quantity, 3)
+    assert.equal(parseItemResponse(await api.get(`/lists/first/items/${id}`)).quantity, 3)
     for (const by of [-3, -9999, 9999]) {
       const { errors } = assertProblemResponse(
-        await apiClient.post(`/lists/first/items/${id}/adjust`, { by }),
+        await api.post(`/lists/first/items/${id}/adjust`, { by }),
         400,
         'invalid'
       )
       assert.equal(errors?.[0]?.field, 'by')
     }
     for (const by of [0, 0.0001, 'one', null, 10_000]) {
-      assertProblemResponse(await apiClient.post(`/lists/first/items/${id}/adjust`, { by }), 400, 'invalid')
+      assertProblemResponse(await api.post(`/lists/first/items/${id}/adjust`, { by }), 400, 'invalid')
     }
-    assertProblemResponse(await apiClient.post('/lists/first/items/404/adjust', { by: 1 }), 404, 'not_found')
+    assertProblemResponse(await api.post('/lists/first/items/404/adjust', { by: 1 }), 404, 'not_found')
   })
 
   test('a duplicate item id in a list returns 409, and ids are case-sensitive', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const id = randomUUID()
-    await apiClient.post('/lists/first/items', { name: 'Um', id })
-    assertProblemResponse(await apiClient.post('/lists/first/items', { name: 'Dois', id }), 409, 'id_taken')
-    assert.deepEqual(pluckNames(await getItems(apiClient)), ['Um'])
-    const upperCase = await apiClient.post('/lists/first/items', { name: 'Três', id: id.toUpperCase() })
+    await api.post('/lists/first/items', { name: 'Um', id })
+    assertProblemResponse(await api.post('/lists/first/items', { name: 'Dois', id }), 409, 'id_taken')
+    assert.deepEqual(pluckNames(await api.getItems()), ['Um'])
+    const upperCase = await api.post('/lists/first/items', { name: 'Três', id: id.toUpperCase() })
     assert.equal(upperCase.status, /[a-f]/.test(id) ? 201 : 409)
   })
 
   test('validation errors name each invalid field, and nothing is stored', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const valid = { name: 'Sal' }
     for (const [body, fields] of [
       [{}, ['name']],
@@ -182,7 +182,7 @@ forEachEngine('API: items', engine => {
       [{ quantity: 0, note: 1, colour: 1 }, ['name', 'quantity', 'note', 'colour']],
       [{ name: ' ', unit: '!' }, ['name', 'unit']]
     ] as const) {
-      const { errors } = assertProblemResponse(await apiClient.post('/lists/first/items', body), 400, 'invalid')
+      const { errors } = assertProblemResponse(await api.post('/lists/first/items', body), 400, 'invalid')
       assert.deepEqual(new Set(errors?.map(({ field }) => field)), new Set(fields), JSON.stringify(body))
       for (const error of errors ?? []) {
         assert.deepEqual([error.in, error.pointer], ['body', `/${error.field}`])
@@ -190,23 +190,16 @@ forEachEngine('API: items', engine => {
       }
     }
     for (const body of [[], null, 'Sal', 7, [valid]]) {
-      assertProblemResponse(await apiClient.post('/lists/first/items', body), 400, 'invalid')
+      assertProblemResponse(await api.post('/lists/first/items', body), 400, 'invalid')
     }
-    assertProblemResponse(await apiClient.post('/lists/first/items', undefined), 400, 'invalid')
-    const { id } = parseItemResponse(await apiClient.post('/lists/first/items', valid))
+    assertProblemResponse(await api.post('/lists/first/items', undefined), 400, 'invalid')
+    const { id } = parseItemResponse(await api.post('/lists/first/items', valid))
     for (const body of [{}, { done: 'true' }, { done: null }, { name: '' }, { id: 'other' }, { quantity: 0 }]) {
-      assertProblemResponse(
-        await apiClient.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY_OPTIONS),
-        400,
-        'invalid'
-      )
+      assertProblemResponse(await api.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY_OPTIONS), 400, 'invalid')
     }
     const getErrorDetail = async (body: object) =>
-      assertProblemResponse(
-        await apiClient.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY_OPTIONS),
-        400,
-        'invalid'
-      ).errors?.[0]?.detail
+      assertProblemResponse(await api.patch(`/lists/first/items/${id}`, body, IF_MATCH_ANY_OPTIONS), 400, 'invalid')
+        .errors?.[0]?.detail
     assert.equal(await getErrorDetail({ quantity: 0 }), 'It has to be more than 0.')
     assert.equal(await getErrorDetail({}), 'There is nothing to change here: name at least one field.')
     for (const body of [
@@ -218,17 +211,17 @@ forEachEngine('API: items', engine => {
       { name: 1 },
       { name: 'a', more: 1 }
     ]) {
-      assertProblemResponse(await apiClient.post('/lists', body), 400, 'invalid')
-      assertProblemResponse(await apiClient.patch('/lists/first', body, IF_MATCH_ANY_OPTIONS), 400, 'invalid')
+      assertProblemResponse(await api.post('/lists', body), 400, 'invalid')
+      assertProblemResponse(await api.patch('/lists/first', body, IF_MATCH_ANY_OPTIONS), 400, 'invalid')
     }
-    assert.deepEqual(pluckNames(await getItems(apiClient)), ['Sal'])
-    assert.equal(((await apiClient.get('/lists')).json() as { lists: ListResponseBody[] }).lists.length, 1)
+    assert.deepEqual(pluckNames(await api.getItems()), ['Sal'])
+    assert.equal(((await api.get('/lists')).json() as { lists: ListResponseBody[] }).lists.length, 1)
   })
 
   test('rejects a body that is malformed JSON, has duplicate members, is too large, has another content type or is not UTF-8', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const send = (raw: string | Buffer, headers: Record<string, string> = {}) =>
-      apiClient.call('POST', '/lists/first/items', { raw, headers: { 'content-type': 'application/json', ...headers } })
+      api.call('POST', '/lists/first/items', { raw, headers: { 'content-type': 'application/json', ...headers } })
     for (const raw of [
       '{',
       '{"name":"a",}',
@@ -275,8 +268,8 @@ forEachEngine('API: items', engine => {
       'not_utf8'
     )
     assertProblemResponse(await send('{"name":"\\ud83e"}'), 400, 'invalid')
-    assert.deepEqual(await getItems(apiClient), [])
-    const merged = await apiClient.call('POST', '/lists/first/items', {
+    assert.deepEqual(await api.getItems(), [])
+    const merged = await api.call('POST', '/lists/first/items', {
       raw: '{"name":"Ação 🍊"}',
       headers: { 'content-type': 'application/merge-patch+json; charset=UTF-8' }
     })
@@ -284,7 +277,7 @@ forEachEngine('API: items', engine => {
   })
 
   test('pagination returns each item of a long list exactly once', async t => {
-    const { client, apiClient } = await createUser(t)
+    const client = await createTestUser(t, site)
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${client.account.email}'`)
     const values = Array.from({ length: 620 }, (_, n) => `(${row?.id_cliente}, 'artigo ${n}', 1, 'loja')`)
     await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${values.join(', ')}`)
@@ -292,7 +285,7 @@ forEachEngine('API: items', engine => {
     let path: string | null = '/lists/first/items?limit=250'
     let pages = 0
     while (path !== null) {
-      const response: TestResponse = await apiClient.get(path)
+      const response: TestResponse = await client.api.get(path)
       const page = response.json() as { items: ItemResponseBody[]; next: string | null }
       names.push(...pluckNames(page.items))
       if (page.next === null) assert.equal(response.headers.link, undefined)
@@ -301,8 +294,8 @@ forEachEngine('API: items', engine => {
       pages++
     }
     assert.equal(pages, 3)
-    const { etag = '' } = (await apiClient.get('/lists/first/items?limit=1')).headers
-    const conditional = await apiClient.get('/lists/first/items?limit=1', { headers: { 'if-none-match': etag } })
+    const { etag = '' } = (await client.api.get('/lists/first/items?limit=1')).headers
+    const conditional = await client.api.get('/lists/first/items?limit=1', { headers: { 'if-none-match': etag } })
     assert.equal(conditional.status, 304)
     assert.deepEqual(
       names,
@@ -311,38 +304,38 @@ forEachEngine('API: items', engine => {
   })
 
   test('PATCH returns 428 without If-Match, and 412 with the current item for a stale ETag', async t => {
-    const { apiClient } = await createUser(t)
-    const item = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Queijo', quantity: 1 }))
+    const { api } = await createTestUser(t, site)
+    const item = parseItemResponse(await api.post('/lists/first/items', { name: 'Queijo', quantity: 1 }))
     const path = `/lists/first/items/${item.id}`
-    assertProblemResponse(await apiClient.patch(path, { quantity: 2 }), 428, 'precondition_required')
-    await apiClient.patch(path, { quantity: 3 }, { headers: { 'if-match': `"${item.version}"` } })
+    assertProblemResponse(await api.patch(path, { quantity: 2 }), 428, 'precondition_required')
+    await api.patch(path, { quantity: 3 }, { headers: { 'if-match': `"${item.version}"` } })
     for (const etag of [`"${item.version}"`, '"0"', '"another"', 'W/"1"', '', '"1", "99"', item.version.toString()]) {
-      const rejected = await apiClient.patch(path, { quantity: 9 }, { headers: { 'if-match': etag } })
+      const rejected = await api.patch(path, { quantity: 9 }, { headers: { 'if-match': etag } })
       const { current } = assertProblemResponse(rejected, 412, 'precondition_failed')
       assert.deepEqual([current?.quantity, current?.id], [3, item.id], etag)
       assert.equal(rejected.headers.etag, `"${current?.version}"`)
-      assertProblemResponse(await apiClient.delete(path, { headers: { 'if-match': etag } }), 412, 'precondition_failed')
+      assertProblemResponse(await api.delete(path, { headers: { 'if-match': etag } }), 412, 'precondition_failed')
     }
-    assert.equal(parseItemResponse(await apiClient.get(path)).quantity, 3)
+    assert.equal(parseItemResponse(await api.get(path)).quantity, 3)
   })
 
   test('reading or adding items returns 404 for an unknown list', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     for (const list of ['404', '0x1', 'none']) {
-      assertProblemResponse(await apiClient.get(`/lists/${list}/items`), 404, 'not_found')
-      assertProblemResponse(await apiClient.post(`/lists/${list}/items`, { name: 'x' }), 404, 'not_found')
+      assertProblemResponse(await api.get(`/lists/${list}/items`), 404, 'not_found')
+      assertProblemResponse(await api.post(`/lists/${list}/items`, { name: 'x' }), 404, 'not_found')
     }
   })
 
   test('POST with merge increases the quantity of a matching item, and reports merged', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const milk = parseItemResponse(
-      await apiClient.post('/lists/first/items', { name: 'Leite', quantity: 2, unit: 'l', shop: 'Lidl' })
+      await api.post('/lists/first/items', { name: 'Leite', quantity: 2, unit: 'l', shop: 'Lidl' })
     )
     assert.equal(milk.merged, undefined)
-    await apiClient.patch(`/lists/first/items/${milk.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+    await api.patch(`/lists/first/items/${milk.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     const add = (body: object, key = randomUUID()) =>
-      apiClient.post(
+      api.post(
         '/lists/first/items',
         { name: 'leite', unit: 'L', merge: true, ...body },
         { headers: { 'idempotency-key': key } }
@@ -370,11 +363,11 @@ forEachEngine('API: items', engine => {
     assert.deepEqual([unmerged.status, parseItemResponse(unmerged).merged], [201, undefined])
     assertProblemResponse(await add({ quantity: 9999 }), 409, 'out_of_bounds')
     assertProblemResponse(await add({ merge: 'yes' }), 400, 'invalid')
-    await apiClient.delete(`/lists/first/items/${milk.id}`)
+    await api.delete(`/lists/first/items/${milk.id}`)
     const reused = await add({ quantity: 0.5, id: undefined }, key)
     assertProblemResponse(reused, 422, 'key_reused')
-    assert.equal((await getItems(apiClient)).length, 2)
+    assert.equal((await api.getItems()).length, 2)
   })
 
-  testResponseCoverage()
+  testResponseCoverage(site, 'items')
 })

@@ -1,28 +1,30 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  type ApiClient,
   assertProblemResponse,
+  createTestUser,
   forEachEngine,
   parseItemResponse,
   parseListResponse,
-  setUpSuiteApiSite,
-  TestBrowser
+  setUpSuiteSite,
+  type TestApi,
+  TestClient,
+  testResponseCoverage
 } from '../helper.ts'
 
 forEachEngine('API: members, invitations and guest links', engine => {
-  const { site, createUser, testResponseCoverage } = setUpSuiteApiSite(engine, 'members')
+  const site = setUpSuiteSite(engine)
 
-  const invite = async (apiClient: ApiClient, body: object = {}): Promise<string> => {
-    const response = await apiClient.post('/lists/first/invitations', body)
+  const invite = async (api: TestApi, body: object = {}): Promise<string> => {
+    const response = await api.post('/lists/first/invitations', body)
     assert.equal(response.status, 201, response.text)
     return (response.json() as { url: string }).url.split('/').at(-1) ?? ''
   }
-  const getMembers = async (apiClient: ApiClient, list = 'first') =>
-    ((await apiClient.get(`/lists/${list}/members`)).json() as { members: { id: string; role: string }[] }).members
+  const getMembers = async (api: TestApi, list = 'first') =>
+    ((await api.get(`/lists/${list}/members`)).json() as { members: { id: string; role: string }[] }).members
 
   test('an account can accept an invitation, is limited by its role, and can leave', async t => {
-    const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
+    const [{ api: ownerClient }, { api: memberClient }] = [await createTestUser(t, site), await createTestUser(t, site)]
     const joined = parseListResponse(
       await memberClient.post(`/invitations/${await invite(ownerClient, { role: 'reader' })}/accept`)
     )
@@ -44,10 +46,10 @@ forEachEngine('API: members, invitations and guest links', engine => {
   })
 
   test('an invitation can be accepted only once, and a retried request returns the same invitation', async t => {
-    const [{ apiClient: ownerClient }, { apiClient: memberClient }, { apiClient: outsiderClient }] = [
-      await createUser(t),
-      await createUser(t),
-      await createUser(t)
+    const [{ api: ownerClient }, { api: memberClient }, { api: outsiderClient }] = [
+      await createTestUser(t, site),
+      await createTestUser(t, site),
+      await createTestUser(t, site)
     ]
     const token = await invite(ownerClient)
     const { id } = parseListResponse(await memberClient.post(`/invitations/${token}/accept`))
@@ -68,14 +70,14 @@ forEachEngine('API: members, invitations and guest links', engine => {
   })
 
   test('only a retried invitation, guest link or acceptance has the Idempotency-Replayed header', async t => {
-    const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
+    const [{ api: ownerClient }, { api: memberClient }] = [await createTestUser(t, site), await createTestUser(t, site)]
     const acceptPath = `/invitations/${await invite(ownerClient)}/accept`
-    for (const [apiClient, path, body] of [
+    for (const [api, path, body] of [
       [ownerClient, '/lists/first/invitations', {}],
       [ownerClient, '/lists/first/guest-links', {}],
       [memberClient, acceptPath, undefined]
     ] as const) {
-      const send = (key: string) => apiClient.post(path, body, { headers: { 'idempotency-key': `${key}${path}` } })
+      const send = (key: string) => api.post(path, body, { headers: { 'idempotency-key': `${key}${path}` } })
       const [first, retry, another] = [await send('first'), await send('first'), await send('another')]
       assert.deepEqual([retry.status, retry.json()], [first.status, first.json()], path)
       assert.equal(another.status, first.status, path)
@@ -88,7 +90,7 @@ forEachEngine('API: members, invitations and guest links', engine => {
   })
 
   test('only the owner can create a guest link, which works without an account', async t => {
-    const [{ apiClient: ownerClient }, { apiClient: memberClient }] = [await createUser(t), await createUser(t)]
+    const [{ api: ownerClient }, { api: memberClient }] = [await createTestUser(t, site), await createTestUser(t, site)]
     parseItemResponse(await ownerClient.post('/lists/first/items', { name: 'pão' }))
     const invited = parseListResponse(await memberClient.post(`/invitations/${await invite(ownerClient)}/accept`))
     assertProblemResponse(
@@ -101,7 +103,7 @@ forEachEngine('API: members, invitations and guest links', engine => {
     assert.equal(created.status, 201, created.text)
     const { url, expiresAt } = created.json() as { url: string; expiresAt: string }
     assert.equal(Math.round((Date.parse(expiresAt) - Date.now()) / 86_400_000), 30)
-    const guest = new TestBrowser(t, site.server)
+    const guest = new TestClient(t, site.server)
     await guest.get(url)
     assert.equal((await guest.post(url, { entry: 'sal', operation: 'sal' })).status, 303)
     const { changes } = (await ownerClient.get('/lists/first/history')).json() as {
@@ -110,5 +112,5 @@ forEachEngine('API: members, invitations and guest links', engine => {
     assert.deepEqual([changes[0]?.who, changes[0]?.byGuest, changes[1]?.byGuest], [null, true, undefined])
   })
 
-  testResponseCoverage()
+  testResponseCoverage(site, 'members')
 })

@@ -5,6 +5,7 @@ import { before, test } from 'node:test'
 import sharp from 'sharp'
 // @ts-expect-error the build script has no types
 import { bundleBrowserAssets } from '../../scripts/bundle.mjs'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   createTempFolder,
   findHtmlTagAttributes,
@@ -13,9 +14,8 @@ import {
   sendTestRequest,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
-  type TestServer
+  TestClient
 } from '../helper.ts'
 
 const CACHE_FOR_A_YEAR = 'public, max-age=31536000, immutable'
@@ -94,7 +94,7 @@ forEachEngine(
     })
 
     test('pages preload the stylesheet with a Link header, and its url() references are absolute and exist', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const href = await getStylesheetUrl(site.server)
       for (const path of ['/', '/login', '/nowhere']) {
         const { headers } = await client.get(path)

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   findHtmlInputByName,
   forEachEngine,
   generateAccountDetails,
   SESSION_COOKIE_NAME,
   sendTestRequest,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const acceptJson = { accept: 'application/json' }
@@ -19,8 +19,8 @@ forEachEngine('invalid requests', engine => {
   const site = setUpSuiteSite(engine)
 
   test('a missing or wrong CSRF token gets 403, with the input preserved or as a JSON error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const other = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     const operation = client.hidden('operation') ?? ''
     for (const token of [undefined, '', 'x', other.csrf(), `${client.csrf()}x`, '🍊', 'a'.repeat(5000)]) {
       const form = { ...item, operation, ...(token === undefined ? {} : { csrf_token: token }) }
@@ -36,7 +36,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('the form shown after a CSRF failure can be resubmitted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const operation = client.hidden('operation') ?? ''
     const rejected = await client.postRaw('/carrinho/', { ...item, operation, csrf_token: 'old' })
     assert.equal(rejected.status, 403)
@@ -46,7 +46,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('a cross-origin form gets 403, even with a valid CSRF token', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const crossSiteHeaders: Record<string, string>[] = [
       { origin: 'https://evil.example' },
       { origin: 'null' },
@@ -62,7 +62,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('every state-changing form requires the CSRF token', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     const [added] = await client.items()
     for (const [path, form] of [
@@ -86,14 +86,14 @@ forEachEngine('invalid requests', engine => {
     assert.equal(response.status, 403)
     assert.equal((response.json() as { error: string }).error, 'csrf')
     assert.equal((await client.items()).length, 1)
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     for (const path of ['/login', '/signup']) {
       assert.equal((await anonymous.postRaw(path, { ...generateAccountDetails() })).status, 403, path)
     }
   })
 
   test('a rejected login form preserves the e-mail address and never echoes the password', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const account = generateAccountDetails()
     const response = await client.postRaw('/login', {
       email: account.email,
@@ -106,8 +106,8 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('a CSRF token issued before login is invalid afterwards', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    const client = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/login')
     const oldToken = client.csrf() ?? ''
     await client.login(account)
@@ -115,7 +115,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('a body over 64 KiB gets 413', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const big = 'x'.repeat(66_000)
     const form = await client.post('/carrinho/', { ...item, product_type: big })
     assert.equal(form.status, 413)
@@ -129,7 +129,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('a body with Content-Encoding gets 415, whether or not it is really compressed', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const form = `product_type=Leite&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
     const send = (coding: string, body: string | Buffer, headers = {}) =>
       client.send('POST', '/carrinho/', {
@@ -154,7 +154,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('an unsupported content type gets 415', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const type of [
       'text/plain',
       'application/xml',
@@ -177,7 +177,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('malformed JSON gets 400', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const body of [
       '{',
       '',
@@ -200,7 +200,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('prototype-polluting keys get 400', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const body of [
       '{"id": 7, "__proto__": {"admin": true}}',
       '{"id": 7, "constructor": {"prototype": {"admin": true}}}',
@@ -216,8 +216,8 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('names of Object.prototype members are treated like any other unknown field, parameter or header value', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const anonymous = new TestBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     const names = [...Object.getOwnPropertyNames(Object.prototype), 'length', 'then', 'toJSON', 'csrf_token.x']
     let added = 0
     for (const name of names.filter(candidate => !['__proto__', 'constructor'].includes(candidate))) {
@@ -269,7 +269,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('a duplicate form field gets 400', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const csrf_token = client.csrf() ?? ''
     for (const name of Object.keys(item)) {
       const pairs: [string, string][] = [...Object.entries({ ...item, csrf_token }), [name, 'again']]
@@ -287,7 +287,7 @@ forEachEngine('invalid requests', engine => {
       ['id', '2']
     ])
     assert.equal(duplicateId.status, 400)
-    const login = new TestBrowser(t, site.server)
+    const login = new TestClient(t, site.server)
     await login.get('/login')
     const response = await login.postRaw('/login', [
       ['csrf_token', login.csrf() ?? ''],
@@ -300,7 +300,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('malformed form bodies never cause a 5xx', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const body of [
       '%',
       '%zz=%',
@@ -369,7 +369,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('28 KB of other applications’ cookies are accepted, and 36 KB get a 431 that mentions cookies', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (let n = 1; n <= 7; n++) client.cookies.set(`other_${n}`, 'x'.repeat(4000))
     assert.equal((await client.get('/carrinho/')).status, 200)
     assert.equal((await client.addItem()).status, 303)
@@ -380,7 +380,7 @@ forEachEngine('invalid requests', engine => {
   })
 
   test('malformed or unusual headers never cause a 5xx', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const headers of [
       { accept: '' },
       { accept: 'text/html;q=abc, */*' },
@@ -398,7 +398,7 @@ forEachEngine('invalid requests', engine => {
     ] as Record<string, string>[]) {
       const response = await client.get('/carrinho/', headers)
       assert.ok(response.status < 500, `${JSON.stringify(headers).slice(0, 80)} returned ${response.status}`)
-      const login = new TestBrowser(t, site.server)
+      const login = new TestClient(t, site.server)
       const { status } = await login.get('/login', headers)
       assert.ok(status < 500, `${JSON.stringify(headers).slice(0, 80)} returned ${status}`)
       await login.get('/login')

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage, type Language } from '../../src/i18n/index.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
@@ -10,14 +10,14 @@ import {
   parseEmbeddedTranslations,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 describe('the /cluster demo page', () => {
   const site = setUpSuiteSite('sqlite')
 
   test('shows the responding server and database node without JavaScript, and offers a reload', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     // The first two pages have their styles and a script inlined.
     for (let n = 0; n < 2; n++) await client.get('/cluster')
     for (const lang of ['pt', 'en', 'es'] as Language[]) {
@@ -46,7 +46,7 @@ describe('the /cluster demo page', () => {
   })
 
   test('passes its scripts the same texts and placeholders in every language', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const getScriptTexts = async (lang: string) => {
       const { text } = await client.get('/cluster', { 'accept-language': lang })
       return parseEmbeddedTranslations(text) as Record<string, string>
@@ -63,7 +63,7 @@ describe('the /cluster demo page', () => {
   })
 
   test('reports as JSON on which server the session was created, and when', needsOwnProcess, async t => {
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     const response = await anonymous.getJson('/cluster')
     assert.deepEqual(response.json(), {
       server: site.server.name,
@@ -73,7 +73,7 @@ describe('the /cluster demo page', () => {
       session: null
     })
 
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const other = await startTestServerProcess(t, { ...site.database.env, SERVER_NAME: 'web-other' })
     client.moveTo(other)
     const { json, headers } = await client.getJson('/cluster')
@@ -99,7 +99,7 @@ describe('the /cluster demo page', () => {
   })
 
   test('is linked from the page footer only with SERVER_LINE=on', needsOwnProcess, async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const withServerLine = await startTestServerProcess(t, { ...site.database.env, SERVER_LINE: 'on' })
     for (const path of ['/conta', '/carrinho/', '/listas/', '/nowhere']) {
       client.moveTo(site.server)
@@ -117,7 +117,7 @@ describe('the /cluster demo page', () => {
   })
 
   test('returns 404 and is not linked with CLUSTER_PAGE=off', needsOwnProcess, async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     client.moveTo(await startTestServerProcess(t, { ...site.database.env, CLUSTER_PAGE: 'off', SERVER_LINE: 'on' }))
     assert.equal((await client.get('/cluster')).status, 404)
     assert.equal((await client.getJson('/cluster')).status, 404)
@@ -133,7 +133,7 @@ forEachEngine(
     const site = setUpSuiteSite(engine)
 
     test('shows the session as unknown rather than signed out, and returns 503 to JSON requests', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       const withoutDatabase = await startTestServerProcess(
         t,
         { ...site.database.env, DB_HOST: 'mysql://nobody:x@127.0.0.1:1/nothing', DB_REQUEST_MS: '300' },

@@ -1,21 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { buildTickedItemsFormFields, fetchListPageItemByName } from '../helper/row-forms.ts'
 import {
   acceptInvitationViaForm,
   createInvitationLinkViaForm,
-  createSignedInBrowserWithName,
-  shareFirstListViaForms
-} from '../helper/invitations.ts'
-import { buildTickedItemsFormFields, fetchListPageItemByName } from '../helper/row-forms.ts'
-import {
+  createSignedInClient,
   decodeHtmlEntities,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
   forEachEngine,
   setUpSuiteSite,
-  type TestBrowser,
-  type TestCleanupScope
+  shareFirstListViaForms,
+  type TestCleanupScope,
+  type TestClient
 } from '../helper.ts'
 
 forEachEngine('two users on one list', engine => {
@@ -23,30 +21,30 @@ forEachEngine('two users on one list', engine => {
 
   /** Shares Inês's first list, which has milk on it, with Rui. */
   const setUpSharedList = async (t: TestCleanupScope) => {
-    const ines = await createSignedInBrowserWithName(t, site.server, 'Inês')
-    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui Melo')
+    const ines = await createSignedInClient(t, site.server, 'Inês')
+    const rui = await createSignedInClient(t, site.server, 'Rui Melo')
     await ines.get('/carrinho/')
     await ines.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const base = await shareFirstListViaForms(ines, rui)
     const id = String((await fetchListPageItemByName(ines, 'Leite'))?.id)
     return { ines, rui, base, id }
   }
-  const getPageText = async (client: TestBrowser, path: string) => extractVisibleText((await client.get(path)).text)
-  const getHeading = async (client: TestBrowser, path: string) =>
+  const getPageText = async (client: TestClient, path: string) => extractVisibleText((await client.get(path)).text)
+  const getHeading = async (client: TestClient, path: string) =>
     extractVisibleText(/<h1[\s\S]*?<\/h1>/.exec((await client.get(path)).text)?.[0] ?? '').trim()
   /** Returns the fields that the form on an item's page would submit. */
-  const getEditForm = async (client: TestBrowser, base: string, id: string) => {
+  const getEditForm = async (client: TestClient, base: string, id: string) => {
     const { text } = await client.get(`${base}/artigo/${id}`)
     const [form = ''] = /<form method="post" action="[^"]*\/artigo\/[\s\S]*?<\/form>/.exec(text) ?? []
     const [, note = ''] = /<textarea[^>]*>\n?([\s\S]*?)<\/textarea>/.exec(form) ?? []
     const fields = findHtmlTagAttributes(form, 'input').map(({ name = '', value = '' }) => [name, value])
     return { ...Object.fromEntries(fields), note: decodeHtmlEntities(note) } as Record<string, string>
   }
-  const submit = async (client: TestBrowser, path: string, form: Record<string, string>) => {
+  const submit = async (client: TestClient, path: string, form: Record<string, string>) => {
     const response = await client.post(path, form)
     assert.equal(response.status, 303, extractVisibleText(response.text))
   }
-  const tick = (client: TestBrowser, base: string, id: string) => submit(client, `${base}/marcar`, { done: id })
+  const tick = (client: TestClient, base: string, id: string) => submit(client, `${base}/marcar`, { done: id })
 
   test('an unnamed first list is shown to members under its owner’s name', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
@@ -67,7 +65,7 @@ forEachEngine('two users on one list', engine => {
 
   test('the overview shows which lists are shared, and with whom', async t => {
     const { ines, rui, base } = await setUpSharedList(t)
-    const bea = await createSignedInBrowserWithName(t, site.server, 'Bea')
+    const bea = await createSignedInClient(t, site.server, 'Bea')
     await shareFirstListViaForms(ines, bea)
     assert.match(await getPageText(ines, '/listas/'), /A minha lista 1 por comprar · com Rui Melo, Bea/)
     const ruiOverview = await getPageText(rui, '/listas/')
@@ -105,7 +103,7 @@ forEachEngine('two users on one list', engine => {
     await submit(rui, `${base}/artigo/${id}`, { ...(await getEditForm(rui, base, id)), note: 'do dia' })
     assert.match(await getPageText(ines, page), /Adicionado por Inês · Editado por Rui Melo/)
 
-    const soloUser = await createSignedInBrowserWithName(t, site.server, 'Eva')
+    const soloUser = await createSignedInClient(t, site.server, 'Eva')
     await soloUser.get('/carrinho/')
     await soloUser.addItem({ tipo: 'Leite' })
     const soloItemId = (await fetchListPageItemByName(soloUser, 'Leite'))?.id
@@ -144,7 +142,7 @@ forEachEngine('two users on one list', engine => {
 
   test('only members who can write are offered to restore a deleted item', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
-    const bea = await createSignedInBrowserWithName(t, site.server, 'Bea')
+    const bea = await createSignedInClient(t, site.server, 'Bea')
     await shareFirstListViaForms(ines, bea, { role: 'reader' })
     await submit(ines, '/carrinho/apagar', { id })
     for (const client of [rui, bea]) {

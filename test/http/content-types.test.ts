@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import {
   buildMultipartForm,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestApiToken,
   sendTestRequest,
   setUpSuiteSite
@@ -12,7 +12,7 @@ import {
 const site = setUpSuiteSite('sqlite')
 
 test('the API accepts a Content-Type with loosely formatted parameters', async t => {
-  const { account } = await createSignedInBrowser(t, site.server)
+  const { account } = await createSignedInClient(t, site.server)
   const authorization = `Bearer ${await createTestApiToken(site, account.email, 'write')}`
   for (const parameter of ['charset=', 'charset = utf-8', 'utf-8', 'a="b;c"; charset="utf-8"']) {
     const headers = { authorization, 'idempotency-key': randomUUID(), 'content-type': `application/json; ${parameter}` }
@@ -26,7 +26,7 @@ test('the API accepts a Content-Type with loosely formatted parameters', async t
 })
 
 test('a multipart form is accepted with an unquoted boundary that contains special characters', async t => {
-  const client = await createSignedInBrowser(t, site.server)
+  const client = await createSignedInClient(t, site.server)
   const form = buildMultipartForm({ csrf_token: client.csrf() ?? '', text: 'sal' }, [])
   const [type = '', body = ''] = [form.type, String(form.body)].map(text => text.replace(/----(?=\w)/g, '----=_Part/'))
   assert.equal((await client.send('POST', '/listas/importar', { headers: { 'content-type': type }, body })).status, 200)

@@ -3,7 +3,7 @@ import { createHash, createHmac, randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { Tokens } from '@fastify/csrf'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   findHtmlTagAttributes,
   needsOwnProcess,
@@ -11,8 +11,8 @@ import {
   sendTestRequest,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser,
   type TestCleanupScope,
+  TestClient,
   type TestResponse
 } from '../helper.ts'
 
@@ -22,8 +22,8 @@ const secret = 'the secret of these servers 1234'
 const getSetCookies = (response: TestResponse) => response.headers['set-cookie'] ?? []
 
 /** A client behind a proxy that terminates TLS. */
-class TlsClient extends TestBrowser {
-  override send(method: string, path: string, options: Parameters<TestBrowser['send']>[2] = {}): Promise<TestResponse> {
+class TlsClient extends TestClient {
+  override send(method: string, path: string, options: Parameters<TestClient['send']>[2] = {}): Promise<TestResponse> {
     return super.send(method, path, { ...options, headers: { ...tlsHeaders, ...options.headers } })
   }
 }
@@ -52,7 +52,7 @@ function toLegacyCookie(cookie: string, signingSecret = secret): string {
 }
 
 describe('cookies', () => {
-  const site = setUpSuiteSite('sqlite', { SESSION_SECRET: secret })
+  const site = setUpSuiteSite('sqlite', { env: { SESSION_SECRET: secret } })
 
   test('behind TLS, all cookies have the __Host- prefix, Secure, HttpOnly and SameSite=Lax', async t => {
     const client = new TlsClient(t, site.server)
@@ -88,7 +88,7 @@ describe('cookies', () => {
   })
 
   test('without TLS, cookies have no prefix and no Secure attribute, or browsers would drop them', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/signup')
     const response = await client.post('/idioma', { lang: 'es', next: '/' })
     for (const line of getSetCookies(response)) assert.doesNotMatch(line, /__Host-|Secure/)
@@ -98,7 +98,7 @@ describe('cookies', () => {
   test('behind TLS, an unprefixed session cookie planted by another host of the domain is ignored', async t => {
     const user = await signedInOverTls(t, site.server)
     await user.addItem({ tipo: 'mine' })
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'theirs' })
     const otherTls = await signedInOverTls(t, site.server)
     await otherTls.addItem({ tipo: 'theirs' })
@@ -126,15 +126,15 @@ describe('cookies', () => {
   })
 
   test('without TLS, a duplicate session cookie neither signs the user out nor into another account', async t => {
-    const user = await createSignedInBrowser(t, site.server)
+    const user = await createSignedInClient(t, site.server)
     await user.addItem({ tipo: 'mine' })
-    const secondSession = new TestBrowser(t, site.server)
+    const secondSession = new TestClient(t, site.server)
     await secondSession.login(user.account)
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'theirs' })
     const toCookie = (value: string | undefined) => `${SESSION_COOKIE_NAME}=${value}`
     const userCookie = toCookie(user.cookies.get(SESSION_COOKIE_NAME))
-    const ended = await createSignedInBrowser(t, site.server)
+    const ended = await createSignedInClient(t, site.server)
     const endedCookie = toCookie(ended.cookies.get(SESSION_COOKIE_NAME))
     await ended.get('/carrinho/')
     await ended.logout()
@@ -172,7 +172,7 @@ describe('cookies', () => {
     for (const SESSION_SECRET of [otherSecret, secret]) {
       const database = await createTestDatabase(t, 'sqlite')
       const otherServer = await startTestServerProcess(t, { ...database.env, SESSION_SECRET })
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       await client.addItem()
       const before = new Map(client.cookies)
       client.moveTo(otherServer)
@@ -209,7 +209,7 @@ describe('cookies', () => {
     client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
     assert.equal(await client.isSignedIn(), false)
 
-    const plain = await createSignedInBrowser(t, site.server)
+    const plain = await createSignedInClient(t, site.server)
     plain.cookies.set(SESSION_COOKIE_NAME, toLegacyCookie(plain.cookies.get(SESSION_COOKIE_NAME) ?? ''))
     const plainResponse = await plain.get('/carrinho/')
     assert.equal(plainResponse.status, 200)
@@ -221,7 +221,7 @@ describe('cookies', () => {
 
   test('a legacy CSRF token stays valid together with its cookie', async t => {
     const legacyTokens = Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
-    for (const client of [await createSignedInBrowser(t, site.server), await signedInOverTls(t, site.server)]) {
+    for (const client of [await createSignedInClient(t, site.server), await signedInOverTls(t, site.server)]) {
       const cookie =
         client.cookies.get(SESSION_COOKIE_NAME) ?? client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
       const id = cookie.replace(/~[\w-]{43}/, '')
@@ -234,7 +234,7 @@ describe('cookies', () => {
   })
 
   test('a session signature is not valid for a flash cookie, nor vice versa', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const session = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     const [id, signature] = session.split('~')
     for (const flash of [
@@ -275,7 +275,7 @@ describe('SESSION_SECRET rotation', () => {
         [rotatedServer, oldServer],
         [rotatedServer, finalServer]
       ] as const) {
-        for (const ClientClass of [TestBrowser, TlsClient]) {
+        for (const ClientClass of [TestClient, TlsClient]) {
           const client = new ClientClass(t, from)
           await client.get('/signup')
           const form = {
@@ -296,7 +296,7 @@ describe('SESSION_SECRET rotation', () => {
           assert.match((await client.get('/carrinho/')).text, /<html lang="en/, 'a language')
         }
       }
-      for (const ClientClass of [TestBrowser, TlsClient]) {
+      for (const ClientClass of [TestClient, TlsClient]) {
         const client = new ClientClass(t, oldServer)
         await client.signup()
         await client.get('/carrinho/')
@@ -343,7 +343,7 @@ describe('security headers', () => {
   })
 
   test('logout sends Clear-Site-Data for storage only, so the flash and language cookies survive', async t => {
-    for (const client of [await createSignedInBrowser(t, site.server), await signedInOverTls(t, site.server)]) {
+    for (const client of [await createSignedInClient(t, site.server), await signedInOverTls(t, site.server)]) {
       await client.post('/idioma', { lang: 'en', next: '/' })
       await client.get('/logout')
       const response = await client.post('/logout')
@@ -357,7 +357,7 @@ describe('security headers', () => {
 
   test('logout and account deletion omit Clear-Site-Data if the form reports unsent changes', async t => {
     for (const kept of ['', '1']) {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       await client.get('/logout')
       const loggedOut = await client.post('/logout', { kept })
       assert.equal(loggedOut.status, 303)

@@ -1,21 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { createListViaForm } from '../helper/list-pages.ts'
 import {
   acceptInvitationViaForm,
   createInvitationLinkViaForm,
-  createSignedInBrowserWithName,
+  createSignedInClient,
+  eventually,
+  extractVisibleText,
+  forEachEngine,
+  setUpSuiteSite,
   shareFirstListViaForms
-} from '../helper/invitations.ts'
-import { createListViaForm } from '../helper/list-pages.ts'
-import { eventually, extractVisibleText, forEachEngine, setUpSuiteSite } from '../helper.ts'
+} from '../helper.ts'
 
 forEachEngine('the account deletion page', engine => {
   const site = setUpSuiteSite(engine)
 
   test('counts only the items that are deleted, and names who inherits each shared list', async t => {
-    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
-    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
-    const eva = await createSignedInBrowserWithName(t, site.server, 'Eva')
+    const ana = await createSignedInClient(t, site.server, 'Ana')
+    const rui = await createSignedInClient(t, site.server, 'Rui')
+    const eva = await createSignedInClient(t, site.server, 'Eva')
     const readPage = async () =>
       extractVisibleText((await ana.get('/conta/apagar', { 'accept-language': 'en' })).text).replace(
         /[\u2068\u2069]/g,

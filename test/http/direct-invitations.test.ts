@@ -3,25 +3,29 @@ import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
 import {
   createListViaApi,
+  createTestUser,
   deleteAccountViaForm,
-  setUpSuiteSiteWithUsers,
+  eventually,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  forEachEngine,
+  setUpSuiteSite,
   shareListViaApi,
   submitMemberRoleForm,
   type TestUser
-} from '../helper/users.ts'
-import { eventually, extractVisibleText, findHtmlTagAttributes, forEachEngine } from '../helper.ts'
+} from '../helper.ts'
 
 const findInputValues = (html: string, name: string) =>
   findHtmlTagAttributes(html, 'input').flatMap(input => (input.name === name ? [input.value ?? ''] : []))
 
 /** Returns the ids of the invitations that a page shows. */
-async function getCards({ client }: TestUser, path = '/carrinho/'): Promise<string[]> {
+async function getCards(client: TestUser, path = '/carrinho/'): Promise<string[]> {
   const forms = (await client.get(path)).text.match(/<form[^>]*\/convites\/aceitar.*?<\/form>/gs) ?? []
   return findInputValues(forms.join(), 'id')
 }
 
 /** Posts a form, and returns the error code of a rejection or the status of a success. */
-async function post({ client }: TestUser, path: string, fields: Record<string, string>) {
+async function post(client: TestUser, path: string, fields: Record<string, string>) {
   await client.get('/conta')
   const { error, status } = (await client.postJson(path, fields)).json() as { error?: string; status?: string }
   return error ?? status
@@ -32,34 +36,34 @@ const invite = (owner: TestUser, list: string, { id }: TestUser, fields: Record<
 
 const accept = (user: TestUser, id = '') => post(user, '/convites/aceitar', { id })
 
-const getRole = async ({ apiClient }: TestUser, list: string) =>
-  ((await apiClient.get(`/lists/${list}`)).json() as { role?: string }).role
+const getRole = async ({ api }: TestUser, list: string) =>
+  ((await api.get(`/lists/${list}`)).json() as { role?: string }).role
 
 forEachEngine('invitations without a link', engine => {
-  const { site, createTestUser } = setUpSuiteSiteWithUsers(engine)
+  const site = setUpSuiteSite(engine, { pictures: true })
 
   /** Creates two users who share `home`, and a second list of Ana's. */
   const createHousehold = async (t: TestContext) => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const home = await shareListViaApi(ana, 'first', rui, 'reader')
     return { ana, rui, home, party: await createListViaApi(ana, 'Festa <b>') }
   }
 
   test('are sent and accepted with one button each, and appear on every list and the overview', async t => {
     const { ana, rui, home, party } = await createHousehold(t)
-    assert.match((await rui.client.get('/carrinho/')).text, /<div id="invitations"><\/div>/)
+    assert.match((await rui.get('/carrinho/')).text, /<div id="invitations"><\/div>/)
     const sharing = `/listas/${party}/partilhar`
-    assert.deepEqual(findInputValues((await ana.client.get(sharing)).text, 'id'), [String(rui.id)])
-    const sent = await ana.client.post(`${sharing}/convidar`, { id: String(rui.id), role: 'writer' })
+    assert.deepEqual(findInputValues((await ana.get(sharing)).text, 'id'), [String(rui.id)])
+    const sent = await ana.post(`${sharing}/convidar`, { id: String(rui.id), role: 'writer' })
     assert.equal(sent.headers.location, sharing)
-    assert.match(extractVisibleText((await ana.client.get(sharing)).text), /pode alterar · convite válido até/)
+    assert.match(extractVisibleText((await ana.get(sharing)).text), /pode alterar · convite válido até/)
     assert.equal(await getRole(rui, party), undefined)
 
     const [id = ''] = await getCards(rui)
-    assert.match(rui.client.page, /Convite de .* para «Festa &lt;b&gt;»/)
+    assert.match(rui.page, /Convite de .* para «Festa &lt;b&gt;»/)
     for (const path of [`/listas/${home}/`, '/listas/']) assert.deepEqual(await getCards(rui, path), [id])
     for (let attempt = 0; attempt < 2; attempt++)
-      assert.equal((await rui.client.post('/convites/aceitar', { id })).headers.location, `/listas/${party}/`)
+      assert.equal((await rui.post('/convites/aceitar', { id })).headers.location, `/listas/${party}/`)
     assert.equal(await getRole(rui, party), 'writer')
     assert.deepEqual(await getCards(rui), [])
     assert.equal(await invite(ana, party, rui), 'already_member')
@@ -67,9 +71,9 @@ forEachEngine('invitations without a link', engine => {
 
   test('reach the owner and the other members of a joined list, and nobody else', async t => {
     const { ana, rui, home } = await createHousehold(t)
-    const [eva, stranger] = [await createTestUser(t), await createTestUser(t)]
+    const [eva, stranger] = [await createTestUser(t, site), await createTestUser(t, site)]
     await shareListViaApi(ana, home, eva)
-    assert.equal(findInputValues((await rui.client.get('/carrinho/partilhar')).text, 'id').length, 2)
+    assert.equal(findInputValues((await rui.get('/carrinho/partilhar')).text, 'id').length, 2)
     const list = await createListViaApi(rui)
     for (const user of [ana, eva]) assert.equal(await invite(rui, list, user, { role: 'reader' }), 'done')
     for (const user of [stranger, rui]) assert.equal(await invite(rui, list, user), 'not_contact')
@@ -85,11 +89,11 @@ forEachEngine('invitations without a link', engine => {
     const { ana, rui, party } = await createHousehold(t)
     await invite(ana, party, rui)
     const [id = ''] = await getCards(rui)
-    const declined = await rui.client.post('/convites/recusar', { id, next: '/carrinho/' })
+    const declined = await rui.post('/convites/recusar', { id, next: '/carrinho/' })
     assert.equal(declined.headers.location, '/carrinho/')
     assert.deepEqual(await getCards(rui), [])
     assert.equal(await accept(rui, id), 'invitation_closed')
-    assert.match((await ana.client.get(`/listas/${party}/partilhar`)).text, /recusou/)
+    assert.match((await ana.get(`/listas/${party}/partilhar`)).text, /recusou/)
     await post(ana, `/listas/${party}/partilhar/retirar`, { id: String(rui.id), invitation: id })
     assert.equal(await invite(ana, party, rui), 'declined')
     await site.database.query(`update direct_invitations set expires_at = 1 where list_id = ${party}`)
@@ -122,7 +126,7 @@ forEachEngine('invitations without a link', engine => {
       await eventually(async () => assert.equal((await findAccount()).length, 0))
     },
     async 'a hand-over'({ ana, party }, t) {
-      const eva = await createTestUser(t)
+      const eva = await createTestUser(t, site)
       await submitMemberRoleForm(ana, await shareListViaApi(ana, party, eva), eva, 'owner')
     },
     'joining by link and being removed': async ({ ana, rui, party }) =>
@@ -162,14 +166,14 @@ forEachEngine('invitations without a link', engine => {
     assert.equal(await invite(ana, party, rui, { role: 'owner' }), 'bad_request')
     assert.equal(await invite(ana, party, rui, { id: 'x' }), 'bad_request')
     assert.equal(await accept(rui, 'é\0'), 'invitation_closed')
-    const response = await rui.client.post('/convites/recusar', { id: '', next: '//example.org/' })
+    const response = await rui.post('/convites/recusar', { id: '', next: '//example.org/' })
     assert.equal(response.headers.location, '/listas/')
   })
 
   test('are in the data exports of both users', async t => {
     const { ana, rui, party } = await createHousehold(t)
     await invite(ana, party, rui)
-    const getListIds = async ({ client }: TestUser, section: string) =>
+    const getListIds = async (client: TestUser, section: string) =>
       ((await client.get('/conta/copia.json')).json() as Record<string, { listId: number }[]>)[section]?.map(
         ({ listId }) => String(listId)
       )

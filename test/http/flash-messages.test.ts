@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
 import type { FlashMessage } from '../../src/http/response/flash.ts'
 import { createHmacSigner, deriveSigningKeys } from '../../src/shared/signing.ts'
-import { createSignedInBrowser, findHtmlTagAttributes, setUpSuiteSite } from '../helper.ts'
+import { createSignedInClient, findHtmlTagAttributes, setUpSuiteSite } from '../helper.ts'
 
 const SESSION_SECRET = 'a long random text of these tests'
-const site = setUpSuiteSite('sqlite', { SESSION_SECRET })
+const site = setUpSuiteSite('sqlite', { env: { SESSION_SECRET } })
 
 const sign = (flash: FlashMessage): string => {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
@@ -14,7 +14,7 @@ const sign = (flash: FlashMessage): string => {
 }
 
 test('a flash message can have an action button next to undo, and both work without JavaScript', async t => {
-  const ana = await createSignedInBrowser(t, site.server)
+  const ana = await createSignedInClient(t, site.server)
   await ana.addItem({ tipo: 'leite', quantidade: 2 })
   const [item] = await ana.items()
   const action = { key: 'list.more', path: '/carrinho/quantidade', name: 'step', value: `${item?.id}:1000` } as const

@@ -10,12 +10,12 @@ import {
   submitRowForm
 } from '../helper/row-forms.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   setUpSuiteSite,
-  type TestBrowser,
-  type TestCleanupScope
+  type TestCleanupScope,
+  type TestClient
 } from '../helper.ts'
 
 describe('list forms submitted without JavaScript and without a session', () => {
@@ -39,7 +39,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
 
   describe('unsaved ticks after the session has ended', () => {
     /** Posts a form without the session cookie. Returns the login page's `next` and `kept` parameters and its text. */
-    const postWithoutSession = async (client: TestBrowser, path: string, form: [string, string][]) => {
+    const postWithoutSession = async (client: TestClient, path: string, form: [string, string][]) => {
       client.cookies.delete('carrinho_session')
       const response = await client.postRaw(path, form)
       assert.equal(response.status, 302)
@@ -52,7 +52,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
         text: extractVisibleText(text)
       }
     }
-    const logIn = async (client: TestBrowser, account: { email: string; password: string }, next: string) => {
+    const logIn = async (client: TestClient, account: { email: string; password: string }, next: string) => {
       await client.get('/login')
       const response = await client.post('/login', { email: account.email, password: account.password, next })
       assert.equal(response.status, 303, response.text)
@@ -66,7 +66,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
         .map(({ name = '', value = '' }) => [name, value])
     }
     const t = getTranslatorForLanguage('pt')
-    const getTickedNames = async (client: TestBrowser, path: string) => {
+    const getTickedNames = async (client: TestClient, path: string) => {
       const { items } = (await client.getJson(path)).json() as { items: ListPageJsonItem[] }
       return items
         .filter(row => row.done)
@@ -74,14 +74,14 @@ describe('list forms submitted without JavaScript and without a session', () => 
         .sort()
     }
     /** Adds Leite, Pão and a ticked Sal. Returns the row form with Leite ticked and Sal unticked. */
-    const prepareUnsavedTicks = async (client: TestBrowser, path: string) => {
+    const prepareUnsavedTicks = async (client: TestClient, path: string) => {
       await client.get(path)
       await client.post(path, { entry: 'Leite @Lidl\nPão\n[x] Sal', operation: client.hidden('operation') ?? '' })
       return buildTickedItemsFormFields(client, path, 'Leite')
     }
 
     test('are shown after login and saved with one click, with the entered text, whichever button was pressed', async scope => {
-      const client = await createSignedInBrowser(scope, site.server)
+      const client = await createSignedInClient(scope, site.server)
       await client.get('/listas/')
       await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
       const other = `/listas/${await fetchSecondListId(client)}/`
@@ -127,7 +127,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
     })
 
     test('are ignored for another account, after 30 minutes, or if the query is malformed', async scope => {
-      const client = await createSignedInBrowser(scope, site.server)
+      const client = await createSignedInClient(scope, site.server)
       const form = await prepareUnsavedTicks(client, '/carrinho/?loja=Lidl')
       const { next } = await postWithoutSession(client, '/carrinho/marcar', form)
       assert.match(next, /loja=Lidl/)
@@ -161,7 +161,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
     })
 
     test('produce a notice if there are too many to carry over, or if an item has since been removed', async scope => {
-      const client = await createSignedInBrowser(scope, site.server)
+      const client = await createSignedInClient(scope, site.server)
       const form = await prepareUnsavedTicks(client, '/carrinho/')
       const ids = Array.from({ length: 1000 }, (_, n): [string, string] => ['done', String(1_000_000 + n)])
       const tooMany = await postWithoutSession(client, '/carrinho/marcar', [...form, ['entry', 'arroz'], ...ids])

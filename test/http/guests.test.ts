@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   setUpSuiteSite,
-  TestBrowser,
-  type TestCleanupScope
+  type TestCleanupScope,
+  TestClient
 } from '../helper.ts'
 
 describe('guest links', () => {
   const site = setUpSuiteSite('sqlite')
 
-  const createGuestLink = async (owner: TestBrowser, form: Record<string, string> = {}) => {
+  const createGuestLink = async (owner: TestClient, form: Record<string, string> = {}) => {
     await owner.get('/carrinho/partilhar')
     return owner.post('/carrinho/partilhar', { guest: '1', operation: owner.hidden('operation') ?? '', ...form })
   }
@@ -23,12 +23,12 @@ describe('guest links', () => {
   }
   /** Creates Ana's list, a guest link to it, and a client without an account. */
   const setUpGuest = async (t: TestCleanupScope, form: Record<string, string> = {}) => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     await ana.addItem({ tipo: 'Maçãs', quantidade: 2 })
     await ana.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
     const created = await createGuestLink(ana, form)
     assert.equal(created.status, 200, extractVisibleText(created.text))
-    const guest = new TestBrowser(t, site.server)
+    const guest = new TestClient(t, site.server)
     return { ana, guest, link: extractLink(created.text), createdPage: created.text }
   }
   /** Builds the form as a browser submits it, with the checkboxes in `press` toggled and `entry` as the text. */
@@ -181,7 +181,7 @@ describe('guest links', () => {
 
   test('a guest token does not work as an invitation, nor vice versa', async t => {
     const { ana, link } = await setUpGuest(t)
-    const rui = await createSignedInBrowser(t, site.server)
+    const rui = await createSignedInClient(t, site.server)
     assert.equal((await rui.get(link.replace('/p/', '/convite/'))).status, 404)
     await ana.get('/carrinho/partilhar')
     const invited = await ana.post('/carrinho/partilhar', { operation: 'um-convite' })
@@ -192,7 +192,7 @@ describe('guest links', () => {
 
   test('removing a member revokes the guest links, which the member may know', async t => {
     const { ana, guest, link } = await setUpGuest(t)
-    const rui = await createSignedInBrowser(t, site.server)
+    const rui = await createSignedInClient(t, site.server)
     await ana.get('/carrinho/partilhar')
     const invited = await ana.post('/carrinho/partilhar', { operation: 'para-o-rui' })
     const [invitation = ''] = /\/convite\/[\w-]+/.exec(invited.text) ?? []

@@ -1,39 +1,37 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  assertProblemResponse,
   createListViaApi,
   createShareTokenViaApi,
-  getChangeVersionFromResponse,
-  setUpSuiteSiteWithUsers,
-  shareListViaApi,
-  type TestUser
-} from '../helper/users.ts'
-import {
-  assertProblemResponse,
+  createTestUser,
   extractVisibleText,
   forEachEngine,
+  getChangeVersionFromResponse,
   IF_MATCH_ANY_OPTIONS,
   parseItemResponse,
   parseListResponse,
-  TestBrowser,
-  type TestResponse
+  setUpSuiteSite,
+  shareListViaApi,
+  TestClient,
+  type TestResponse,
+  type TestUser
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 const NOTE = 'n'.repeat(500)
 
 forEachEngine('the daily history quota', engine => {
-  const { site, createTestUser, getItems } = setUpSuiteSiteWithUsers(engine, { HISTORY_LIMIT_MB: '1' })
+  const site = setUpSuiteSite(engine, { pictures: true, env: { HISTORY_LIMIT_MB: '1' } })
 
   /** Adds about 65 KB of history. */
-  const addMany = ({ apiClient }: TestUser, list: string, key?: string) =>
-    apiClient.post(
+  const addMany = ({ api }: TestUser, list: string, key?: string) =>
+    api.post(
       `/lists/${list}/add`,
       { items: Array.from({ length: 100 }, (_, n) => ({ name: `item ${n}`, note: NOTE })) },
       key ? { headers: { 'idempotency-key': key } } : {}
     )
-  const undo = ({ apiClient }: TestUser, list: string, version: number) =>
-    apiClient.post(`/lists/${list}/changes/${version}/undo`)
+  const undo = ({ api }: TestUser, list: string, version: number) => api.post(`/lists/${list}/changes/${version}/undo`)
 
   /** Repeats a write until it is rejected. Returns that response and the number of writes before it. */
   const repeatUntilRejected = async (
@@ -48,7 +46,7 @@ forEachEngine('the daily history quota', engine => {
   }
 
   test('stops an undo/redo loop for 24 hours, for that account only', async t => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
     let version = getChangeVersionFromResponse(await addMany(rui, list))
     const [rejected, count] = await repeatUntilRejected(async () => {
@@ -65,15 +63,15 @@ forEachEngine('the daily history quota', engine => {
   })
 
   test('rejects even small additions and preserves the input, but allows a retry, a tick, one list deletion and an undo', async t => {
-    const ana = await createTestUser(t)
+    const ana = await createTestUser(t, site)
     const list = await createListViaApi(ana)
     const first = getChangeVersionFromResponse(await addMany(ana, list, 'first'))
     const [, count] = await repeatUntilRejected(() => addMany(ana, list), 25)
-    const addOne = () => ana.apiClient.post(`/lists/${list}/items`, { name: 'one', note: NOTE })
+    const addOne = () => ana.api.post(`/lists/${list}/items`, { name: 'one', note: NOTE })
     const [rejected, smallCount] = await repeatUntilRejected(addOne, 200)
     assertProblemResponse(rejected, 429, 'history_limit')
-    await ana.client.get(`/listas/${list}/`)
-    const page = await ana.client.post(`/listas/${list}/`, {
+    await ana.get(`/listas/${list}/`)
+    const page = await ana.post(`/listas/${list}/`, {
       entry: `azeite ${'x'.repeat(130)}
 vinagre
 sal
@@ -84,24 +82,24 @@ pimenta`
     assert.equal(page.status, 429)
     assert.match(extractVisibleText(page.text), /daqui a 24 horas/)
     assert.match(page.text, /azeite/)
-    assert.equal(parseListResponse(await ana.apiClient.get(`/lists/${list}`)).open, 100 * (count + 1) + smallCount)
-    const allItems = await getItems(ana.apiClient, list)
+    assert.equal(parseListResponse(await ana.api.get(`/lists/${list}`)).open, 100 * (count + 1) + smallCount)
+    const allItems = await ana.api.getItems(list)
 
     assert.equal(getChangeVersionFromResponse(await addMany(ana, list, 'first')), first)
     parseItemResponse(
-      await ana.apiClient.patch(`/lists/${list}/items/${allItems[0]?.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
+      await ana.api.patch(`/lists/${list}/items/${allItems[0]?.id}`, { done: true }, IF_MATCH_ANY_OPTIONS)
     )
-    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
-    getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/restore`))
-    assertProblemResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS), 429, 'history_limit')
+    getChangeVersionFromResponse(await ana.api.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+    getChangeVersionFromResponse(await ana.api.post(`/lists/${list}/restore`))
+    assertProblemResponse(await ana.api.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS), 429, 'history_limit')
     getChangeVersionFromResponse(await undo(ana, list, first))
   })
 
   test('counts guests’ changes separately from the owner’s', async t => {
-    const ana = await createTestUser(t)
+    const ana = await createTestUser(t, site)
     const list = await createListViaApi(ana)
     const path = `/p/${await createShareTokenViaApi(ana, list, { may: 'write' }, 'guest-links')}`
-    const guest = new TestBrowser(t, site.server)
+    const guest = new TestClient(t, site.server)
     await guest.get(path)
     await site.database.query(`insert into history_usage values (${ana.id}, 'used', 1, ${1024 * 1024}, ${Date.now()})`)
     let serial = 0

@@ -3,11 +3,12 @@ import { describe, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
+  openTestStore,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 interface HistoryEntry {
@@ -28,25 +29,21 @@ interface HistoryPage {
 describe('the history page', () => {
   const site = setUpSuiteSite('sqlite')
 
-  const getHistory = async (client: TestBrowser, query = ''): Promise<HistoryPage> => {
+  const getHistory = async (client: TestClient, query = ''): Promise<HistoryPage> => {
     const response = await client.getJson(`/carrinho/historico${query}`)
     assert.equal(response.status, 200, response.text)
     return response.json() as HistoryPage
   }
-  const getTexts = async (client: TestBrowser) => (await getHistory(client)).changes.map(({ text }) => text)
-  const getItemNames = async (client: TestBrowser) => (await client.items()).map(({ tipo }) => tipo).sort()
-  const submitAction = async (client: TestBrowser, path: string) => {
+  const getTexts = async (client: TestClient) => (await getHistory(client)).changes.map(({ text }) => text)
+  const getItemNames = async (client: TestClient) => (await client.items()).map(({ tipo }) => tipo).sort()
+  const submitAction = async (client: TestClient, path: string) => {
     await client.get('/carrinho/historico')
     return client.post(`/carrinho/historico/${path}`, { operation: client.hidden('operation') ?? '' })
   }
   /** Opens the item service on the site's database, to make changes as other pages do. */
   const openItemService = async (t: { after(cleanup: () => Promise<unknown>): void }) => {
-    const { openStore } = await import('../../src/open-store.ts')
-    const { readAdminCommandConfig } = await import('../../src/config/config.ts')
-    const { NOOP_STORE_EVENTS } = await import('../../src/store/events.ts')
     const { createItemService } = await import('../../src/lists/items/service.ts')
-    const store = await openStore(readAdminCommandConfig(site.database.env), NOOP_STORE_EVENTS)
-    t.after(() => store.dialect.close(0))
+    const store = await openTestStore(t, site.database.env)
     return { itemService: createItemService(store), createSession: () => store.createSession() }
   }
   const getAccountId = async (client: { account: { email: string } }) => {
@@ -55,7 +52,7 @@ describe('the history page', () => {
   }
 
   test('describes each change with its author and time, newest first, in the reader’s language', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const listRef = createOwnerListAccess(await getAccountId(client))
     await client.addItem({ tipo: 'Laranjas', quantidade: 2, local: 'Mercado' })
     await client.addItem({ tipo: 'Pão', quantidade: 1, local: 'Padaria' })
@@ -111,7 +108,7 @@ describe('the history page', () => {
   })
 
   test('groups consecutive ticks into one entry with one undo, and hides no-op changes', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const listRef = createOwnerListAccess(await getAccountId(client))
     const { itemService, createSession } = await openItemService(t)
     for (const tipo of ['Arroz', 'Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
@@ -144,7 +141,7 @@ describe('the history page', () => {
   })
 
   test('shows the list as of any version, including version 0', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
     const [item] = (await client.items()).filter(({ tipo }) => tipo === 'dois')
     await client.post('/apagar_artigo', { id: String(item?.id) })
@@ -168,7 +165,7 @@ describe('the history page', () => {
   })
 
   test('a change can be undone once, and the undo can itself be undone', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['fica', 'sai']) await client.addItem({ tipo })
     assert.equal((await submitAction(client, '2/anular')).status, 303)
     assert.deepEqual(await getItemNames(client), ['fica'])
@@ -188,7 +185,7 @@ describe('the history page', () => {
   })
 
   test('undo is rejected with a reason if the item has changed since, or the change is too old', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'leite' })
     const [milk] = await client.items()
     const listRef = createOwnerListAccess(await getAccountId(client))
@@ -210,7 +207,7 @@ describe('the history page', () => {
   })
 
   test('restoring a version is idempotent, and can be undone', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['um', 'dois', 'três']) await client.addItem({ tipo })
     const [item] = (await client.items()).filter(({ tipo }) => tipo === 'um')
     await client.post('/apagar_artigo', { id: String(item?.id) })
@@ -228,7 +225,7 @@ describe('the history page', () => {
   })
 
   test('is paginated, and names items that have since been deleted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Sal', quantidade: 1 })
     const [salt] = await client.items()
     const listRef = createOwnerListAccess(await getAccountId(client))
@@ -252,15 +249,15 @@ describe('the history page', () => {
   })
 
   test('another account’s changes and unknown versions can be neither seen nor undone', async t => {
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'segredo' })
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     assert.deepEqual((await getHistory(client)).changes, [])
     for (const path of ['1/anular', '0/anular', '99/anular', '7/repor', 'x/anular', '-1/repor']) {
       assert.equal((await submitAction(client, path)).status, 404, path)
     }
     assert.equal((await other.items()).length, 1)
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     assert.match((await anonymous.get('/carrinho/historico')).headers.location ?? '', /^\/login\?next=/)
   })
 })

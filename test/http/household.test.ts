@@ -2,17 +2,20 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
-import { setUpSuiteHousehold, type TestListClient } from '../helper/households.ts'
 import { buildTickedItemsFormFields, submitFollowUpButton, submitRowForm } from '../helper/row-forms.ts'
-import { createShareTokenViaApi } from '../helper/users.ts'
 import {
   assertProblemResponse,
+  createSharedTestList,
+  createShareTokenViaApi,
+  createTestList,
   eventually,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
   pluckNames,
-  TestBrowser
+  setUpSuiteSite,
+  TestClient,
+  type TestList
 } from '../helper.ts'
 
 interface Suggestions {
@@ -20,36 +23,35 @@ interface Suggestions {
   completions: string[]
 }
 
-const complete = async ({ user, base }: TestListClient, text: string, language = 'pt') =>
+const complete = async ({ user, base }: TestList, text: string, language = 'pt') =>
   (
-    await user.client.get(`${base}/sugestoes?q=${text}`, { accept: 'application/json', 'accept-language': language })
+    await user.get(`${base}/sugestoes?q=${text}`, { accept: 'application/json', 'accept-language': language })
   ).json() as Suggestions
-const getSuggestedNames = async (list: TestListClient, text = '') =>
-  pluckNames((await complete(list, text)).suggestions)
+const getSuggestedNames = async (list: TestList, text = '') => pluckNames((await complete(list, text)).suggestions)
 
-const describeItems = async (list: TestListClient) =>
+const describeItems = async (list: TestList) =>
   (await list.getItems())
     .map(({ name, quantity, unit, done }) => `${quantity}${unit} ${name}${done ? ' ✓' : ''}`)
     .sort()
 
 /** Returns the id by which pages refer to an item. */
-const getRowId = async ({ user, base }: TestListClient, name: string) => {
-  const { items } = (await user.client.getJson(`${base}/`)).json() as { items: { id: number; tipo: string }[] }
+const getRowId = async ({ user, base }: TestList, name: string) => {
+  const { items } = (await user.getJson(`${base}/`)).json() as { items: { id: number; tipo: string }[] }
   return String(items.find(({ tipo }) => tipo === name)?.id)
 }
 
 forEachEngine('a household', engine => {
-  const { site, users, createList, createSharedList } = setUpSuiteHousehold(engine)
+  const site = setUpSuiteSite(engine, { pictures: true, household: true })
 
   describe('suggestions on a shared list', () => {
     test('are what anybody bought on it, most bought first, and nothing from a private list', async () => {
-      for (const user of [users.ana, users.rui]) {
-        const privateList = await createList(user)
+      for (const user of [site.users.ana, site.users.rui]) {
+        const privateList = await createTestList(user)
         await privateList.add('anel de noivado')
         await privateList.buy('anel de noivado')
         await eventually(async () => assert.deepEqual(await getSuggestedNames(privateList, 'an'), ['anel de noivado']))
       }
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add('ananás', 'arroz agulha', 'azeite')
       await ana.buy('ananás', 'arroz agulha')
       await rui.add('arroz agulha')
@@ -58,7 +60,7 @@ forEachEngine('a household', engine => {
         assert.deepEqual(await getSuggestedNames(list), ['arroz agulha', 'ananás'])
         assert.deepEqual(await getSuggestedNames(list, 'an'), ['ananás'])
         assert.deepEqual(await getSuggestedNames(list, 'agu'), ['arroz agulha'])
-        const viaApi = (await list.user.apiClient.get(`/suggestions?q=an&list=${list.id}`)).json() as Suggestions
+        const viaApi = (await list.user.api.get(`/suggestions?q=an&list=${list.id}`)).json() as Suggestions
         assert.deepEqual(pluckNames(viaApi.suggestions), ['ananás'])
         const page = await list.getPage('/habituais')
         assert.match(page, /ananás/)
@@ -67,11 +69,11 @@ forEachEngine('a household', engine => {
     })
 
     test('share one read of the history with the last trip', async () => {
-      const { ana } = await createSharedList()
+      const { ana } = await createSharedTestList(site.users)
       await ana.add('arroz')
       await ana.buy('arroz')
       const countRoundTrips = async (path: string) => {
-        const { headers } = await ana.user.client.get(ana.base + path)
+        const { headers } = await ana.user.get(ana.base + path)
         return Number(/(\d+) round trips/.exec(String(headers['server-timing']))?.[1] ?? assert.fail('no count'))
       }
       const forSuggestions = await countRoundTrips('/sugestoes')
@@ -80,13 +82,13 @@ forEachEngine('a household', engine => {
     })
 
     test('are not found by anybody else', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       for (const id of [list.id, '999999', 'x'])
-        assertProblemResponse(await users.rui.apiClient.get(`/suggestions?list=${id}`), 404, 'not_found')
+        assertProblemResponse(await site.users.rui.api.get(`/suggestions?list=${id}`), 404, 'not_found')
     })
 
     test('leave out a purchase that was undone', async () => {
-      const { ana } = await createSharedList()
+      const { ana } = await createSharedTestList(site.users)
       const since = await ana.add('arroz')
       await ana.buy('arroz')
       await ana.post('/undo', { since })
@@ -94,7 +96,7 @@ forEachEngine('a household', engine => {
     })
 
     test('survive the gap in versions that follows the restore of a backup', async () => {
-      const { ana } = await createSharedList()
+      const { ana } = await createSharedTestList(site.users)
       await ana.add('arroz')
       await ana.buy('arroz')
       await site.database.query(`update lists set version = version + 1000000 where id = ${ana.id}`)
@@ -102,11 +104,11 @@ forEachEngine('a household', engine => {
     })
 
     test('can be hidden for everybody, until the name is bought again', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add('arroz', 'limões')
       await ana.buy('arroz', 'limões')
       await rui.getPage('/habituais')
-      const { client } = rui.user
+      const client = rui.user
       const form = { entry: 'limões', seen: client.hidden('seen') ?? '' }
       const hide = async () => assert.equal((await client.post(`${rui.base}/habituais/esquecer`, form)).status, 303)
       await hide()
@@ -120,7 +122,7 @@ forEachEngine('a household', engine => {
     })
 
     test('are grouped by aisle on the page of regulars, with the list’s corrections', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       const names = ['detergente', 'leite', 'maçãs', 'pão', 'bananas']
       await ana.add(...names)
       await ana.edit('pão', { aisle: 'frozen' })
@@ -134,18 +136,18 @@ forEachEngine('a household', engine => {
   })
 
   describe('an account’s own suggestions', () => {
-    const getOwnNames = async ({ user }: TestListClient, text: string) =>
-      pluckNames(((await user.apiClient.get(`/suggestions?q=${text}`)).json() as Suggestions).suggestions)
+    const getOwnNames = async ({ user }: TestList, text: string) =>
+      pluckNames(((await user.api.get(`/suggestions?q=${text}`)).json() as Suggestions).suggestions)
 
     test('include what it bought, although somebody else had added it', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await rui.add('tangerinas')
       await ana.buy('tangerinas')
       await eventually(async () => assert.deepEqual(await getOwnNames(ana, 'tang'), ['tangerinas']))
     })
 
     test('have a renamed item under its new name only, as the list’s do', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add('café')
       await ana.edit('café', { name: 'café descafeinado' })
       await ana.buy('café descafeinado')
@@ -155,7 +157,7 @@ forEachEngine('a household', engine => {
   })
 
   test('the lexicon completes names in the user’s language, except those that are suggested', async () => {
-    const { ana } = await createSharedList()
+    const { ana } = await createSharedTestList(site.users)
     assert.ok((await complete(ana, 'farin')).completions.includes('farinha'))
     assert.ok((await complete(ana, 'flo', 'en')).completions.includes('flour'))
     assert.deepEqual((await complete(ana, 'f')).completions, [])
@@ -166,7 +168,7 @@ forEachEngine('a household', engine => {
   })
 
   test('“same as last time” adds the latest trip, once', async () => {
-    const { ana, rui } = await createSharedList()
+    const { ana, rui } = await createSharedTestList(site.users)
     await ana.add('velas')
     const lastWeek = await ana.buy('velas')
     const isLastWeek = `list_id = ${ana.id} and version = ${lastWeek}`
@@ -179,7 +181,7 @@ forEachEngine('a household', engine => {
     const page = await rui.getPage('/habituais')
     assert.match(page, /O mesmo da última vez \(2\)/)
     const { path, form } = getHtmlFormByAction(page, `${rui.base}/habituais/repetir`).buildSubmission()
-    const repeat = (fields = {}) => rui.user.client.postRaw(path, { ...(form as Record<string, string>), ...fields })
+    const repeat = (fields = {}) => rui.user.postRaw(path, { ...(form as Record<string, string>), ...fields })
     assert.equal((await repeat()).status, 303)
     assert.deepEqual(await describeItems(ana), ['1 leite', '2kg arroz'])
     await ana.buy('leite')
@@ -189,10 +191,10 @@ forEachEngine('a household', engine => {
   })
 
   test('“same as last time” keeps each shop’s row, and takes no shop from a private list', async () => {
-    const privateList = await createList(users.rui)
+    const privateList = await createTestList(site.users.rui)
     await privateList.add({ name: 'gaze', shop: 'Farmácia' })
     await eventually(async () => assert.deepEqual(await getSuggestedNames(privateList, 'gaze'), ['gaze']))
-    const { ana, rui } = await createSharedList()
+    const { ana, rui } = await createSharedTestList(site.users)
     await ana.add('gaze', { name: 'leite', shop: 'Lidl' })
     await ana.buy('gaze', 'leite')
     await ana.add({ name: 'leite', shop: 'Aldi' })
@@ -203,7 +205,7 @@ forEachEngine('a household', engine => {
   })
 
   test('an empty list offers its regulars with one button each, which stay while the user picks', async () => {
-    const { ana, rui } = await createSharedList()
+    const { ana, rui } = await createSharedTestList(site.users)
     const getOffers = (page: string) =>
       findHtmlTagAttributes(page, 'button')
         .filter(({ name }) => name === 'entry')
@@ -216,7 +218,7 @@ forEachEngine('a household', engine => {
       ['leite', false]
     ])
     const { headers } = await rui.submit('/', '/habituais', { entry: '6 bananas' })
-    assert.deepEqual(getOffers((await rui.user.client.get(headers.location ?? '')).text), [
+    assert.deepEqual(getOffers((await rui.user.get(headers.location ?? '')).text), [
       ['6 bananas', true],
       ['leite', false]
     ])
@@ -225,7 +227,7 @@ forEachEngine('a household', engine => {
   })
 
   test('a typed singular meets its plural on the list, while the API keeps names as they are sent', async () => {
-    const list = await createList()
+    const list = await createTestList(site.users.ana)
     await list.add('bananas', 'limão')
     await list.type('banana')
     assert.match(extractVisibleText(await list.getPage()), /bananas.{0,20} já est/)
@@ -237,8 +239,8 @@ forEachEngine('a household', engine => {
 
   describe('a tick of an item whose quantity went up', () => {
     test('offers to keep the rest, without scripts', async () => {
-      const { ana, rui } = await createSharedList()
-      const { client } = rui.user
+      const { ana, rui } = await createSharedTestList(site.users)
+      const client = rui.user
       await ana.add('arroz', { name: 'leite', quantity: 3 })
       const form = await buildTickedItemsFormFields(client, `${rui.base}/`, 'arroz', 'leite')
       await ana.edit('arroz', { quantity: 3 })
@@ -252,8 +254,8 @@ forEachEngine('a household', engine => {
     })
 
     test('offers the rest of several items with one button', async () => {
-      const { ana, rui } = await createSharedList()
-      const { client } = rui.user
+      const { ana, rui } = await createSharedTestList(site.users)
+      const client = rui.user
       await ana.add({ name: 'arroz', unit: 'kg' }, 'leite')
       const form = await buildTickedItemsFormFields(client, `${rui.base}/`, 'arroz', 'leite')
       await ana.edit('arroz', { quantity: 1.5 })
@@ -265,12 +267,12 @@ forEachEngine('a household', engine => {
     })
 
     test('tells the script, also on a retry, unless the item has changed since the tick', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add({ name: 'arroz', quantity: 3, unit: 'kg' })
       await rui.getPage()
       const done = [await getRowId(rui, 'arroz')]
       const tick = async (saw: string, operation: string = randomUUID()) => {
-        const response = await rui.user.client.postJson(`${rui.base}/marcar`, { done, saw, operation })
+        const response = await rui.user.postJson(`${rui.base}/marcar`, { done, saw, operation })
         assert.equal(response.status, 200, response.text)
         return response.json() as { quantityRaised?: true; message: string }
       }
@@ -289,7 +291,7 @@ forEachEngine('a household', engine => {
   })
 
   test('a page that names the version it has seen learns who changed which item since', async t => {
-    const { ana, rui } = await createSharedList()
+    const { ana, rui } = await createSharedTestList(site.users)
     const getAuthors = async (seen?: number | string) => {
       const page = await ana.getPage('/', seen === undefined ? {} : { 'x-seen-version': String(seen) })
       const json = findHtmlTagAttributes(page, 'div').find(({ id }) => id === 'authors')?.['data-json']
@@ -300,8 +302,8 @@ forEachEngine('a household', engine => {
     await rui.edit('arroz', { note: 'agulha' })
     await ana.edit('arroz', { quantity: 2 })
     await rui.edit('leite', { done: true })
-    await rui.user.apiClient.delete(`${rui.api}/items/${(await rui.getItem('pão')).id}`)
-    const guest = new TestBrowser(t, site.server)
+    await rui.user.api.delete(`${rui.apiPath}/items/${(await rui.getItem('pão')).id}`)
+    const guest = new TestClient(t, site.server)
     const path = `/p/${await createShareTokenViaApi(ana.user, ana.id, { may: 'write' }, 'guest-links')}`
     await guest.get(path)
     await guest.post(path, { entry: 'natas' })

@@ -5,13 +5,13 @@ import { describe, test } from 'node:test'
 import type { ParsedFile } from '../../src/lists/import-export/types.ts'
 import {
   buildMultipartForm,
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   REPO_ROOT,
   SESSION_COOKIE_NAME,
   setUpSuiteSite,
-  type TestBrowser,
+  type TestClient,
   type TestResponse,
   type TestUploadFile
 } from '../helper.ts'
@@ -29,11 +29,7 @@ interface ImportForm {
 }
 
 /** Submits the import form as a browser without JavaScript does. */
-async function submitImport(
-  client: TestBrowser,
-  { file, ...fields }: ImportForm,
-  headers: Record<string, string> = {}
-) {
+async function submitImport(client: TestClient, { file, ...fields }: ImportForm, headers: Record<string, string> = {}) {
   await client.get(IMPORT_PATH)
   const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
   const files = [{ ...(file ?? { bytes: Buffer.alloc(0), name: '' }), field: 'file' }]
@@ -41,18 +37,18 @@ async function submitImport(
   return client.send('POST', IMPORT_PATH, { headers: { 'content-type': type, ...headers }, body })
 }
 
-const getListNames = async (client: TestBrowser) =>
+const getListNames = async (client: TestClient) =>
   ((await client.getJson('/listas/')).json() as { lists: { name: string; isFirst: boolean }[] }).lists
     .filter(({ isFirst }) => !isFirst)
     .map(({ name }) => name)
 
-const getQuantities = async (client: TestBrowser) =>
+const getQuantities = async (client: TestClient) =>
   (await client.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
 
 const getTargets = ({ text }: TestResponse) => [...text.matchAll(/<option value="(\w+)"/g)].map(([, id]) => id)
 
 /** Makes `member` a member of the owner's first list, and returns the list's id. */
-async function shareFirstList(owner: TestBrowser, member: TestBrowser, role: string): Promise<string> {
+async function shareFirstList(owner: TestClient, member: TestClient, role: string): Promise<string> {
   await owner.get('/carrinho/partilhar')
   const invited = await owner.post('/carrinho/partilhar', { operation: `invite-${role}`, role })
   const [invitation = ''] = /\/convite\/[\w-]+/.exec(invited.text) ?? []
@@ -64,7 +60,7 @@ describe('import and export pages', () => {
   const site = setUpSuiteSite('sqlite')
 
   test('pasted text is previewed, then imported, and the import can be undone', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const text = '2 kg batatas\r\n[x] leite\r\n<b>pão</b>'
     const preview = await submitImport(client, { text })
     assert.equal(preview.status, 200, extractVisibleText(preview.text))
@@ -85,7 +81,7 @@ describe('import and export pages', () => {
   })
 
   test('items are merged into an existing list once, in their order, and one undo reverts that', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Ovos', quantidade: 6 })
     const form = { text: '# Bolo\n\n- farinha\n- 3 ovos\n\n# Chá\n\n- 2 limões', to: 'first', operation: 'one-import' }
     const preview = await submitImport(client, form)
@@ -106,7 +102,7 @@ describe('import and export pages', () => {
   })
 
   test('the preview shows what each column is read as, and the user’s choices apply to the import', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const text = 'Ana;sal;2\nRui;mel;3'
     const choose = (page: TestResponse, column: number, role: string) => {
       const button = new RegExp(`value="(column:[\\w-]+-${column}:${role})"`).exec(page.text)?.[1] ?? ''
@@ -132,7 +128,7 @@ describe('import and export pages', () => {
   })
 
   test('an existing list gets a file’s prices, aisles and currency as one change, and rejects another currency', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const text = 'Item,Qty,Price,Category\ntea,2,£1.20,Frozen\njam,1,,'
     const [to = ''] = getTargets(await submitImport(ana, { text }))
     const { version } = (
@@ -147,7 +143,7 @@ describe('import and export pages', () => {
   })
 
   test('a file’s aisles yield to the corrections and items of an existing list', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['ervilhas', 'pão']) await client.addItem({ tipo })
     const getRows = async () =>
       findHtmlTagAttributes((await client.get('/carrinho/')).text, 'li').filter(row => row['data-item'])
@@ -164,9 +160,9 @@ describe('import and export pages', () => {
 
   test('only a list that the user may write to is offered and accepted, and a rejection keeps the text', async t => {
     const [ana, rui, ines] = [
-      await createSignedInBrowser(t, site.server),
-      await createSignedInBrowser(t, site.server),
-      await createSignedInBrowser(t, site.server)
+      await createSignedInClient(t, site.server),
+      await createSignedInClient(t, site.server),
+      await createSignedInClient(t, site.server)
     ]
     const id = await shareFirstList(ana, rui, 'writer')
     const assertRejected = async (to: string) => {
@@ -186,7 +182,7 @@ describe('import and export pages', () => {
   })
 
   test('an import into an existing list adds nothing if a sum is too large, or if it has no items', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Ovos', quantidade: 9999 })
     const tooMany = await submitImport(client, { text: 'sal\n2 ovos', to: 'first', do: 'import' })
     assert.equal(tooMany.status, 409)
@@ -196,14 +192,14 @@ describe('import and export pages', () => {
   })
 
   test('each download link names the extension of its file', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const links = [...(await client.get('/listas/')).text.matchAll(/ficheiro(\.\w+)" download>([^<]*)</g)]
     assert.equal(links.length, 3)
     for (const [, extension = '', label = ''] of links) assert.ok(label.includes(extension), label)
   })
 
   test('a text of 400 items is imported completely', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const text = Array.from({ length: 400 }, (_, n) => `2 kg batatas ${n}.\n  > ${'novas '.repeat(30)}`).join('\n')
     const imported = await submitImport(client, { text, name: 'Casa', do: 'import' })
     const list = await client.get(imported.headers.location ?? '')
@@ -211,7 +207,7 @@ describe('import and export pages', () => {
   })
 
   test('each sheet of a workbook becomes a list, also when imported from the preview’s text', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const bytes = readFileSync(join(REPO_ROOT, 'test/unit/formats/files/workbook.xlsx'))
     const preview = await submitImport(client, { file: { bytes, name: 'compras.xlsx' } })
     const [, text = ''] = /<textarea[^>]*name="text"[^>]*>([^<]*)</.exec(preview.text) ?? []
@@ -222,7 +218,7 @@ describe('import and export pages', () => {
   })
 
   test('a heading becomes a shop if the account has a shop of that name, and a note otherwise', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
     const text = 'Talho\n- frango\n\nFesta\n- cenouras'
     const { lists } = (await submitImport(client, { text }, { accept: 'application/json' })).json() as ParsedFile
@@ -236,7 +232,7 @@ describe('import and export pages', () => {
   })
 
   test('the list is named after the file, and is created once if the form is resubmitted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get(IMPORT_PATH)
     const hidden = { csrf_token: client.csrf() ?? '', operation: client.hidden('operation') ?? '' }
     const csv = Buffer.from('Artigo;Quantidade;Loja\r\nOvos;12;Mercado\r\nSal;1;\r\n')
@@ -254,7 +250,7 @@ describe('import and export pages', () => {
   })
 
   test('CSV, JSON and Markdown exports can be imported again without loss', async t => {
-    const [client, other] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [client, other] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     await client.addItem({ tipo: '=SOMA(A1)', local: 'Mercado' })
     await client.addItem({ tipo: 'Pêra', quantidade: 3, local: 'Praça' })
     for (const type of ['csv', 'json', 'md']) {
@@ -274,7 +270,7 @@ describe('import and export pages', () => {
   })
 
   test('invalid input gets an error message, and the text is preserved', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const empty = await submitImport(client, {})
     assert.equal(empty.status, 400)
     assert.match(extractVisibleText(empty.text), /Cole o texto de uma lista/)
@@ -292,7 +288,7 @@ describe('import and export pages', () => {
   })
 
   test('pasted text survives an expired form or session, and a file has to be chosen again', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const text = '2 kg batatas\n<b>pão</b>'
     const form = { csrf_token: 'old', text, do: 'look', name: '', operation: 'a-key' }
     const post = (fields: Record<string, string>, file: string) => {
@@ -315,7 +311,7 @@ describe('import and export pages', () => {
     const pageAfterLogin = async (response: TestResponse) => {
       assert.equal(response.status, 302)
       const next = new URL(response.headers.location ?? '', site.server.url).searchParams.get('next')
-      return (await (await createSignedInBrowser(t, site.server)).get(next ?? '')).text
+      return (await (await createSignedInClient(t, site.server)).get(next ?? '')).text
     }
     assert.equal(getTextareaValue(await pageAfterLogin(await post(form, ''))), escaped)
     for (const [fields, file] of [
@@ -328,7 +324,7 @@ describe('import and export pages', () => {
   })
 
   test('a cross-site form, or one without a CSRF token, imports nothing', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const crossSite = await submitImport(client, { text: 'leite', do: 'import' }, { origin: 'https://example.org' })
     assert.equal(crossSite.status, 403)
     const { type, body } = buildMultipartForm({ text: 'leite', do: 'import' }, [])

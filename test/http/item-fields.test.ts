@@ -9,14 +9,18 @@ import {
   type ItemFieldKey,
   POST_V1_ITEM_FIELD_KEYS
 } from '../../src/lists/items/fields.ts'
-import { IF_MATCH_ANY_OPTIONS, parseItemResponse } from '../helper/api-site.ts'
 import {
+  assertProblemResponse,
   createListViaApi,
+  createTestUser,
+  extractVisibleText,
+  forEachEngine,
   getChangeVersionFromResponse,
-  setUpSuiteSiteWithUsers,
+  IF_MATCH_ANY_OPTIONS,
+  parseItemResponse,
+  setUpSuiteSite,
   type TestUser
-} from '../helper/users.ts'
-import { assertProblemResponse, extractVisibleText, forEachEngine } from '../helper.ts'
+} from '../helper.ts'
 
 /** One value, as a Portuguese form shows it and as the API has it. */
 interface Value {
@@ -100,20 +104,20 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
 type ItemJson = Record<string, unknown>
 
 forEachEngine('the fields of an item', engine => {
-  const { site, createTestUser } = setUpSuiteSiteWithUsers(engine)
+  const site = setUpSuiteSite(engine, { pictures: true })
   let user: TestUser
   before(async () => {
-    user = await createTestUser(site.scope)
+    user = await createTestUser(site.scope, site)
   })
 
   const readItems = async (list: string) =>
-    ((await user.apiClient.get(`/lists/${list}/items`)).json() as { items: ItemJson[] }).items
+    ((await user.api.get(`/lists/${list}/items`)).json() as { items: ItemJson[] }).items
 
   /** Opens a page, and submits its form with `values` in place of what it shows. */
   const submitPage = async (page: string, action: string, values: Record<string, string | undefined>) => {
-    const { path, form } = getHtmlFormByAction((await user.client.get(page)).text, action).buildSubmission()
+    const { path, form } = getHtmlFormByAction((await user.get(page)).text, action).buildSubmission()
     const fields = Object.entries({ ...form, ...values }).filter(([, value]) => value !== undefined)
-    return user.client.postRaw(path, fields as [string, string][])
+    return user.postRaw(path, fields as [string, string][])
   }
 
   for (const key of ITEM_FIELD_KEYS) {
@@ -127,9 +131,9 @@ forEachEngine('the fields of an item', engine => {
     /** Creates a list with one item that has the first value. */
     const createListWithItem = async () => {
       const list = await createListViaApi(user)
-      const { id } = parseItemResponse(await user.apiClient.post(`/lists/${list}/items`, toBody(first)))
+      const { id } = parseItemResponse(await user.api.post(`/lists/${list}/items`, toBody(first)))
       const page = `/listas/${list}/`
-      const [{ id: rowId }] = ((await user.client.getJson(page)).json() as { items: [{ id: number }] }).items
+      const [{ id: rowId }] = ((await user.getJson(page)).json() as { items: [{ id: number }] }).items
       return { list, id, path: `/lists/${list}/items/${id}`, page, editPage: `${page}artigo/${rowId}` }
     }
 
@@ -152,7 +156,7 @@ forEachEngine('the fields of an item', engine => {
       test('the API validates and saves it, and the idempotency key covers it', async () => {
         const list = await createListViaApi(user)
         const add = (value: Value) =>
-          user.apiClient.post(`/lists/${list}/items`, toBody(value), { headers: { 'idempotency-key': `add-${key}` } })
+          user.api.post(`/lists/${list}/items`, toBody(value), { headers: { 'idempotency-key': `add-${key}` } })
         const { errors } = assertProblemResponse(await add(invalid), 400, 'invalid')
         assert.deepEqual(
           errors?.map(({ field }) => field),
@@ -166,55 +170,52 @@ forEachEngine('the fields of an item', engine => {
 
       test('the edit page shows and changes it, and the history describes the change', async () => {
         const { list, page, editPage } = await createListWithItem()
-        const shown = getHtmlFormByAction((await user.client.get(editPage)).text, editPage).buildSubmission().form
+        const shown = getHtmlFormByAction((await user.get(editPage)).text, editPage).buildSubmission().form
         assert.equal(shown[form.field], first.text)
         assert.equal((await submitPage(editPage, editPage, { [form.field]: second.text })).status, 303)
         assert.deepEqual(await readValues(list), [second.json])
-        const history = extractVisibleText((await user.client.get(`${page}historico`)).text).replace(
-          /[\u2068\u2069]/g,
-          ''
-        )
+        const history = extractVisibleText((await user.get(`${page}historico`)).text).replace(/[\u2068\u2069]/g, '')
         assert.match(history, new RegExp(`${first.label ?? first.text} → (1 )?${second.label ?? second.text}`))
       })
 
       test('saving another field from a stale page keeps its newer value', async () => {
         const { list, path, editPage } = await createListWithItem()
-        const stalePage = getHtmlFormByAction((await user.client.get(editPage)).text, editPage)
-        await user.apiClient.patch(path, { [apiName]: second.json }, IF_MATCH_ANY_OPTIONS)
+        const stalePage = getHtmlFormByAction((await user.get(editPage)).text, editPage)
+        await user.api.patch(path, { [apiName]: second.json }, IF_MATCH_ANY_OPTIONS)
         const { form: edit } = stalePage.buildSubmission(key === 'note' ? { local: 'Talho' } : { note: 'hoje' })
-        assert.equal((await user.client.post(editPage, edit as Record<string, string>)).status, 303)
+        assert.equal((await user.post(editPage, edit as Record<string, string>)).status, 303)
         assert.deepEqual(await readValues(list), [second.json])
       })
 
       test('PATCH changes it, the history has both values, and undo restores it', async () => {
         const { list, path } = await createListWithItem()
         const version = getChangeVersionFromResponse(
-          await user.apiClient.patch(path, { [apiName]: second.json }, IF_MATCH_ANY_OPTIONS)
+          await user.api.patch(path, { [apiName]: second.json }, IF_MATCH_ANY_OPTIONS)
         )
         assert.deepEqual(await readValues(list), [second.json])
-        const { changes } = (await user.apiClient.get(`/lists/${list}/history`)).json() as {
+        const { changes } = (await user.api.get(`/lists/${list}/history`)).json() as {
           changes: { items: { before: ItemJson; after: ItemJson }[] }[]
         }
         const { before, after } = changes[0]?.items[0] ?? assert.fail('the edit is not in the history')
         assert.deepEqual([before, after], [{ [apiName]: first.json }, { [apiName]: second.json }])
-        getChangeVersionFromResponse(await user.apiClient.post(`/lists/${list}/changes/${version}/undo`))
+        getChangeVersionFromResponse(await user.api.post(`/lists/${list}/changes/${version}/undo`))
         assert.deepEqual(await readValues(list), [first.json])
       })
 
       test('it survives a tick, the undo of a removal, and the restore of a deleted list', async () => {
         const { list, path } = await createListWithItem()
-        await user.apiClient.patch(path, { done: true }, IF_MATCH_ANY_OPTIONS)
-        const version = getChangeVersionFromResponse(await user.apiClient.delete(path))
-        getChangeVersionFromResponse(await user.apiClient.post(`/lists/${list}/changes/${version}/undo`))
-        getChangeVersionFromResponse(await user.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
-        getChangeVersionFromResponse(await user.apiClient.post(`/lists/${list}/restore`))
+        await user.api.patch(path, { done: true }, IF_MATCH_ANY_OPTIONS)
+        const version = getChangeVersionFromResponse(await user.api.delete(path))
+        getChangeVersionFromResponse(await user.api.post(`/lists/${list}/changes/${version}/undo`))
+        getChangeVersionFromResponse(await user.api.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+        getChangeVersionFromResponse(await user.api.post(`/lists/${list}/restore`))
         assert.deepEqual(await readValues(list), [first.json])
       })
 
       test('a merge follows its rule', async () => {
         const { list } = await createListWithItem()
         getChangeVersionFromResponse(
-          await user.apiClient.post(`/lists/${list}/add`, { items: [toBody(second)], merge: true })
+          await user.api.post(`/lists/${list}/add`, { items: [toBody(second)], merge: true })
         )
         assert.deepEqual(await readValues(list), merged)
       })
@@ -222,9 +223,9 @@ forEachEngine('the fields of an item', engine => {
       test('it is copied, filled in from a template, and moved', async () => {
         const { list, id } = await createListWithItem()
         const targets = [await createListViaApi(user), await createListViaApi(user), await createListViaApi(user)]
-        await user.apiClient.post(`/lists/${list}/copy`, { items: [id], to: targets[0] })
-        await user.apiClient.post(`/lists/${targets[1]}/fill`, { from: list })
-        await user.apiClient.post(`/lists/${list}/move`, { items: [id], to: targets[2] })
+        await user.api.post(`/lists/${list}/copy`, { items: [id], to: targets[0] })
+        await user.api.post(`/lists/${targets[1]}/fill`, { from: list })
+        await user.api.post(`/lists/${list}/move`, { items: [id], to: targets[2] })
         for (const target of targets) assert.deepEqual(await readValues(target), [first.json])
       })
 
@@ -233,13 +234,13 @@ forEachEngine('the fields of an item', engine => {
         for (const format of isInMarkdown ? ['csv', 'json', 'md'] : ['csv', 'json']) {
           for (const language of ['pt', 'en', 'es']) {
             const headers = { 'accept-language': language }
-            const file = await user.apiClient.get(`/lists/${list}/export?format=${format}`, { headers })
+            const file = await user.api.get(`/lists/${list}/export?format=${format}`, { headers })
             const upload = { raw: file.body, headers: { 'content-type': 'text/plain' } }
-            const { lists } = (await user.apiClient.post('/import', undefined, upload)).json() as {
+            const { lists } = (await user.api.post('/import', undefined, upload)).json() as {
               lists: [{ id: string }]
             }
             assert.deepEqual(await readValues(lists[0].id), [first.json], `${format} in ${language}`)
-            await user.apiClient.delete(`/lists/${lists[0].id}`, IF_MATCH_ANY_OPTIONS)
+            await user.api.delete(`/lists/${lists[0].id}`, IF_MATCH_ANY_OPTIONS)
           }
         }
       })
@@ -251,7 +252,7 @@ forEachEngine('the fields of an item', engine => {
         const oldForm = { product_type: 'Figos', [form.field]: undefined, [`seen_${form.field}`]: undefined }
         assert.equal((await submitPage(editPage, editPage, oldForm)).status, 303)
         // Without `seen_…` values, every submitted field counts as changed.
-        assert.equal((await user.client.post(editPage, { product_type: 'Uvas', quantity: '1' })).status, 303)
+        assert.equal((await user.post(editPage, { product_type: 'Uvas', quantity: '1' })).status, 303)
         assert.deepEqual(await readValues(list), [first.json])
       })
     })

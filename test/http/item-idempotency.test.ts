@@ -3,18 +3,18 @@ import { randomBytes } from 'node:crypto'
 import { test } from 'node:test'
 import {
   buildAddItemFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   findHtmlInputByName,
   forEachEngine,
   legacyAddForm,
   setUpSuiteSite,
-  type TestBrowser
+  type TestClient
 } from '../helper.ts'
 
 const acceptJson = { accept: 'application/json' }
 const newOperation = () => randomBytes(16).toString('base64url')
 
-const itemForm = (client: TestBrowser, form: Record<string, string> = {}) => ({
+const itemForm = (client: TestClient, form: Record<string, string> = {}) => ({
   ...buildAddItemFormFields(client),
   ...form
 })
@@ -23,7 +23,7 @@ forEachEngine('idempotency of adding an item', engine => {
   const site = setUpSuiteSite(engine)
 
   test('a JSON client gets 201, and 200 for a retry', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const form = itemForm(client)
     const first = await client.post('/carrinho/', form, acceptJson)
     assert.equal(first.status, 201)
@@ -35,7 +35,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('concurrent submissions of the same form add the item once', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const form = legacyAddForm(client)
     const responses = await Promise.all([1, 2, 3, 4].map(() => client.post('/carrinho/', form)))
     assert.deepEqual(
@@ -46,7 +46,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('every page has a new idempotency key, so a deleted item can be added again', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const first = client.hidden('operation')
     await client.addItem({ tipo: 'Ovos', quantidade: 6 })
     await client.get('/carrinho/')
@@ -60,7 +60,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('the legacy form and JSON clients get one row per addition, and none for a retry with the same key', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const eggs = { tipo: 'Ovos', quantidade: 6 }
     const send = async (form: Record<string, string>, headers = {}) =>
       (await client.postRaw('/carrinho/', form, headers)).status
@@ -80,7 +80,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('reusing a key with different content returns 409, and the form again with a new key', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const form = itemForm(client)
     assert.equal((await client.post('/carrinho/', form)).status, 303)
     const response = await client.post('/carrinho/', { ...form, product_type: 'Peras' })
@@ -97,7 +97,7 @@ forEachEngine('idempotency of adding an item', engine => {
 
   test('two accounts can use the same key', async t => {
     const operation = newOperation()
-    for (const client of [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]) {
+    for (const client of [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]) {
       const response = await client.post('/carrinho/', itemForm(client, { operation }), acceptJson)
       assert.equal(response.status, 201)
       assert.equal((await client.items()).length, 1)
@@ -105,7 +105,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('any string is accepted as a key', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const operation of ['x'.repeat(500), '🍊', "' or 1=1", '\u0000', ' ']) {
       const response = await client.post('/carrinho/', { ...legacyAddForm(client), operation }, acceptJson)
       assert.equal(response.status, 201, operation)
@@ -113,7 +113,7 @@ forEachEngine('idempotency of adding an item', engine => {
   })
 
   test('the same key with a different note returns 409', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const form = itemForm(client, { note: 'um' })
     for (const [note, status] of [
       ['um', 201],

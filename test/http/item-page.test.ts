@@ -2,19 +2,19 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { fetchListPageItems } from '../helper/row-forms.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   decodeHtmlEntities,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
   SESSION_COOKIE_NAME,
   setUpSuiteSite,
-  type TestBrowser
+  type TestClient
 } from '../helper.ts'
 
 describe('the item edit page', () => {
   const site = setUpSuiteSite('sqlite')
-  const openEditForm = async (client: TestBrowser, id: number | undefined) => {
+  const openEditForm = async (client: TestClient, id: number | undefined) => {
     const { status, text } = await client.get(`/carrinho/artigo/${id}`)
     assert.equal(status, 200)
     return parseFormFields(text, /<form method="post" action="[^"]*\/artigo\//)
@@ -28,7 +28,7 @@ describe('the item edit page', () => {
   }
 
   test('saves only the changed fields, so edits of different fields from two devices both apply', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
@@ -58,7 +58,7 @@ describe('the item edit page', () => {
   })
 
   test('an expired form preserves the input, and resubmitting it keeps a concurrent edit', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
@@ -76,7 +76,7 @@ describe('the item edit page', () => {
   })
 
   test('after a login, returns to the edit page with the input preserved', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
@@ -99,7 +99,7 @@ describe('the item edit page', () => {
   })
 
   test('resubmitting after a validation error does not revert a concurrent edit', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
@@ -113,7 +113,7 @@ describe('the item edit page', () => {
   })
 
   test('a conflict on one field shows both values, and saves the chosen one', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
@@ -141,7 +141,7 @@ describe('the item edit page', () => {
   })
 
   test('resolving a conflict keeps the concurrent edit of an untouched field', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
@@ -155,7 +155,7 @@ describe('the item edit page', () => {
   })
 
   test('invalid input gets a field error, and a deleted item redirects to the list with a notice', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite' })
     const id = (await fetchListPageItems(client))[0]?.id
     const form = await openEditForm(client, id)

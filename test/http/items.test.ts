@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import {
   buildAddItemFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
   forEachEngine,
   generateAccountDetails,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 interface Deletion {
@@ -18,7 +18,7 @@ interface Deletion {
 
 const acceptJson = { accept: 'application/json' }
 
-const itemForm = (client: TestBrowser, form: Record<string, string> = {}) => ({
+const itemForm = (client: TestClient, form: Record<string, string> = {}) => ({
   ...buildAddItemFormFields(client),
   ...form
 })
@@ -27,7 +27,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   const site = setUpSuiteSite(engine)
 
   test('an added item appears on the list page and in its JSON', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const response = await client.addItem({ tipo: 'Maçãs', quantidade: 12, local: 'Mercado do Bolhão' })
     assert.equal(response.status, 303)
     assert.equal(response.headers.location, '/carrinho/')
@@ -46,7 +46,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an item can be deleted with the legacy form and with JSON', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Uvas' })
     await client.addItem({ tipo: 'Figos' })
     const page = await client.get('/carrinho/')
@@ -66,10 +66,10 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('deleting another account’s item gets the same response as an unknown id, and deletes nothing', async t => {
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     await owner.addItem()
     const [item] = await owner.items()
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Gone' })
     const [deleted] = await client.items()
     await client.get('/carrinho/')
@@ -99,14 +99,14 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an account sees only its own items', async t => {
-    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     await ana.addItem({ tipo: 'Segredo da Ana' })
     assert.deepEqual(await rui.items(), [])
     assert.ok(!(await rui.get('/carrinho/')).text.includes('Segredo da Ana'))
   })
 
   test('a long list has pages of 500, newest first, and is complete as JSON', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const [customer] = await site.database.query(
       `select id_cliente as id from clientes where email = '${client.account.email}'`
     )
@@ -139,7 +139,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('invalid pagination parameters show a page, not an error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     for (const before of ['', '-1', '0', 'abc', '1e99', "1' or '1'='1", '9'.repeat(30)]) {
       const { status } = await client.get(
@@ -152,7 +152,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('text with markup or special characters is stored and shown literally', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const texts = [
       '<script>alert(1)</script>',
       '<img src=x onerror=alert(1)>',
@@ -185,7 +185,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an optional note is stored, and shown escaped under the name', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const notes = ['Do mais maduro', 'uma linha\nou <b>duas</b> & "aspas"', '🍊'.repeat(500)]
     for (const [n, note] of notes.entries()) {
       const sent = note.replaceAll('\n', '\r\n')
@@ -215,7 +215,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an overlong note or one with control characters gets a field error, and a rejected form preserves the note', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const note of ['ã'.repeat(501), 'a\u0007b']) {
       const form = itemForm(client, { note })
       const response = await client.post('/carrinho/', form)
@@ -240,7 +240,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an account name with markup is escaped on every page', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.signup({ ...generateAccountDetails(), name: '<b>Ana</b> "🧺"' })
     for (const path of ['/', '/carrinho/', '/conta']) {
       const { text } = await client.get(path)
@@ -250,9 +250,9 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   const valid = { product_type: 'Peras rocha', quantity: '3', local: 'Praça' }
-  let client: TestBrowser
+  let client: TestClient
   before(async () => {
-    client = await createSignedInBrowser(site.scope, site.server)
+    client = await createSignedInClient(site.scope, site.server)
   })
 
   const cases: [keyof typeof valid, string][] = [
@@ -310,7 +310,7 @@ forEachEngine('adding, listing and deleting items', engine => {
   }
 
   test('all invalid fields are reported at once', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const response = await client.post(
       '/carrinho/',
       itemForm(client, { product_type: '', quantity: '0', local: 'x'.repeat(141) }),
@@ -321,21 +321,21 @@ forEachEngine('adding, listing and deleting items', engine => {
   })
 
   test('an empty form gets a field error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const response = await client.post('/carrinho/', {})
     assert.equal(response.status, 400)
     assert.equal(findHtmlInputByName(response.text, 'product_type')?.['aria-invalid'], 'true')
   })
 
   test('a rejected form can be corrected and resubmitted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     assert.equal((await client.post('/carrinho/', itemForm(client, { quantity: '0' }))).status, 400)
     assert.equal((await client.post('/carrinho/', itemForm(client))).status, 303)
     assert.equal((await client.items()).length, 1)
   })
 
   test('texts of 140 characters and quantities of 1 and 9999 are accepted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const [text, quantity] of [
       ['x'.repeat(140), '1'],
       ['ã'.repeat(140), '9999'],

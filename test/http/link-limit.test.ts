@@ -1,19 +1,24 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { startInProcessServer } from '../helper/in-process.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { createSignedInBrowser, extractVisibleText, needsManyRows, setUpSuiteSite, TestBrowser } from '../helper.ts'
+import {
+  createInvitationLinkViaForm,
+  createSignedInClient,
+  extractVisibleText,
+  needsManyRows,
+  setUpSuiteSite,
+  TestClient
+} from '../helper.ts'
 
 describe('rate limits of public links, per IP address', () => {
-  const site = setUpSuiteSite('sqlite', {}, startInProcessServer)
+  const site = setUpSuiteSite('sqlite', { server: 'in-process' })
 
   /** All requests of the `network` client come from one IP address. */
   const setUp = async (t: TestContext) => {
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
-    return { owner: await createSignedInBrowser(t, site.server), network: new TestBrowser(t, site.server) }
+    return { owner: await createSignedInClient(t, site.server), network: new TestClient(t, site.server) }
   }
-  const assertStatus = async (client: TestBrowser, path: string, times: number, status: number) => {
+  const assertStatus = async (client: TestClient, path: string, times: number, status: number) => {
     for (let n = 1; n <= times; n++) assert.equal((await client.get(path)).status, status, `request ${n}`)
   }
 
@@ -46,7 +51,7 @@ describe('rate limits of public links, per IP address', () => {
     assert.ok(extractVisibleText(network.page).includes(getTranslatorForLanguage('pt')('tooManyRequests.title')))
     await assertStatus(network, used, 1, 200)
     // Another network has its own limit, and its use of a link does not unlock that link here.
-    await assertStatus(new TestBrowser(t, site.server), unused, 1, 200)
+    await assertStatus(new TestClient(t, site.server), unused, 1, 200)
     t.mock.timers.tick(59_999)
     await assertStatus(network, unused, 1, 429)
     t.mock.timers.tick(2)

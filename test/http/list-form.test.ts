@@ -13,12 +13,12 @@ import {
   submitUndoForm
 } from '../helper/row-forms.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   setUpSuiteSite,
-  type TestBrowser,
-  type TestCleanupScope
+  type TestCleanupScope,
+  type TestClient
 } from '../helper.ts'
 
 describe('the list form without JavaScript', () => {
@@ -135,7 +135,7 @@ describe('the list form without JavaScript', () => {
       extractVisibleText((await client.get('/carrinho/')).text),
       /Outro que tinha marcado já não está na lista/
     )
-    const otherUser = await createSignedInBrowser(t, site.server)
+    const otherUser = await createSignedInClient(t, site.server)
     await otherUser.get('/carrinho/')
     assert.equal((await otherUser.post(`${other}idioma`, { boxes: '1', was: '', lang: 'en' })).status, 303)
 
@@ -324,7 +324,7 @@ describe('the list form without JavaScript', () => {
 })
 
 /** Sends a submission of the lab's page model through this client instead of the lab's browser. */
-async function submitAsClient(client: TestBrowser, submission: PreparedWorkloadWrite | undefined): Promise<void> {
+async function submitAsClient(client: TestClient, submission: PreparedWorkloadWrite | undefined): Promise<void> {
   const post = async ({ path, form }: SimulatedFormSubmission) =>
     submitRowForm(client, path, Object.entries(form) as [string, string][])
   await (submission ?? assert.fail('the page does not offer it')).send({ post } as unknown as SimulatedBrowser)

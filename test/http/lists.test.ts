@@ -9,7 +9,7 @@ import {
   submitForm
 } from '../helper/list-pages.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
@@ -21,7 +21,7 @@ forEachEngine('lists', engine => {
   const site = setUpSuiteSite(engine)
 
   test('a quantity of 1 without a unit is hidden on every page', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Batatas', quantidade: 3, local: '' })
     await client.addItem({ tipo: 'Sumo', quantidade: 1, local: '' })
@@ -41,7 +41,7 @@ forEachEngine('lists', engine => {
   })
 
   test('a list can be created, renamed, archived, unarchived, deleted and restored with its items', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const id = await createListViaForm(client, 'Festa da Ana')
     await client.addItem({ tipo: 'Pão' })
     const [bread = ''] = await fetchItemIds(client)
@@ -95,7 +95,7 @@ forEachEngine('lists', engine => {
   })
 
   test('a double click on restore still names the list in the message', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     await submitForm(client, `/listas/${id}/apagar-lista`)
     for (let click = 0; click < 2; click++) await client.post(`/listas/${id}/recuperar`, { operation: 'restore' })
@@ -103,7 +103,7 @@ forEachEngine('lists', engine => {
   })
 
   test('a double click on delete redirects to the overview, not to an error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     for (let click = 0; click < 2; click++) {
       const response = await client.post(`/listas/${id}/apagar-lista`, { operation: 'delete' })
@@ -113,7 +113,7 @@ forEachEngine('lists', engine => {
   })
 
   test('a resubmitted form creates one list, and reusing its key for another name returns 409', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get('/listas/')
     const operation = client.hidden('operation') ?? ''
     const responses = [
@@ -132,7 +132,7 @@ forEachEngine('lists', engine => {
   })
 
   test('a blank, overlong or invisible name gets a field error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const id = await createListViaForm(client, 'x'.repeat(80))
     for (const name of ['', '   ', 'x'.repeat(81), 'a\u0000b', '\u200b']) {
       for (const [path, page] of [
@@ -149,7 +149,7 @@ forEachEngine('lists', engine => {
   })
 
   test('an account can have at most 200 lists', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     const owner = await queryTestBrowserAccountId(site, client)
     const rows = Array.from({ length: 199 }, (_, n) => `(${owner}, 'lista ${n}', 1, 1)`)
@@ -161,7 +161,7 @@ forEachEngine('lists', engine => {
   })
 
   test('the first list can be renamed, but not archived or deleted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     for (const path of ['guardar', 'apagar-lista']) {
       const response = await submitForm(client, `/carrinho/${path}`)
@@ -181,7 +181,7 @@ forEachEngine('lists', engine => {
   })
 
   test('the navigation links to the last opened list, and sets aria-current only for the current page', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const id = await createListViaForm(client, 'Festa')
     const getNavLinks = async (path: string) => {
       const { text } = await client.get(path)
@@ -204,7 +204,7 @@ forEachEngine('lists', engine => {
   })
 
   test('the print and text views group by shop, and omit ticked items', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Pão <b>', quantidade: 2, local: 'Padaria' })
     await client.addItem({ tipo: 'Leite', quantidade: 1, local: 'Mercado' })
     await client.addItem({ tipo: 'Comprado', quantidade: 1, local: 'Mercado' })
@@ -228,7 +228,7 @@ forEachEngine('access to other accounts’ lists', engine => {
   const site = setUpSuiteSite(engine)
 
   test('every route returns the same 404 as for an unknown list, and changes nothing', async t => {
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     const foreignList = await createListViaForm(owner, 'Segredo')
     await owner.addItem({ tipo: 'segredo' })
     const [item] = (await owner.items()).map(({ id }) => String(id))
@@ -240,7 +240,7 @@ forEachEngine('access to other accounts’ lists', engine => {
     await owner.post(`/listas/${deletedList}/apagar-lista`)
     const [copied] = await site.database.query(`select id_compras from compras where list_id = ${foreignList}`)
 
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'meu' })
     const [ownItem = ''] = (await client.items()).map(({ id }) => String(id))
     const ownList = await createListViaForm(client, 'Minha')
@@ -315,7 +315,7 @@ forEachEngine('access to other accounts’ lists', engine => {
   })
 
   test('a malformed list id returns 404', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const list of ['0', '-1', '1.5', 'abc', '99999999999999', '%00', '1%20or%201']) {
       for (const path of ['opcoes', 'historico', 'imprimir', 'texto', 'mover']) {
         assert.equal((await client.get(`/listas/${list}/${path}`)).status, 404, `${list}/${path}`)

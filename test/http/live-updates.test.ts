@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { createHintCodec } from '../../src/cluster/hints/codec.ts'
 import { countHints, openEventStream } from '../helper/event-stream.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
 import {
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createTestApiToken,
   eventually,
   sendTestRequest,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const [SECRET, EARLIER_SECRET] = [
@@ -18,7 +18,7 @@ const [SECRET, EARLIER_SECRET] = [
 ]
 
 describe('live updates', () => {
-  const site = setUpSuiteSite('sqlite', { SESSION_SECRET: `${SECRET},${EARLIER_SECRET}` })
+  const site = setUpSuiteSite('sqlite', { env: { SESSION_SECRET: `${SECRET},${EARLIER_SECRET}` } })
 
   const postHint = (body: string, type = 'text/plain') =>
     sendTestRequest(`${site.server.url}/peers/hint`, { method: 'POST', headers: { 'content-type': type }, body })
@@ -59,7 +59,7 @@ describe('live updates', () => {
   })
 
   test('are sent in chunks, which HAProxy delays by default, only to API clients', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     assert.equal((await openEventStream(t, ana)).response.headers['transfer-encoding'], undefined)
     const authorization = `Bearer ${await createTestApiToken(site, ana.account.email, 'read')}`
     const { headers, body } = await fetch(`${site.server.url}/eventos`, { headers: { authorization } })
@@ -68,10 +68,10 @@ describe('live updates', () => {
   })
 
   test('give a guest link 20 streams, of its own list only', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     assert.equal((await ana.post('/listas/', { name: 'Prendas' })).status, 303)
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })
-    const open = (path = link) => openEventStream(t, new TestBrowser(t, site.server), `${path}/eventos`)
+    const open = (path = link) => openEventStream(t, new TestClient(t, site.server), `${path}/eventos`)
     const streams = await Promise.all(Array.from({ length: 20 }, () => open()))
     for (const stream of streams) assert.equal(stream.getUpdates().length, 1)
     assert.equal((await open()).response.statusCode, 429)
@@ -83,9 +83,9 @@ describe('live updates', () => {
   })
 
   test('are the only listener of a guest’s change, which creates no suggestion', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const link = await createInvitationLinkViaForm(ana, { guest: '1' })
-    const guest = new TestBrowser(t, site.server)
+    const guest = new TestClient(t, site.server)
     await guest.get(link)
     assert.equal((await guest.post(link, { entry: 'gelado' })).status, 303)
     await ana.addItem({ tipo: 'Sal' })

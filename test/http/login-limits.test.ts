@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   forEachEngine,
   generateAccountDetails,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 forEachEngine('login throttling', engine => {
   const site = setUpSuiteSite(engine)
 
   test('after five failures an account gets 429 with Retry-After', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const attacker = new TestBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const attacker = new TestClient(t, site.server)
     for (let failure = 1; failure <= 5; failure++) {
       const response = await attacker.tryLogin({ email: client.account.email, password: `guess ${failure}` })
       assert.notEqual(response.status, 429, `failure ${failure}`)
@@ -29,7 +29,7 @@ forEachEngine('login throttling', engine => {
   })
 
   test('an unknown account is throttled in the same way', async t => {
-    const attacker = new TestBrowser(t, site.server)
+    const attacker = new TestClient(t, site.server)
     const { email } = generateAccountDetails()
     const statuses = []
     for (let failure = 1; failure <= 6; failure++) {
@@ -40,7 +40,7 @@ forEachEngine('login throttling', engine => {
   })
 
   test('an IP address that tries many accounts is throttled, and others are not', async t => {
-    const attacker = new TestBrowser(t, site.server)
+    const attacker = new TestClient(t, site.server)
     await attacker.get('/login')
     const guess = () => attacker.post('/login', { email: generateAccountDetails().email, password: 'guess' })
     const statuses: number[] = []
@@ -50,26 +50,26 @@ forEachEngine('login throttling', engine => {
     }
     assert.ok(statuses.includes(429), 'never throttled')
     assert.equal((await guess()).status, 429)
-    const { account } = await createSignedInBrowser(t, site.server)
-    await new TestBrowser(t, site.server).login(account)
+    const { account } = await createSignedInClient(t, site.server)
+    await new TestClient(t, site.server).login(account)
   })
 
   test('only failed logins are recorded', async t => {
     const countFailures = async () =>
       Number((await site.database.query('select count(*) as n from login_failures'))[0]?.n ?? Number.NaN)
-    const { account } = await createSignedInBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
     const before = await countFailures()
-    await new TestBrowser(t, site.server).login(account)
+    await new TestClient(t, site.server).login(account)
     assert.equal(await countFailures(), before)
-    await new TestBrowser(t, site.server).tryLogin({ ...account, password: 'wrong' })
+    await new TestClient(t, site.server).tryLogin({ ...account, password: 'wrong' })
     assert.ok((await countFailures()) > before)
   })
 
   test('failures older than 15 minutes are not counted', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    const attacker = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    const attacker = new TestClient(t, site.server)
     for (let failure = 1; failure <= 6; failure++) await attacker.tryLogin({ ...account, password: 'guess' })
     await site.database.query(`update login_failures set failed_at = failed_at - ${16 * 60_000}`)
-    await new TestBrowser(t, site.server).login(account)
+    await new TestClient(t, site.server).login(account)
   })
 })

@@ -1,16 +1,21 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { shareFirstListViaForms } from '../helper/invitations.ts'
-import { SITE_URL_IN_TEST_MAILS, setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
-import { createSignedInBrowser, generateAccountDetails, TestBrowser } from '../helper.ts'
+import { SITE_URL_IN_TEST_MAILS } from '../helper/mailbox.ts'
+import {
+  createSignedInClient,
+  generateAccountDetails,
+  setUpSuiteSite,
+  shareFirstListViaForms,
+  TestClient
+} from '../helper.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
 describe('notification mails', () => {
-  const site = setUpSuiteSiteWithMail('sqlite')
+  const site = setUpSuiteSite('sqlite', { mail: true })
 
   const changeIdentity = async (
-    client: TestBrowser,
+    client: TestClient,
     form: Record<string, string>,
     headers: Record<string, string> = {}
   ) => {
@@ -26,7 +31,7 @@ describe('notification mails', () => {
       ['en', 'Your password has been changed'],
       ['es', 'Tu contraseña se ha cambiado']
     ] as const) {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       const { email, password } = client.account
       await client.get('/conta')
       const form = { password, new_password: NEW_PASSWORD, new_password_again: NEW_PASSWORD }
@@ -40,9 +45,9 @@ describe('notification mails', () => {
   })
 
   test('an e-mail change notifies both addresses, and invalidates reset links sent to the old one', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { email: oldEmail, password } = client.account
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     await anonymous.get('/recuperar')
     await anonymous.post('/recuperar', { email: oldEmail })
     const link = await site.mailbox.waitForResetLink(oldEmail)
@@ -57,7 +62,7 @@ describe('notification mails', () => {
   })
 
   test('no mail is sent for a new name, or for the same e-mail address in a different case', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const { email, password } = client.account
     await changeIdentity(client, { name: 'Rui', email: email.toUpperCase(), password })
     assert.deepEqual(await site.database.query("select kind from mails where kind <> 'reset'"), [])
@@ -66,7 +71,7 @@ describe('notification mails', () => {
 
   test('a name with special characters is escaped in the To header and the HTML body', async t => {
     const name = 'Ana "Rui" <b>, Sousa; ção'
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { email } = await client.signup({ ...generateAccountDetails(), name })
     await client.get('/recuperar')
     await client.post('/recuperar', { email })
@@ -77,7 +82,7 @@ describe('notification mails', () => {
   })
 
   test('a reset mail goes only to its account, not to the list member who requested it', async t => {
-    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     await shareFirstListViaForms(ana, rui)
     await rui.post('/recuperar', { email: ana.account.email })
     await site.mailbox.waitForResetLink(ana.account.email)

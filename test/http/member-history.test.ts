@@ -1,17 +1,20 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import {
-  createSignedInBrowserWithName,
+  createSignedInClient,
+  createTestApiToken,
+  extractVisibleText,
   setFirstListRoleViaForm,
-  shareFirstListViaForms
-} from '../helper/invitations.ts'
-import { ApiClient, createTestApiToken, extractVisibleText, setUpSuiteSite, type TestBrowser } from '../helper.ts'
+  setUpSuiteSite,
+  shareFirstListViaForms,
+  TestClient
+} from '../helper.ts'
 
 describe('membership changes in the history', () => {
   const site = setUpSuiteSite('sqlite')
 
   /** Returns each history entry as `user: text`, oldest first. */
-  const readLines = async (client: TestBrowser, base: string) => {
+  const readLines = async (client: TestClient, base: string) => {
     const { text } = await client.get(`${base}/historico`, { 'accept-language': 'en' })
     return [...text.matchAll(/<p>\s*<a href="[^"]*historico\/\d+">(.*?)<\/a>.*?<bdi[^>]*>(.*?)<\/bdi>/gs)]
       .map(([, description = '', user]) => `${user}: ${extractVisibleText(description).replace(/[\u2068\u2069]/g, '')}`)
@@ -19,9 +22,9 @@ describe('membership changes in the history', () => {
   }
 
   test('the page shows who joined, left, was removed or got another role', async t => {
-    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
-    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
-    const eva = await createSignedInBrowserWithName(t, site.server, 'Eva')
+    const ana = await createSignedInClient(t, site.server, 'Ana')
+    const rui = await createSignedInClient(t, site.server, 'Rui')
+    const eva = await createSignedInClient(t, site.server, 'Eva')
     const base = await shareFirstListViaForms(ana, rui, { role: 'writer' })
     for (const role of ['reader', 'reader', 'writer']) await setFirstListRoleViaForm(ana, rui, role)
     await rui.post(`${base}/partilhar/sair`)
@@ -44,8 +47,8 @@ describe('membership changes in the history', () => {
   })
 
   test('the page does not name a member whose account was deleted', async t => {
-    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
-    const zeca = await createSignedInBrowserWithName(t, site.server, 'Zeca')
+    const ana = await createSignedInClient(t, site.server, 'Ana')
+    const zeca = await createSignedInClient(t, site.server, 'Zeca')
     const base = await shareFirstListViaForms(ana, zeca)
     await setFirstListRoleViaForm(ana, zeca, 'none')
     await zeca.get('/conta/apagar')
@@ -54,10 +57,10 @@ describe('membership changes in the history', () => {
   })
 
   test('the API names the member and both roles', async t => {
-    const ana = await createSignedInBrowserWithName(t, site.server, 'Ana')
-    const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
+    const ana = await createSignedInClient(t, site.server, 'Ana')
+    const rui = await createSignedInClient(t, site.server, 'Rui')
     await shareFirstListViaForms(ana, rui, { role: 'writer' })
-    const api = new ApiClient(site.server, await createTestApiToken(site, ana.account.email))
+    const api = new TestClient(t, site.server, await createTestApiToken(site, ana.account.email)).api
     const { members } = (await api.get('/lists/first/members')).json() as { members: { id: unknown }[] }
     await setFirstListRoleViaForm(ana, rui, 'none')
     const { changes } = (await api.get('/lists/first/history')).json() as { changes: { member?: object }[] }

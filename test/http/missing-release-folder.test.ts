@@ -12,7 +12,7 @@ import {
   generateAccountDetails,
   needsOwnProcess,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 /** Limits the crawl, as the pages of items and changes are all alike. */
@@ -44,7 +44,7 @@ forEachEngine(
         await rm(join(folder, part), { recursive: true })
       }
 
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       await client.get('/signup')
       const rejected = await client.post('/signup', { name: 'Ana', email: 'ana@example.org', password: 'password1234' })
       assert.equal(rejected.status, 400, 'the list of common passwords is still available')
@@ -81,7 +81,7 @@ forEachEngine(
       await client.logout()
     })
 
-    async function crawl(client: TestBrowser, visited: Set<string>): Promise<void> {
+    async function crawl(client: TestClient, visited: Set<string>): Promise<void> {
       for (const path of visited) {
         const response = await client.get(path)
         assert.ok(response.status < 500, `${path}: ${response.status} ${extractVisibleText(response.text)}`)

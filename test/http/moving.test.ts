@@ -8,13 +8,13 @@ import {
   queryTestBrowserAccountId,
   submitForm
 } from '../helper/list-pages.ts'
-import { needsManyRows } from '../helper/quick-run.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
   forEachEngine,
+  needsManyRows,
   setUpSuiteSite
 } from '../helper.ts'
 
@@ -22,7 +22,7 @@ forEachEngine('moving, copying and filling items', engine => {
   const site = setUpSuiteSite(engine)
 
   test('the undo button in the message reverts a move, copy or fill', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     await client.addItem({ tipo: 'Pão' })
     const [id = ''] = await fetchItemIds(client)
@@ -51,7 +51,7 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('an item links to the move page, where select all and select none work without JavaScript', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo })
     const [id = ''] = await fetchItemIds(client)
@@ -82,7 +82,7 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('an expired move form preserves the selection', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const party = await createListViaForm(client, 'Festa')
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo })
     const ids = (await fetchItemIds(client)).map((id): [string, string] => ['id', id])
@@ -102,7 +102,7 @@ forEachEngine('moving, copying and filling items', engine => {
     'a full list is moved one page at a time, and an item’s link opens the page that contains it',
     needsManyRows,
     async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       const party = await createListViaForm(client, 'Festa')
       const owner = await queryTestBrowserAccountId(site, client)
       const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
@@ -124,7 +124,7 @@ forEachEngine('moving, copying and filling items', engine => {
   )
 
   test('a template fills a list, and merges quantities into existing items', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const template = await createListViaForm(client, 'O costume', { template: '1' })
     for (const tipo of ['Leite', 'Pão']) await client.addItem({ tipo, quantidade: 2 })
     const ids = await fetchItemIds(client)
@@ -159,7 +159,7 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('filling from an empty template or copying an unknown item records no change', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const template = await createListViaForm(client, 'O costume')
     await client.addItem({ tipo: 'Sal' })
     const [salt = ''] = await fetchItemIds(client)
@@ -185,7 +185,7 @@ forEachEngine('moving, copying and filling items', engine => {
   })
 
   test('a resubmitted move is applied once, and a rejected form preserves the selection', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const id = await createListViaForm(client, 'Outra')
     await client.addItem({ tipo: 'Sal' })
     const [salt = ''] = await fetchItemIds(client)

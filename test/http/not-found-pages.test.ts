@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getTranslatorForLanguage, type MessageKey } from '../../src/i18n/index.ts'
-import { acceptInvitationViaForm, createInvitationLinkViaForm } from '../helper/invitations.ts'
 import { createListViaForm, submitForm } from '../helper/list-pages.ts'
 import {
+  acceptInvitationViaForm,
   buildMultipartForm,
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   extractVisibleText,
   generateTestJpeg,
   setUpSuiteSite,
-  type TestBrowser,
+  type TestClient,
   type TestResponse
 } from '../helper.ts'
 
@@ -26,7 +27,7 @@ describe('404 pages under a list’s URL', () => {
     )
   }
   /** Requests every route of an item that does not exist. */
-  const assertItemRoutesNotFound = async (client: TestBrowser, base: string, key: MessageKey) => {
+  const assertItemRoutesNotFound = async (client: TestClient, base: string, key: MessageKey) => {
     await client.get('/carrinho/')
     const csrf_token = client.csrf() ?? ''
     const { type, body } = buildMultipartForm({ csrf_token }, [
@@ -44,7 +45,7 @@ describe('404 pages under a list’s URL', () => {
   }
 
   test('refer to the item or page while the list is accessible, and to the list otherwise', async t => {
-    const [owner, member] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [owner, member] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     const base = `/listas/${await createListViaForm(owner, 'Festa')}`
     await assertItemRoutesNotFound(member, base, 'listClosed.text')
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   findHtmlInputByName,
   forEachEngine,
   setUpSuiteSite,
-  TestBrowser,
+  TestClient,
   type TestResponse
 } from '../helper.ts'
 
@@ -24,7 +24,7 @@ forEachEngine('character encoding of requests', engine => {
   }
 
   test('invalid UTF-8 in a form is rejected, percent-encoded or raw, and nothing is stored', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const otherFields = () => `&quantity=1&local=x&csrf_token=${encodeURIComponent(client.csrf() ?? '')}`
     for (const bytes of [
       'product_type=Caf%E9',
@@ -56,7 +56,7 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('invalid UTF-8 and lone surrogates in JSON are rejected', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const body of [
       latin1('{"product_type": "Caf\xe9", "quantity": 1, "local": "x"}'),
       latin1('{"product_type": "a", "quantity": 1, "local": "x", "caf\xe9": 1}'),
@@ -73,7 +73,7 @@ forEachEngine('character encoding of requests', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  const send = (client: TestBrowser, type: string, charset: string, name: string) => {
+  const send = (client: TestClient, type: string, charset: string, name: string) => {
     const fields = { product_type: name, quantity: '1', local: 'x' }
     const body = type === FORM_TYPE ? String(new URLSearchParams(fields)) : JSON.stringify(fields)
     const csrf = { 'x-csrf-token': client.csrf() ?? '' }
@@ -85,7 +85,7 @@ forEachEngine('character encoding of requests', engine => {
   const ASCII_COMPATIBLE = ['iso-8859-1', 'ISO-8859-1', 'ISO8859-15', '"windows-1252"', 'cp1252', 'latin1']
 
   test('another declared charset is rejected if the body would decode differently', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const type of [FORM_TYPE, JSON_TYPE]) {
       for (const charset of ASCII_COMPATIBLE)
         assertRejected(await send(client, type, charset, 'Café'), `${type} ${charset}`)
@@ -97,7 +97,7 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('an ASCII-compatible charset is accepted for an ASCII body', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const type of [FORM_TYPE, JSON_TYPE]) {
       for (const charset of ASCII_COMPATIBLE) {
         assert.equal((await send(client, type, charset, `${type} 100% ${charset}`)).status, 201, `${type} ${charset}`)
@@ -110,8 +110,8 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('invalid UTF-8 in a query string is rejected on every page', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const anonymous = new TestBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     for (const query of ['product_type=Caf%E9', 'next=%FF', '%E9=1', 'before=1&x=%C3%28']) {
       for (const path of ['/', '/carrinho/', '/login', '/signup', '/servidor', '/conta', '/nowhere']) {
         assertRejected(await client.get(`${path}?${query}`), `${path}?${query}`)
@@ -121,7 +121,7 @@ forEachEngine('character encoding of requests', engine => {
   })
 
   test('valid UTF-8 arrives unchanged', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const texts = [
       '🥖 baguete',
       'Pão de ló',

@@ -2,11 +2,16 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { SimulatedFormSubmission } from '../../lab/workload/browser.ts'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
-import { createSignedInBrowserWithName, shareFirstListViaForms } from '../helper/invitations.ts'
-import { findHtmlTagAttributes, setUpSuiteSite, type TestBrowser } from '../helper.ts'
+import {
+  createSignedInClient,
+  findHtmlTagAttributes,
+  setUpSuiteSite,
+  shareFirstListViaForms,
+  type TestClient
+} from '../helper.ts'
 
 /** Follows links through at most 40 list pages, and returns the submission of every button on them. */
-async function crawlButtons(client: TestBrowser, start: string): Promise<SimulatedFormSubmission[]> {
+async function crawlButtons(client: TestClient, start: string): Promise<SimulatedFormSubmission[]> {
   const [visited, queue] = [new Set<string>(), [start]]
   const submissions = new Map<string, SimulatedFormSubmission>()
   for (let path = queue.shift(); path !== undefined && visited.size < 40; path = queue.shift()) {
@@ -33,10 +38,10 @@ describe('buttons on list pages', () => {
 
   for (const role of ['reader', 'writer'] as const) {
     test(`every button shown to a ${role} is permitted for that role`, async t => {
-      const ines = await createSignedInBrowserWithName(t, site.server, 'Inês')
+      const ines = await createSignedInClient(t, site.server, 'Inês')
       await ines.get('/carrinho/')
       for (const tipo of ['Leite', 'Pão']) await ines.addItem({ tipo })
-      const rui = await createSignedInBrowserWithName(t, site.server, 'Rui')
+      const rui = await createSignedInClient(t, site.server, 'Rui')
       await rui.get('/listas/')
       await rui.post('/listas/', { name: 'Semana', template: '1', operation: 'modelo' })
       const base = await shareFirstListViaForms(ines, rui, { role })

@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import { before, describe, type TestContext, test } from 'node:test'
 import { createOpenIdClient } from '../../src/accounts/openid/provider.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
 import { createTestSmtpServer, type TestSmtpServer } from '../helper/mailbox.ts'
 import {
   type MockOpenIdClaims,
@@ -11,7 +10,8 @@ import {
   startNonConformingOpenIdMock
 } from '../helper/mock-openid.ts'
 import {
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createSuiteCleanupScope,
   eventually,
   extractVisibleText,
@@ -20,7 +20,7 @@ import {
   generateAccountDetails,
   insertLegacyAccount,
   setUpSuiteSite,
-  TestBrowser,
+  TestClient,
   type TestDatabaseEngine,
   type TestEnvVariables,
   type TestResponse,
@@ -49,7 +49,7 @@ function mockSite(engine: TestDatabaseEngine, { hasMail = true, env = {} as Test
     await services.mailbox.open(scope)
     Object.assign(env, services.mailbox.env)
   })
-  const site = setUpSuiteSite(engine, env) as MockSite
+  const site = setUpSuiteSite(engine, { env }) as MockSite
   before(() => void Object.assign(site, services))
   return site
 }
@@ -59,14 +59,14 @@ const newUser = () => ({ sub: randomUUID(), email: generateAccountDetails().emai
 /** Signs in through the mock provider, and returns the callback's response. */
 async function signInAt(
   { provider }: MockSite,
-  client: TestBrowser,
+  client: TestClient,
   claims: MockOpenIdClaims,
   from = '/login/openid'
 ): Promise<TestResponse> {
   return client.get(provider.authorize((await client.get(from)).headers.location, claims))
 }
 
-async function readPage(client: TestBrowser, { headers }: TestResponse): Promise<string> {
+async function readPage(client: TestClient, { headers }: TestResponse): Promise<string> {
   return extractVisibleText((await client.get(String(headers.location))).text)
 }
 
@@ -90,7 +90,7 @@ describe('with a mock provider', () => {
 
   describe('OpenID client authentication', () => {
     test('a provider that does not decode Basic credentials accepts an id and a secret with - . _ ~', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       assert.equal((await signInAt(site, client, newUser())).headers.location, '/carrinho/')
     })
 
@@ -105,7 +105,7 @@ describe('with a mock provider', () => {
 
     /** Signs up, then signs in again from the account page, and opens the page that this leads to. */
     async function reauthenticate(t: TestContext, targetSite: MockSite, claims: MockOpenIdClaims = {}) {
-      const [client, user] = [new TestBrowser(t, targetSite.server), newUser()]
+      const [client, user] = [new TestClient(t, targetSite.server), newUser()]
       await signInAt(targetSite, client, user)
       const text = await readPage(
         client,
@@ -121,7 +121,7 @@ describe('with a mock provider', () => {
       test(`cannot be set after a token ${title}, and a reset link is offered`, async t => {
         const { client, user, text } = await reauthenticate(t, site, claims)
         await client.post('/conta/openid/palavra-passe', passwordForm)
-        assert.equal((await new TestBrowser(t, site.server).tryLogin({ ...user, password })).status, 401)
+        assert.equal((await new TestClient(t, site.server).tryLogin({ ...user, password })).status, 401)
         assertContains(text, translate('openid.choose.byLink', { name }))
       })
     }
@@ -145,7 +145,7 @@ describe('with a mock provider', () => {
   })
 
   describe('OpenID sign-ins in several tabs', () => {
-    const start = async (client: TestBrowser, next: string) =>
+    const start = async (client: TestClient, next: string) =>
       (await client.get(`/login/openid?next=${encodeURIComponent(next)}`)).headers.location
 
     for (const [title, order] of [
@@ -153,7 +153,7 @@ describe('with a mock provider', () => {
       ['in reverse order', [1, 0]]
     ] as const) {
       test(`both succeed when they finish ${title}, each at its own page`, async t => {
-        const [client, user] = [new TestBrowser(t, site.server), newUser()]
+        const [client, user] = [new TestClient(t, site.server), newUser()]
         const pages = ['/listas/', '/conta']
         const urls = await Promise.all(pages.map(page => start(client, page)))
         for (const tab of order) {
@@ -167,7 +167,7 @@ describe('with a mock provider', () => {
     }
 
     test('the second leaves the forms of the first tab valid', async t => {
-      const [client, user] = [new TestBrowser(t, site.server), newUser()]
+      const [client, user] = [new TestClient(t, site.server), newUser()]
       const [first, second] = [await start(client, '/carrinho/'), await start(client, '/carrinho/')]
       await readPage(client, await client.get(site.provider.authorize(first, user)))
       await client.get(site.provider.authorize(second, user))
@@ -175,14 +175,14 @@ describe('with a mock provider', () => {
     })
 
     test('a callback with an unknown state does not end a sign-in in progress', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const url = await start(client, '/listas/')
       await client.get('/login/openid/callback?state=unknown&code=unknown')
       assert.equal((await client.get(site.provider.authorize(url, newUser()))).headers.location, '/listas/')
     })
 
     test('abandoned sign-ins are evicted before their cookies exceed the 8 KB that proxies accept', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const urls = []
       for (let count = 0; count < 40; count++) urls.push(await start(client, '/listas/'))
       assert.ok([...client.cookies].join().length < 6000)
@@ -203,8 +203,8 @@ describe('with a mock provider', () => {
     }
 
     test('sets no persistent cookie for a new or a known user, or with a first password', async t => {
-      const [client, user] = [new TestBrowser(t, site.server), newUser()]
-      assertShared(await signInAt(site, new TestBrowser(t, site.server), user, from))
+      const [client, user] = [new TestClient(t, site.server), newUser()]
+      assertShared(await signInAt(site, new TestClient(t, site.server), user, from))
       assertShared(await signInAt(site, client, user, from))
       await readPage(
         client,
@@ -214,12 +214,12 @@ describe('with a mock provider', () => {
     })
 
     test('keeps the choice through the pages for an e-mail address and for a password', async t => {
-      const { account } = await createSignedInBrowser(t, site.server)
+      const { account } = await createSignedInClient(t, site.server)
       for (const [claims, form] of [
         [{ sub: randomUUID() }, { email: generateAccountDetails().email }],
         [{ ...newUser(), email: account.email }, { password: account.password }]
       ] as const) {
-        const client = new TestBrowser(t, site.server)
+        const client = new TestClient(t, site.server)
         const response = await signInAt(site, client, claims, from)
         assert.doesNotMatch(String(response.headers['set-cookie']), /Max-Age=[1-9]/)
         await readPage(client, response)
@@ -228,7 +228,7 @@ describe('with a mock provider', () => {
     })
 
     test('keeps the choice when the user connects the provider from the account page', async t => {
-      const [client, account] = [new TestBrowser(t, site.server), generateAccountDetails()]
+      const [client, account] = [new TestClient(t, site.server), generateAccountDetails()]
       await client.get('/signup')
       await client.post('/signup', { ...account, shared: '1' })
       await readPage(client, await signInAt(site, client, newUser(), '/conta/openid/entrar'))
@@ -236,14 +236,14 @@ describe('with a mock provider', () => {
     })
 
     test('replaces a persistent session that another tab has started', async t => {
-      const [client, user] = [new TestBrowser(t, site.server), newUser()]
+      const [client, user] = [new TestClient(t, site.server), newUser()]
       const { headers } = await client.get(from)
       await signInAt(site, client, user)
       assertShared(await client.get(site.provider.authorize(headers.location, user)))
     })
 
     test('returns to a login page with the box ticked if it fails', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       await readPage(client, await signInAt(site, client, { ...newUser(), aud: 'another client' }, from))
       assert.match(client.page, /name="shared"[^>]* checked/)
     })
@@ -256,13 +256,13 @@ describe('an OpenID issuer mismatch', () => {
 
   test('in the discovery document is logged with both URLs', async t => {
     site.provider.metadata = { issuer: other }
-    await new TestBrowser(t, site.server).get('/login/openid')
+    await new TestClient(t, site.server).get('/login/openid')
     site.provider.metadata = {}
     await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}/, got ${other}`)
   })
 
   test('in the callback is logged with both URLs', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const callback = site.provider.authorize((await client.get('/login/openid')).headers.location, newUser())
     await client.get(`${callback}&iss=${other}-callback`)
     await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-callback`)
@@ -270,7 +270,7 @@ describe('an OpenID issuer mismatch', () => {
 
   test('in the ID token is logged with both URLs, and without other claims', async t => {
     const user = newUser()
-    await signInAt(site, new TestBrowser(t, site.server), { ...user, iss: `${other}-token` })
+    await signInAt(site, new TestClient(t, site.server), { ...user, iss: `${other}-token` })
     await waitForLog(site, 'openid.failed', `expected issuer ${site.provider.issuer}, got ${other}-token`)
     assert.ok(!site.server.logs.join().includes(user.email))
   })
@@ -279,8 +279,8 @@ describe('an OpenID issuer mismatch', () => {
 forEachEngine('an OpenID user without an email claim', engine => {
   const site = mockSite(engine, { hasMail: false })
 
-  async function openEmailPage(t: TestContext, sub: string = randomUUID()): Promise<TestBrowser> {
-    const client = new TestBrowser(t, site.server)
+  async function openEmailPage(t: TestContext, sub: string = randomUUID()): Promise<TestClient> {
+    const client = new TestClient(t, site.server)
     const response = await signInAt(
       site,
       client,
@@ -297,14 +297,14 @@ forEachEngine('an OpenID user without an email claim', engine => {
     const client = await openEmailPage(t, sub)
     assertContains(await readPage(client, await client.post(EMAIL_PAGE, { email })), `Rui · ${email}`)
     await waitForLog(site, '"claim":"email"')
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     assertContains(await readPage(phone, await signInAt(site, phone, { sub }, '/login/openid?next=/conta')), email)
   })
 
   test('is never linked to an existing account through the entered e-mail address', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
     const openIdUser = newUser()
-    await signInAt(site, new TestBrowser(t, site.server), openIdUser)
+    await signInAt(site, new TestClient(t, site.server), openIdUser)
     const client = await openEmailPage(t)
     for (const email of [account.email.toUpperCase(), openIdUser.email]) {
       const response = await client.post(EMAIL_PAGE, { email })
@@ -336,13 +336,13 @@ forEachEngine('an OpenID user without an email claim', engine => {
     const [{ email }, other] = [generateAccountDetails(), generateAccountDetails()]
     await client.post(EMAIL_PAGE, { email })
     for (const enteredEmail of [email, other.email]) {
-      const thief = new TestBrowser(t, site.server)
+      const thief = new TestClient(t, site.server)
       for (const [cookie, value] of copy) thief.cookies.set(cookie, value)
       await thief.get(EMAIL_PAGE)
       await thief.post(EMAIL_PAGE, { email: enteredEmail })
       assert.equal(await thief.isSignedIn(), false)
     }
-    await new TestBrowser(t, site.server).signup(other)
+    await new TestClient(t, site.server).signup(other)
   })
 })
 
@@ -350,10 +350,10 @@ describe('with SIGNUP=closed, an OpenID user without an email claim', () => {
   const site = mockSite('sqlite', { hasMail: false, env: { SIGNUP: 'closed' } })
 
   test('is prompted for an e-mail address only with an invitation that is still valid', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     assertContains(await readPage(client, await signInAt(site, client, { sub: 'rui' })), translate('openid.closed'))
 
-    const owner = new TestBrowser(t, site.server)
+    const owner = new TestClient(t, site.server)
     await owner.login(await insertLegacyAccount(site.database))
     const from = `/login/openid?next=${await createInvitationLinkViaForm(owner)}`
     assert.equal((await signInAt(site, client, { sub: 'rui' }, from)).headers.location, EMAIL_PAGE)

@@ -6,26 +6,26 @@ import { before, describe, type TestContext, test } from 'node:test'
 import { inflateRawSync } from 'node:zlib'
 import { createOpenIdFlowCookieStore } from '../../src/features/openid/flow-cookie.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
 import { createTestSmtpServer, type TestSmtpServer } from '../helper/mailbox.ts'
 import { startTestOpenIdProvider, submitLoginAtTestProvider, type TestOpenIdProvider } from '../helper/openid.ts'
-import { isQuickTestRun } from '../helper/quick-run.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createSuiteCleanupScope,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
   generateAccountDetails,
   insertLegacyAccount,
+  isQuickTestRun,
   reserveFreePort,
   setUpSuiteSite,
-  startTestServerProcess,
+  startTestServer,
   TEST_SESSION_SECRET,
-  TestBrowser,
+  TestClient,
   type TestDatabaseEngine,
   type TestEnvVariables,
-  type TestServer,
   type TestSite
 } from '../helper.ts'
 
@@ -33,7 +33,7 @@ const translate = getTranslatorForLanguage('pt')
 const name = 'Escola'
 const COOKIE = 'carrinho_openid'
 
-const findPendingCookie = ({ cookies }: TestBrowser) => [...cookies].find(([cookie]) => cookie.startsWith(COOKIE))
+const findPendingCookie = ({ cookies }: TestClient) => [...cookies].find(([cookie]) => cookie.startsWith(COOKIE))
 
 interface OpenIdSite extends TestSite {
   provider: TestOpenIdProvider
@@ -53,13 +53,10 @@ function openIdSite(engine: TestDatabaseEngine, settings: TestEnvVariables = {})
     await mailbox.open(scope)
     Object.assign(env, mailbox.env, provider.env)
   })
-  const site = setUpSuiteSite(engine, env) as OpenIdSite
+  const site = setUpSuiteSite(engine, { env }) as OpenIdSite
   before(async () => {
-    const start = isQuickTestRun
-      ? (await import('../helper/in-process.ts')).startInProcessServer
-      : startTestServerProcess
     Object.assign(site, { provider, mailbox })
-    site.other = await start(scope, { ...site.database.env, ...env })
+    site.other = await startTestServer(scope, { ...site.database.env, ...env })
   })
   return site
 }
@@ -68,7 +65,7 @@ function openIdSite(engine: TestDatabaseEngine, settings: TestEnvVariables = {})
 async function signInViaProvider(
   t: TestContext,
   { server, other, provider }: OpenIdSite,
-  client: TestBrowser,
+  client: TestClient,
   login: string,
   { from = '/login/openid', cancels = false } = {}
 ) {
@@ -94,7 +91,7 @@ const addVerifiedUser = ({ provider }: OpenIdSite, email = generateAccountDetail
 /**
  * Asserts a redirect to the login page, which shows `text` and the password form, and that the client is signed out.
  */
-async function assertLoginPageShows(client: TestBrowser, location: string | undefined, text: string) {
+async function assertLoginPageShows(client: TestClient, location: string | undefined, text: string) {
   assert.match(String(location), /^\/login(\?|$)/)
   const { status } = await client.get(String(location))
   assert.equal(status, 200)
@@ -108,14 +105,14 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
 
   test('creates an account for a new user, and finds it again after the provider’s e-mail address changes', async t => {
     const { email, login } = addVerifiedUser(site)
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const first = await signInViaProvider(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
     assert.equal(first.response.headers.location, '/listas/')
     await client.get('/listas/')
     assert.ok(extractVisibleText(client.page).includes(translate('flash.signedUp', { name: 'Ana da Escola' })))
     await client.addItem({ tipo: 'Maçãs' })
 
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     site.provider.add(login, { email: `nova-${email}`, email_verified: true })
     const second = await signInViaProvider(t, site, phone, login)
     assert.equal(second.response.headers.location, '/carrinho/')
@@ -126,20 +123,20 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
 
   test('finds the account if the server crashed between creating and linking it', async t => {
     const { login } = addVerifiedUser(site)
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await signInViaProvider(t, site, client, login)
     await client.addItem({ tipo: 'Figos' })
     await site.database.query(`delete from openid_logins where subject = '${login}'`)
-    const secondClient = new TestBrowser(t, site.server)
+    const secondClient = new TestClient(t, site.server)
     assert.equal((await signInViaProvider(t, site, secondClient, login)).response.headers.location, '/carrinho/')
     assert.equal((await secondClient.items())[0]?.tipo, 'Figos')
   })
 
   test('asks once for the password to link an existing account with the same e-mail address', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     await ana.addItem({ tipo: 'Peras' })
     const { login } = addVerifiedUser(site, ana.account.email.toUpperCase())
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { response } = await signInViaProvider(t, site, client, login, { from: '/login/openid?next=%2Flistas%2F' })
     assert.equal(response.headers.location, '/login/openid/join')
     assert.equal(await client.isSignedIn(), false)
@@ -154,7 +151,7 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
     assert.equal(accepted.headers.location, '/listas/')
     assert.equal((await client.items())[0]?.tipo, 'Peras')
 
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     assert.equal((await signInViaProvider(t, site, phone, login)).response.headers.location, '/carrinho/')
     assert.equal((await phone.items())[0]?.tipo, 'Peras')
     const exported = (await phone.get('/conta/copia.json')).json() as { openIdLogins: Record<string, unknown>[] }
@@ -165,7 +162,7 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
   })
 
   test('unlinking the provider requires the password, and so does linking it again', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const { login } = addVerifiedUser(site, ana.account.email)
     await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
     await ana.get('/login/openid/join')
@@ -176,18 +173,18 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
     assert.equal((await ana.post('/conta/openid', { password: ana.account.password })).status, 303)
     await ana.get('/conta/openid')
     assert.ok(extractVisibleText(ana.page).includes(translate('openid.apart', { name })))
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     assert.equal((await signInViaProvider(t, site, phone, login)).response.headers.location, '/login/openid/join')
   })
 
   test('a password reset by mail unlinks the provider', async t => {
     const { email } = generateAccountDetails()
     const login = site.provider.add(`not ${email}`, { email, name: 'Somebody else' })
-    const otherClient = new TestBrowser(t, site.server)
+    const otherClient = new TestClient(t, site.server)
     await signInViaProvider(t, site, otherClient, login)
     assert.equal(await otherClient.isSignedIn(), true, 'the e-mail address was unused')
 
-    const owner = new TestBrowser(t, site.server)
+    const owner = new TestClient(t, site.server)
     await owner.get('/recuperar')
     await owner.post('/recuperar', { email })
     const link = await site.mailbox.waitForResetLink(email)
@@ -202,7 +199,7 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
 
   test('an account without a password must set one before deletion, which also removes the provider link', async t => {
     const { email, login } = addVerifiedUser(site)
-    const ana = new TestBrowser(t, site.server)
+    const ana = new TestClient(t, site.server)
     await signInViaProvider(t, site, ana, login)
     for (const path of ['/conta', '/conta/apagar', '/conta/tokens']) {
       await ana.get(path)
@@ -225,11 +222,11 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
     await ana.get('/conta/openid')
     assert.equal((await ana.post('/conta/openid/palavra-passe', { ...form, new_password_again: 'x' })).status, 400)
     assert.equal((await ana.post('/conta/openid/palavra-passe', form)).status, 303)
-    await new TestBrowser(t, site.server).login({ email, password: newPassword })
+    await new TestClient(t, site.server).login({ email, password: newPassword })
 
     await ana.get('/conta/apagar')
     assert.equal((await ana.post('/conta/apagar', { password: newPassword })).headers.location, '/')
-    const secondClient = new TestBrowser(t, site.server)
+    const secondClient = new TestClient(t, site.server)
     await signInViaProvider(t, site, secondClient, login)
     assert.deepEqual(await secondClient.items(), [], 'a new account was created')
   })
@@ -239,7 +236,7 @@ describe('OpenID Connect sign-in: flow', () => {
   const site = openIdSite('sqlite')
 
   test('the login and sign-up pages link to the flow at the public URL, preserving next', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     for (const path of ['/login', '/signup']) {
       await client.get(`${path}?next=%2Flistas%2F`)
       const link = findHtmlTagAttributes(client.page, 'a').find(({ href }) => href?.includes('openid'))
@@ -248,14 +245,14 @@ describe('OpenID Connect sign-in: flow', () => {
   })
 
   test('a cross-site request does not start the flow', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const response = await client.get('/login/openid?next=%2Flistas%2F', { 'sec-fetch-site': 'cross-site' })
     assert.equal(response.headers.location, '/login?next=%2Flistas%2F')
     assert.equal(findPendingCookie(client), undefined)
   })
 
   test('ignores a next URL on another site', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const from = `/login/openid?next=${encodeURIComponent('//evil.example')}`
     const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { from })
     assert.equal(response.headers.location, '/carrinho/')
@@ -269,32 +266,32 @@ describe('OpenID Connect sign-in: flow', () => {
       [`/carrinho/novo?note=${random}`, '/carrinho/novo']
     ] as const) {
       const from = `/login/openid?next=${encodeURIComponent(next)}`
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { from })
       assert.equal(response.headers.location, expected)
     }
   })
 
   test('does not link an account by an unverified e-mail address, and explains why', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const { email } = ana.account
     for (const email_verified of [false, undefined]) {
       const login = site.provider.add(`${email} ${email_verified}`, { email, email_verified })
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const { response } = await signInViaProvider(t, site, client, login)
       await assertLoginPageShows(client, response.headers.location, translate('openid.unverified', { name }))
     }
   })
 
   test('prompts for an e-mail address if the provider sends none', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { response } = await signInViaProvider(t, site, client, site.provider.add('nobody', { name: 'Rui' }))
     assert.equal(response.headers.location, '/login/openid/email')
     assert.equal(await client.isSignedIn(), false)
   })
 
   test('cancelling at the provider returns to the login page with a message', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { response } = await signInViaProvider(t, site, client, addVerifiedUser(site).login, { cancels: true })
     await assertLoginPageShows(client, response.headers.location, translate('openid.cancelled', { name }))
   })
@@ -302,12 +299,12 @@ describe('OpenID Connect sign-in: flow', () => {
   test('a callback is valid once, only in the browser that started the flow, and expires', async t => {
     const { login } = addVerifiedUser(site)
     const staleMessage = translate('openid.stale', { name })
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { headers } = await client.get('/login/openid')
     const pendingCookie = findPendingCookie(client) ?? assert.fail('no cookie was set')
     const path = await submitLoginAtTestProvider(t, site.provider, String(headers.location), { login })
 
-    const otherClient = new TestBrowser(t, site.server)
+    const otherClient = new TestClient(t, site.server)
     await assertLoginPageShows(otherClient, (await otherClient.get(path)).headers.location, staleMessage)
     await otherClient.get('/login/openid')
     await assertLoginPageShows(otherClient, (await otherClient.get(path)).headers.location, staleMessage)
@@ -318,11 +315,11 @@ describe('OpenID Connect sign-in: flow', () => {
       '/carrinho/',
       'reloading the callback keeps the user signed in'
     )
-    const thief = new TestBrowser(t, site.server)
+    const thief = new TestClient(t, site.server)
     thief.cookies.set(...pendingCookie)
     await assertLoginPageShows(thief, (await thief.get(path)).headers.location, staleMessage)
 
-    const lateClient = new TestBrowser(t, site.server)
+    const lateClient = new TestClient(t, site.server)
     const redirect = await lateClient.get('/login/openid')
     const [cookie, value] = findPendingCookie(lateClient) ?? assert.fail('no cookie was set')
     const pending = JSON.parse(inflateRawSync(Buffer.from(value.replace(/\..*/, ''), 'base64url')).toString()).kept
@@ -335,7 +332,7 @@ describe('OpenID Connect sign-in: flow', () => {
   })
 
   test('finishes a sign-in whose cookie has the name that release 5be4ddd used', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { headers } = await client.get('/login/openid')
     const [cookie, value] = findPendingCookie(client) ?? assert.fail('no cookie was set')
     client.cookies.delete(cookie)
@@ -347,8 +344,8 @@ describe('OpenID Connect sign-in: flow', () => {
   })
 
   test('wrong passwords while linking count towards the login throttle', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
-    const client = new TestBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
+    const client = new TestClient(t, site.server)
     await signInViaProvider(t, site, client, addVerifiedUser(site, ana.account.email).login)
     await client.get('/login/openid/join')
     const statuses = []
@@ -356,13 +353,13 @@ describe('OpenID Connect sign-in: flow', () => {
       statuses.push((await client.post('/login/openid/join', { password: `guess ${guess}` })).status)
     }
     assert.deepEqual(statuses, [401, 401, 401, 401, 401, 429])
-    assert.equal((await new TestBrowser(t, site.server).tryLogin(ana.account)).status, 429)
+    assert.equal((await new TestClient(t, site.server).tryLogin(ana.account)).status, 429)
   })
 
   test('a provider identity that belongs to another account cannot be linked', async t => {
     const { login } = addVerifiedUser(site)
-    await signInViaProvider(t, site, new TestBrowser(t, site.server), login)
-    const ana = await createSignedInBrowser(t, site.server)
+    await signInViaProvider(t, site, new TestClient(t, site.server), login)
+    const ana = await createSignedInClient(t, site.server)
     const { response } = await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
     assert.equal(response.headers.location, '/conta/openid')
     await ana.get('/conta/openid')
@@ -370,7 +367,7 @@ describe('OpenID Connect sign-in: flow', () => {
   })
 
   test('does not link an account other than the one that started the flow', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const { headers } = await ana.get('/conta/openid/entrar')
     const path = await submitLoginAtTestProvider(t, site.provider, String(headers.location), {
       login: addVerifiedUser(site).login
@@ -385,7 +382,7 @@ describe('OpenID Connect sign-in: flow', () => {
   test('the log contains no e-mail address, authorization code or client secret', async t => {
     const logOffset = site.other.logs.length
     const { email, login } = addVerifiedUser(site)
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { path } = await signInViaProvider(t, site, client, login)
     const code = new URL(path, site.server.url).searchParams.get('code') ?? ''
     const lines = site.other.logs.slice(logOffset)
@@ -405,11 +402,11 @@ describe('OpenID Connect sign-in with SIGNUP=closed', () => {
 
   test('creates an account only with an invitation', async t => {
     const { login } = addVerifiedUser(site)
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const { response } = await signInViaProvider(t, site, client, login)
     await assertLoginPageShows(client, response.headers.location, translate('openid.closed'))
 
-    const owner = new TestBrowser(t, site.server)
+    const owner = new TestClient(t, site.server)
     await owner.login(await insertLegacyAccount(site.database))
     const link = await createInvitationLinkViaForm(owner)
     const from = `/login/openid?next=${encodeURIComponent(link)}`
@@ -430,11 +427,11 @@ describe('an unreachable or unresponsive OpenID provider', () => {
     port = await reserveFreePort()
     env.OIDC_ISSUER = `http://127.0.0.1:${port}`
   })
-  const site = setUpSuiteSite('sqlite', env)
+  const site = setUpSuiteSite('sqlite', { env })
 
   test('is reported on the login page, and does not block password logins', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
-    const client = new TestBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
+    const client = new TestClient(t, site.server)
     const unavailableMessage = translate('openid.away', { name })
     await assertLoginPageShows(client, (await client.get('/login/openid')).headers.location, unavailableMessage)
 
@@ -447,7 +444,7 @@ describe('an unreachable or unresponsive OpenID provider', () => {
       hasResponded = true
     })
     const [socket] = await connected
-    await new TestBrowser(t, site.server).login(ana.account)
+    await new TestClient(t, site.server).login(ana.account)
     assert.equal(hasResponded, false)
     // Otherwise the server waits until its timeout.
     if (isQuickTestRun) socket.destroy()

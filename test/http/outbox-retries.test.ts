@@ -1,15 +1,21 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
-import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
-import { createSignedInBrowser, forEachEngine, setUpSuiteSite, TestBrowser } from '../helper.ts'
+import {
+  createInvitationLinkViaForm,
+  createSignedInClient,
+  forEachEngine,
+  setUpSuiteSite,
+  shareFirstListViaForms,
+  TestClient
+} from '../helper.ts'
 
 forEachEngine('retries from the browser’s outbox', engine => {
   const site = setUpSuiteSite(engine)
-  const getAccountId = ({ page }: TestBrowser) => /data-user="(\d+)"/.exec(page)?.[1] ?? 'guest'
+  const getAccountId = ({ page }: TestClient) => /data-user="(\d+)"/.exec(page)?.[1] ?? 'guest'
 
   /** Returns a function that sends the same request each time. */
-  function createSender(client: TestBrowser, path: string, fields: Record<string, string>) {
+  function createSender(client: TestClient, path: string, fields: Record<string, string>) {
     const operation = randomUUID()
     return async () => {
       const headers = { accept: 'application/json', 'x-account': getAccountId(client) }
@@ -19,7 +25,7 @@ forEachEngine('retries from the browser’s outbox', engine => {
   }
 
   async function signInWithEggs(t: TestContext) {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     await ana.addItem({ tipo: 'ovos', quantidade: 2 })
     return { ana, id: String((await ana.items())[0]?.id) }
   }
@@ -51,7 +57,7 @@ forEachEngine('retries from the browser’s outbox', engine => {
 
   test('an editor who became a viewer gets earlier changes confirmed, and cannot make new ones', async t => {
     const { ana, id } = await signInWithEggs(t)
-    const rui = await createSignedInBrowser(t, site.server)
+    const rui = await createSignedInClient(t, site.server)
     const base = await shareFirstListViaForms(ana, rui)
     await rui.get(`${base}/`)
     const seenFields = { seen_product_type: 'ovos', seen_quantity: '3', seen_local: 'Mercado' }
@@ -83,7 +89,7 @@ forEachEngine('retries from the browser’s outbox', engine => {
 
   test('a guest’s tick is saved once, and only with a writable link', async t => {
     const { ana, id } = await signInWithEggs(t)
-    const guest = new TestBrowser(t, site.server)
+    const guest = new TestClient(t, site.server)
     const [writeLink, readLink] = [
       await createInvitationLinkViaForm(ana, { guest: '1' }),
       await createInvitationLinkViaForm(ana, { guest: '1', role: 'reader' })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
@@ -9,14 +9,14 @@ import {
   sendTestRequest,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 forEachEngine('health, metrics and server identity', engine => {
   const site = setUpSuiteSite(engine)
 
   test('every response has X-Served-By and a unique X-Request-Id', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const requestIds = new Set<string>()
     for (const path of [
       '/',
@@ -39,7 +39,7 @@ forEachEngine('health, metrics and server identity', engine => {
   })
 
   test('responses that read the database have X-Database-Node and Server-Timing', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const response of [
       await client.get('/carrinho/'),
       await client.getJson('/carrinho/'),
@@ -103,7 +103,7 @@ forEachEngine('health, metrics and server identity', engine => {
   })
 
   test('/metrics is in Prometheus format, and contains no user data', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Batatas' })
     await client.get('/carrinho/?before=12345')
     const response = await sendTestRequest(`${site.server.url}/metrics`)
@@ -152,7 +152,7 @@ forEachEngine('health, metrics and server identity', engine => {
   })
 
   test('the log contains no password and no cookie value', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.tryLogin({ email: client.account.email, password: 'a very secret guess' })
     const log = site.server.logs.join('\n')
     assert.ok(!log.includes(client.account.password))
@@ -179,7 +179,7 @@ forEachEngine(
     ]
 
     test('pages reference no other host, have no inline code, and send a strict CSP', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       for (const path of pages) {
         const { text, headers } = await client.get(path)
         for (const tag of ['script', 'link', 'img', 'form', 'a', 'iframe', 'use']) {
@@ -201,7 +201,7 @@ forEachEngine(
     })
 
     test('pages are not cached, and styles and scripts are immutable for a year', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       for (const path of pages) {
         const { status, headers } = await client.get(path)
         if (status !== 302) assert.match(String(headers['cache-control']), /no-store|no-cache/, path)
@@ -222,7 +222,7 @@ forEachEngine(
     })
 
     test('a first visit transfers less than 60 KB compressed', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       for (const encoding of ['gzip', 'br']) {
         const page = await client.get('/carrinho/', { 'accept-encoding': encoding })
         const plain = (await client.get('/carrinho/')).text
@@ -252,11 +252,11 @@ forEachEngine(
         ['de,es;q=0.8,en;q=0.5', /^es/],
         ['ja', /^pt|^en/]
       ] as const) {
-        const client = new TestBrowser(t, site.server)
+        const client = new TestClient(t, site.server)
         const { text } = await client.get('/login', { 'accept-language': accept })
         assert.match(getLang(text), expected, accept)
       }
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       await client.get('/login', { 'accept-language': 'pt' })
       const response = await client.post('/idioma', { lang: 'en', next: '/login' })
       assert.equal(response.status, 303)
@@ -265,7 +265,7 @@ forEachEngine(
     })
 
     test('POST /idioma never redirects to another site, and tolerates unknown languages', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       for (const [lang, next] of [
         ['en', 'https://evil.example/'],
         ['en', '//evil.example'],
@@ -287,7 +287,7 @@ forEachEngine(
     })
 
     test('a flash message is shown once, after the redirect', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       await client.addItem({ tipo: 'Alfarroba' })
       const flashPattern = /class="note/
       assert.match((await client.get('/carrinho/')).text, flashPattern)

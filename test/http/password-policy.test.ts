@@ -3,14 +3,14 @@ import { describe, test } from 'node:test'
 import argon2 from 'argon2'
 import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   generateAccountDetails,
   needsOwnProcess,
   runCliInChildProcess,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 /** Weak passwords for an account created by `generateAccountDetails`, each with the message key of its error. */
@@ -39,7 +39,7 @@ describe('a weak password', () => {
     })
 
     test(`gets a field error at a password change, in ${language}`, async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       client.cookies.set('carrinho_lang', language)
       for (const [password, key] of weakPasswords) {
         await client.get('/conta')
@@ -47,12 +47,12 @@ describe('a weak password', () => {
         const response = await client.post('/conta/password', form)
         assertRejected(response, 'new_password', password, getTranslatorForLanguage(language)(key))
       }
-      await new TestBrowser(t, site.server).login(client.account)
+      await new TestClient(t, site.server).login(client.account)
     })
   }
 
-  const createClient = async (t: Parameters<typeof createSignedInBrowser>[0], language: Language) => {
-    const client = new TestBrowser(t, site.server)
+  const createClient = async (t: Parameters<typeof createSignedInClient>[0], language: Language) => {
+    const client = new TestClient(t, site.server)
     client.cookies.set('carrinho_lang', language)
     return client
   }
@@ -86,15 +86,15 @@ describe('a weak password', () => {
       assert.equal(result.code, 2, password)
       assert.equal(result.stderr.trim(), `password: ${getTranslatorForLanguage('en')(key)}`, 'the name is looked up')
     }
-    await new TestBrowser(t, site.server).login(account)
+    await new TestClient(t, site.server).login(account)
   })
 
   test('that is already stored still logs in, and can be changed', async t => {
     for (const password of ['password123', 'anasousa', 'x']) {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       const hash = await argon2.hash(password, { memoryCost: 19_456, timeCost: 2, parallelism: 1 })
       await site.database.query(`update clientes set password = '${hash}' where email = '${client.account.email}'`)
-      const browser = new TestBrowser(t, site.server)
+      const browser = new TestClient(t, site.server)
       await browser.login({ ...client.account, password })
       await browser.get('/conta')
       const newPassword = 'uma frase nova e comprida'

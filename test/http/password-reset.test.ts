@@ -1,39 +1,33 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   forEachEngine,
   generateAccountDetails,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 
 forEachEngine('password reset', engine => {
-  const site = setUpSuiteSiteWithMail(engine)
+  const site = setUpSuiteSite(engine, { mail: true })
 
   /** Requests a reset link on the page that the login page links to. */
-  const requestReset = async (client: TestBrowser, email: string, headers: Record<string, string> = {}) => {
+  const requestReset = async (client: TestClient, email: string, headers: Record<string, string> = {}) => {
     await client.get('/recuperar', headers)
     return client.post('/recuperar', { email }, headers)
   }
-  const submitPassword = async (
-    client: TestBrowser,
-    link: string,
-    password = NEW_PASSWORD,
-    confirmation = password
-  ) => {
+  const submitPassword = async (client: TestClient, link: string, password = NEW_PASSWORD, confirmation = password) => {
     await client.get(link)
     return client.post(link, { new_password: password, new_password_again: confirmation })
   }
 
   test('a mailed link sets a new password, ends all sessions and triggers a notification', async t => {
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     const { email, password } = owner.account
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/login')
     assert.match(client.page, /href="\/recuperar"/)
     const response = await requestReset(client, ` ${email.toUpperCase()}`)
@@ -57,8 +51,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('a link works once, and using it invalidates the account’s other links', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const client = new TestBrowser(t, site.server)
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = new TestClient(t, site.server)
     await requestReset(client, email)
     const first = await site.mailbox.waitForResetLink(email)
     await requestReset(client, email)
@@ -75,8 +69,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('only one of two concurrent submissions succeeds', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const [client, otherClient] = [new TestBrowser(t, site.server), new TestBrowser(t, site.server)]
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const [client, otherClient] = [new TestClient(t, site.server), new TestClient(t, site.server)]
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     const responses = await Promise.all([
@@ -87,8 +81,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('an expired link returns 410, and a truncated one 404', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const client = new TestBrowser(t, site.server)
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = new TestClient(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     await site.database.query(`update password_resets set expires_at = ${Date.now() - 1} where closed_at is null`)
@@ -101,8 +95,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('the password policy applies, and a rejected password does not consume the link', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const client = new TestBrowser(t, site.server)
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = new TestClient(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     for (const [password, confirmation, message] of [
@@ -120,8 +114,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('changing the language after a rejected password returns to the reset page', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const client = new TestBrowser(t, site.server)
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = new TestClient(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     const rejected = await submitPassword(client, link, 'curta')
@@ -130,11 +124,11 @@ forEachEngine('password reset', engine => {
   })
 
   test('an unknown e-mail address gets the same response as a known one, and no mail', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const { email } = (await createSignedInClient(t, site.server)).account
     const unknownEmail = generateAccountDetails().email
     const results = []
     for (const address of [email, unknownEmail]) {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       const startedAt = performance.now()
       const { status, headers } = await requestReset(client, address)
       assert.ok(performance.now() - startedAt >= 300)
@@ -150,11 +144,11 @@ forEachEngine('password reset', engine => {
   })
 
   test('the sixth request for an e-mail address returns 429, from any client and whether or not the account exists', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const { email } = (await createSignedInClient(t, site.server)).account
     for (const address of [email, generateAccountDetails().email]) {
       for (let attempt = 1; attempt <= 5; attempt++)
-        assert.equal((await requestReset(new TestBrowser(t, site.server), address)).status, 303)
-      const response = await requestReset(new TestBrowser(t, site.server), address)
+        assert.equal((await requestReset(new TestClient(t, site.server), address)).status, 303)
+      const response = await requestReset(new TestClient(t, site.server), address)
       assert.equal(response.status, 429)
       assert.ok(Number(response.headers['retry-after']) > 0)
       assert.match(extractVisibleText(response.text), /Foram pedidos demasiados links/)
@@ -163,8 +157,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('a reset lifts the account’s login throttle', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const client = new TestBrowser(t, site.server)
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = new TestClient(t, site.server)
     for (let attempt = 1; attempt <= 6; attempt++) await client.tryLogin({ email, password: 'a wrong guess' })
     await requestReset(client, email)
     assert.equal((await client.tryLogin({ email, password: 'a wrong guess' })).status, 429)
@@ -173,8 +167,8 @@ forEachEngine('password reset', engine => {
   })
 
   test('each step is logged, and the token appears neither in the log nor in the database', async t => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
-    const client = new TestBrowser(t, site.server)
+    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = new TestClient(t, site.server)
     await requestReset(client, email)
     const link = await site.mailbox.waitForResetLink(email)
     const token = link.split('/').at(-1) ?? ''
@@ -193,18 +187,18 @@ forEachEngine('password reset', engine => {
 })
 
 describe('password reset: limit per network', () => {
-  const site = setUpSuiteSiteWithMail('sqlite', { LOGIN_LIMIT: '3' })
+  const site = setUpSuiteSite('sqlite', { mail: true, env: { LOGIN_LIMIT: '3' } })
 
   test('too many requests from one network return 429, and other networks are unaffected', async t => {
-    const requestReset = async (client: TestBrowser) => {
+    const requestReset = async (client: TestClient) => {
       await client.get('/recuperar')
       return (await client.post('/recuperar', { email: generateAccountDetails().email })).status
     }
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const statuses = []
     for (let attempt = 1; attempt <= 4; attempt++) statuses.push(await requestReset(client))
     assert.deepEqual(statuses, [303, 303, 303, 429])
-    assert.equal(await requestReset(new TestBrowser(t, site.server)), 303)
+    assert.equal(await requestReset(new TestClient(t, site.server)), 303)
   })
 })
 
@@ -214,10 +208,10 @@ for (const [contact, html] of Object.entries({
   'Ana <912 345 678>': 'Ana &lt;912 345 678&gt;'
 })) {
   describe(`password reset: no mail, and SUPPORT_CONTACT=${contact}`, () => {
-    const site = setUpSuiteSite('sqlite', { SUPPORT_CONTACT: contact })
+    const site = setUpSuiteSite('sqlite', { env: { SUPPORT_CONTACT: contact } })
 
     test('the login and forgotten-password pages show the contact', async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       for (const path of ['/login', '/recuperar'])
         assert.ok((await client.get(path)).text.includes(`<bdi translate="no">${html}</bdi>`), path)
     })
@@ -228,7 +222,7 @@ describe('password reset: mail not configured', () => {
   const site = setUpSuiteSite('sqlite')
 
   test('the pages refer the user to the operator, and POST returns 405', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     assert.match(extractVisibleText((await client.get('/login')).text), /Peça uma nova a quem gere este site/)
     assert.match(extractVisibleText((await client.get('/recuperar')).text), /Peça a quem gere este site um link/)
     assert.equal((await client.post('/recuperar', { email: generateAccountDetails().email })).status, 405)

@@ -7,7 +7,7 @@ import sharp from 'sharp'
 import {
   addPictureViaForm,
   buildMultipartForm,
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findPictureLinksInHtml,
   forEachEngine,
@@ -16,15 +16,16 @@ import {
   hashTestPicture,
   listPictureFileNames,
   PHONE_PHOTO_DIMENSIONS,
-  setUpSuiteSiteWithPictures,
+  setUpSuiteSite,
   signUpUserForPictureTest,
   submitPictureForm,
-  TestBrowser,
-  type TestCleanupScope
+  type TestCleanupScope,
+  TestClient
 } from '../helper.ts'
 
 forEachEngine('item pictures', engine => {
-  const { site, folder } = setUpSuiteSiteWithPictures(engine)
+  const site = setUpSuiteSite(engine, { pictures: true })
+  const folder = site.filesDir
 
   test('an upload is rotated, resized and stripped of metadata, and shown on the item, list and pictures pages', async t => {
     const { client, id, page } = await signUpUserForPictureTest(t, site.server)
@@ -215,7 +216,7 @@ forEachEngine('item pictures', engine => {
     assert.equal(removal.status, 404)
     assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [path])
 
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     assert.equal((await anonymous.get(path)).status, 302)
     const { type, body } = buildMultipartForm({}, [{ bytes: await generateTestJpeg() }])
     const signedOut = await anonymous.send('POST', page, { headers: { 'content-type': type }, body })
@@ -294,7 +295,7 @@ forEachEngine('item pictures', engine => {
 
   test('pictures are included in the data export, and deleted with the account', async t => {
     const account = generateAccountDetails()
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.signup(account)
     await client.addItem({ tipo: 'iogurte' })
     const [item] = await client.items()
@@ -309,7 +310,7 @@ forEachEngine('item pictures', engine => {
     assert.equal(archive.headers['content-type'], 'application/zip')
     const stored = (await client.get(`/carrinho/fotografia/${hash}`)).body
     assert.deepEqual(readZipEntries(archive.body), [{ name: `${hash}.jpg`, hash: hashTestPicture(stored) }])
-    const otherUser = await createSignedInBrowser(t, site.server)
+    const otherUser = await createSignedInClient(t, site.server)
     assert.deepEqual(readZipEntries((await otherUser.get('/conta/fotografias.zip')).body), [])
     assert.equal((await client.get(`/carrinho/fotografia/${hash}`)).status, 200)
     await client.get('/conta/apagar')

@@ -1,8 +1,16 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { setUpSuiteHousehold, type TestListClient } from '../helper/households.ts'
-import { createShareTokenViaApi } from '../helper/users.ts'
-import { extractVisibleText, findHtmlInputByName, findHtmlTagAttributes, TestBrowser } from '../helper.ts'
+import {
+  createSharedTestList,
+  createShareTokenViaApi,
+  createTestList,
+  extractVisibleText,
+  findHtmlInputByName,
+  findHtmlTagAttributes,
+  setUpSuiteSite,
+  TestClient,
+  type TestList
+} from '../helper.ts'
 
 const withPlainSpaces = (text: string) => text.replace(/\s/g, ' ')
 const readSum = (html: string) => withPlainSpaces(/<price-sum[^>]*>([^<]*)/.exec(html)?.[1] ?? assert.fail('no sum'))
@@ -10,23 +18,23 @@ const readRowPrices = (html: string) =>
   Array.from(html.matchAll(/<span class="price">([^<]*)/g), ([, text = '']) => withPlainSpaces(text)).sort()
 
 /** Posts a form as the page's script does. */
-async function post({ user, base }: TestListClient, action: string, fields: Record<string, string>) {
-  await user.client.get(`${base}/`)
-  const response = await user.client.postJson(`${base}/${action}`, fields)
+async function post({ user, base }: TestList, action: string, fields: Record<string, string>) {
+  await user.get(`${base}/`)
+  const response = await user.postJson(`${base}/${action}`, fields)
   return { ...(response.json() as Record<string, unknown>), httpStatus: response.status } as Record<string, unknown>
 }
 
-async function getItemPath({ user, base }: TestListClient): Promise<string> {
-  const { items } = (await user.client.getJson(`${base}/`)).json() as { items: { id: number }[] }
+async function getItemPath({ user, base }: TestList): Promise<string> {
+  const { items } = (await user.getJson(`${base}/`)).json() as { items: { id: number }[] }
   return `artigo/${items[0]?.id}`
 }
 
 describe('prices on pages', () => {
-  const { site, createList, createSharedList } = setUpSuiteHousehold('sqlite')
+  const site = setUpSuiteSite('sqlite', { pictures: true, household: true })
 
   describe('the prices of a list', () => {
     test('are not mentioned while no item has one', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('leite', { name: 'pão', price: 1 })
       await list.edit('pão', { price: null })
       for (const path of ['/', '/imprimir']) {
@@ -37,7 +45,7 @@ describe('prices on pages', () => {
     })
 
     test('show each row’s total, with the price if that buys another quantity', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add(
         { name: 'fiambre', quantity: 500, unit: 'g', price: 2.01 },
         { name: 'presunto', quantity: 500, unit: 'g', price: 4.5, pricePer: 500 },
@@ -61,7 +69,7 @@ describe('prices on pages', () => {
     })
 
     test('count an item of two shops once, under any shop filter, in each language, in print and for guests', async t => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add({ name: 'azeite', shop: 'Lidl, Aldi', price: 6 }, { name: 'sal', shop: 'Aldi', price: 0.4 }, 'pão')
       const version = await list.edit('sal', { done: true })
       for (const path of ['/', '/?loja=Lidl', '/?loja='])
@@ -72,13 +80,13 @@ describe('prices on pages', () => {
       assert.match(withPlainSpaces(extractVisibleText(await list.getPage('/imprimir'))), /Total 6,00 €, 1 sem preço/)
       assert.match(await list.getPage('/texto', { accept: 'text/plain' }), /^- azeite 6,00 €$/m)
       assert.deepEqual(readRowPrices(await list.getPage(`/historico/${version}`)), ['(0,40 €)', '(6,00 €)', '(6,00 €)'])
-      const guest = new TestBrowser(t, site.server)
+      const guest = new TestClient(t, site.server)
       const token = await createShareTokenViaApi(list.user, list.id, {}, 'guest-links')
       assert.equal(readSum((await guest.get(`/p/${token}`)).text), 'Cesto 0,40 € de 6,40 €, 1 sem preço')
     })
 
     test('are summed exactly over all pages, also beyond 2^53 cents', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       const dearest = { quantity: 9999, price: 999_999.99, pricePer: 0.001 }
       await list.add(...Array.from({ length: 11 }, (_, n) => ({ name: `ouro ${n}`, ...dearest })))
       for (const part of 'abcde')
@@ -93,11 +101,11 @@ describe('prices on pages', () => {
   })
 
   describe('the response to a typed line', () => {
-    const type = async (list: TestListClient, entry: string) =>
+    const type = async (list: TestList, entry: string) =>
       withPlainSpaces(String((await post(list, '', { entry })).message))
 
     test('names the price, and says if it is the last one', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       assert.equal(await type(list, '3 iogurtes 0,35€'), 'Adicionado: iogurtes, 3. Preço: 1,05 € · 0,35 € cada.')
       assert.match(await type(list, 'iogurtes 0,40€'), /são 4. Preço: 1,60 € · 0,40 € cada.$/)
       await list.buy('iogurtes')
@@ -107,19 +115,19 @@ describe('prices on pages', () => {
     })
 
     test('names the price in the list’s currency', async () => {
-      assert.equal(await type(await createList(), 'chá £2'), 'Adicionado: chá. Preço: 2,00 £.')
+      assert.equal(await type(await createTestList(site.users.ana), 'chá £2'), 'Adicionado: chá. Preço: 2,00 £.')
     })
 
     test('names the new price of an item that is on the list already', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       for (const entry of ['3 iogurtes 0,35€', 'iogurtes 0,40€']) await list.type(entry)
       assert.match(withPlainSpaces(await list.getPage()), /já está na lista. Preço: 1,20 € · 0,40 € cada./)
     })
 
     test('rejects a guest’s price in another currency, and keeps the text', async t => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.type('sal 1€')
-      const guest = new TestBrowser(t, site.server)
+      const guest = new TestClient(t, site.server)
       const path = `/p/${await createShareTokenViaApi(list.user, list.id, { may: 'write' }, 'guest-links')}`
       await guest.get(path)
       const { status, text } = await guest.post(path, { entry: 'mel £3' })
@@ -128,7 +136,7 @@ describe('prices on pages', () => {
     })
 
     test('offers another reading of the line that keeps its price', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       const { action } = (await post(list, '', { entry: 'sal e pimenta $2.50' })) as { action: Record<string, string> }
       await post(list, 'mais', { linhas: String(action.value) })
       const prices = (await list.getItems()).map(({ name, price }) => `${name} ${price}`)
@@ -140,7 +148,7 @@ describe('prices on pages', () => {
     const SEEN = { product_type: 'leite', quantity: '1', seen_product_type: 'leite', seen_quantity: '1' }
 
     test('is left alone by an editor that sends no price', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add({ name: 'leite', price: 2, pricePer: 3 })
       await post(list, await getItemPath(list), { ...SEEN, note: 'magro' })
       const { note, price, pricePer } = await list.getItem('leite')
@@ -148,7 +156,7 @@ describe('prices on pages', () => {
     })
 
     test('conflicts with another user’s price or its removal, unless the editor never knew the price', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add('leite')
       const path = await getItemPath(ana)
       const findConflicts = async (fields: Record<string, string>) => {
@@ -168,7 +176,7 @@ describe('prices on pages', () => {
     })
 
     test('never combines one user’s price with the quantity of another’s', async () => {
-      const { ana, rui } = await createSharedList()
+      const { ana, rui } = await createSharedTestList(site.users)
       await ana.add({ name: 'leite', price: 4.5, pricePer: 6 })
       const path = await getItemPath(ana)
       const findConflicts = async (price: string, per: string, seenPrice: string) => {
@@ -184,7 +192,7 @@ describe('prices on pages', () => {
     })
 
     test('offers the quantity that the price buys only for an item with a unit or a price', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await list.add('fiambre')
       const path = `/${await getItemPath(list)}`
       for (const html of [await list.getPage(path), await list.getPage('/novo')]) {

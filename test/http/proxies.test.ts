@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   eventually,
   extractVisibleText,
   forEachEngine,
@@ -12,7 +12,7 @@ import {
   skipWithoutHaproxy,
   startTestHaproxy,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
@@ -31,10 +31,10 @@ interface HaproxyCase {
 forEachEngine(
   'behind a proxy',
   engine => {
-    const site = setUpSuiteSite(engine, { TRUST_PROXY: '127.0.0.1, 10.9.0.0/16' })
+    const site = setUpSuiteSite(engine, { env: { TRUST_PROXY: '127.0.0.1, 10.9.0.0/16' } })
 
     test('a same-origin form is accepted, however the proxy rewrites the host', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       for (const headers of [
         // The browser's Sec-Fetch-Site decides.
         { host: 'shop.example', origin: 'https://shop.example:8443', 'sec-fetch-site': 'same-origin' },
@@ -82,7 +82,7 @@ forEachEngine(
     })
 
     test('a cross-site form is rejected', async t => {
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       for (const headers of [
         { host: 'shop.example', origin: 'https://shop.example', 'sec-fetch-site': 'cross-site' },
         { host: 'shop.example', origin: 'https://shop.example', 'sec-fetch-site': 'same-site' },
@@ -107,7 +107,7 @@ forEachEngine(
       needsOwnProcess,
       async t => {
         const server = await startTestServerProcess(t, site.database.env)
-        const client = await createSignedInBrowser(t, server)
+        const client = await createSignedInClient(t, server)
         const getWarnings = () =>
           server.logs.filter(line => line.includes('rejected cross-site form')).map(line => JSON.parse(line))
         for (let round = 0; round < 5; round++)
@@ -184,10 +184,10 @@ forEachEngine(
         [{ forwarded: 'for="[2001:db8::7]:51234";proto=https' }, '2001:db8::7'],
         [{ forwarded: 'for=203.0.113.1', 'x-forwarded-for': '192.0.2.7' }, '192.0.2.7']
       ] as [Headers, string][]) {
-        const { account } = await createSignedInBrowser(t, site.server)
-        const client = new TestBrowser(t, site.server)
+        const { account } = await createSignedInClient(t, site.server)
+        const client = new TestClient(t, site.server)
         await client.login(account)
-        const other = new TestBrowser(t, site.server)
+        const other = new TestClient(t, site.server)
         await other.send('GET', '/login', { headers: { 'x-forwarded-for': '', ...headers } })
         await other.send('POST', '/login', {
           headers: { 'x-forwarded-for': '', ...headers, 'content-type': 'application/x-www-form-urlencoded' },
@@ -259,7 +259,7 @@ backend web
   server web01 127.0.0.1:${site.server.port}
 `
         )
-        const client = new TestBrowser(t, haproxy)
+        const client = new TestClient(t, haproxy)
         // Only HAProxy adds the scheme and host forwarding headers; the client sends none.
         const headers = { host, origin, 'x-forwarded-for': '192.0.2.7' }
         const page = await client.get('/signup', { host })
@@ -273,7 +273,7 @@ backend web
     })
 
     /** Posts the add form of the client's last page, with the headers that a proxy would forward. */
-    const postViaProxy = (client: TestBrowser, headers: Headers) =>
+    const postViaProxy = (client: TestClient, headers: Headers) =>
       client.send('POST', '/carrinho/', {
         headers: {
           'x-forwarded-for': '',

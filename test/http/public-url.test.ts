@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { renderSVG } from 'uqr'
-import { ApiClient, createSignedInBrowser, createTestApiToken, setUpSuiteSite } from '../helper.ts'
+import { createSignedInClient, createTestApiToken, setUpSuiteSite, TestClient } from '../helper.ts'
 
 const ORIGIN = 'https://lista.example'
-const site = setUpSuiteSite('sqlite', { PUBLIC_URL: `${ORIGIN}/` })
+const site = setUpSuiteSite('sqlite', { env: { PUBLIC_URL: `${ORIGIN}/` } })
 
 /** Request headers that claim a different host. */
 const SPOOFED_HEADERS = {
@@ -15,7 +15,7 @@ const SPOOFED_HEADERS = {
 }
 
 test('invitation and guest links start with PUBLIC_URL, whatever host the request claims', async t => {
-  const ana = await createSignedInBrowser(t, site.server)
+  const ana = await createSignedInClient(t, site.server)
   for (const [path, form] of [
     ['convite', {}],
     ['p', { guest: '1' }]
@@ -33,12 +33,12 @@ test('invitation and guest links start with PUBLIC_URL, whatever host the reques
     const { url } = (await send('application/json')).json() as { url: string }
     assert.ok(url.startsWith(`${ORIGIN}/${path}/`), url)
   }
-  const apiClient = new ApiClient(site.server, await createTestApiToken(site, ana.account.email, 'write'))
+  const api = new TestClient(t, site.server, await createTestApiToken(site, ana.account.email, 'write')).api
   for (const [kind, path] of [
     ['invitations', 'convite'],
     ['guest-links', 'p']
   ]) {
-    const response = await apiClient.post(`/lists/first/${kind}`, {}, { headers: SPOOFED_HEADERS })
+    const response = await api.post(`/lists/first/${kind}`, {}, { headers: SPOOFED_HEADERS })
     const { url } = response.json() as { url: string }
     assert.ok(url.startsWith(`${ORIGIN}/${path}/`), url)
   }

@@ -8,19 +8,19 @@ import {
 } from '../helper/row-forms.ts'
 import {
   buildQuickEntryFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   eventually,
   extractVisibleText,
   legacyAddForm,
   setUpSuiteSite,
-  type TestBrowser
+  type TestClient
 } from '../helper.ts'
 
-const getListText = async (client: TestBrowser) => extractVisibleText((await client.get('/carrinho/')).text)
+const getListText = async (client: TestClient) => extractVisibleText((await client.get('/carrinho/')).text)
 
 describe('quick entry', () => {
   const site = setUpSuiteSite('sqlite')
-  const submitEntry = async (client: TestBrowser, entry: string, operation?: string) => {
+  const submitEntry = async (client: TestClient, entry: string, operation?: string) => {
     await client.get('/carrinho/')
     return client.postRaw('/carrinho/', {
       ...buildQuickEntryFormFields(client, entry),
@@ -29,7 +29,7 @@ describe('quick entry', () => {
   }
 
   test('parses quantity, unit and shop from a line, and adds several lines atomically', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     assert.equal((await submitEntry(client, '1,5 kg laranjas @Pingo Doce')).status, 303)
     const [oranges] = await fetchListPageItems(client)
     assert.deepEqual(
@@ -53,7 +53,7 @@ describe('quick entry', () => {
   })
 
   test('a “Shop:” heading applies to the lines below it, and is rejected without items', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'leite\nLidl:', 'Lidl:\nAldi:\nleite']) {
       const rejected = await submitEntry(client, entry)
       assert.equal(rejected.status, 400, entry)
@@ -73,7 +73,7 @@ describe('quick entry', () => {
   })
 
   test('the message lists the text that became no item', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'pão:\nleite @Lidl')
     assert.match(await getListText(client), /Adicionado: leite, Lidl. Ficou de fora: pão./)
     await submitEntry(client, '# Festa de anos\n## Lidl\nvelas\nbolo')
@@ -100,7 +100,7 @@ describe('quick entry', () => {
   })
 
   test('a leading number is part of the name if that name is on the list or in the suggestions', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const summarise = async () =>
       (await fetchListPageItems(client)).map(({ tipo, thousandths }) => `${tipo} ${Number(thousandths) / 1000}`).sort()
     await submitEntry(client, '19 Crimes')
@@ -125,7 +125,7 @@ describe('quick entry', () => {
   })
 
   test('a duplicate is reported with a button to change its quantity, and a ticked duplicate is unticked', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const summarise = async () =>
       (await fetchListPageItems(client)).map(({ tipo, thousandths }) => `${thousandths / 1000} ${tipo}`).sort()
     await submitEntry(client, '2 kg laranjas')
@@ -161,7 +161,7 @@ describe('quick entry', () => {
   })
 
   test('a duplicate from a JSON client increases the quantity', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'leite')
     for (const body of [{ entry: 'leite' }, { product_type: 'leite', quantity: '1', local: 'Lidl', merge: '1' }]) {
       const response = await client.postJson('/carrinho/', body)
@@ -171,7 +171,7 @@ describe('quick entry', () => {
   })
 
   test('a duplicate from the page’s script is reported as JSON, with the action button', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'leite')
     await client.get('/carrinho/')
     const response = await client.postRaw('/carrinho/', buildQuickEntryFormFields(client, '2 leite'), {
@@ -189,7 +189,7 @@ describe('quick entry', () => {
   })
 
   test('an ambiguous line becomes one item or several, with a button for the other interpretation', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const summarise = async () =>
       (await fetchListPageItems(client)).map(({ tipo, local }) => `${tipo} ${local}`.trim()).sort()
     await submitEntry(client, '@Lidl: leite, pão e ovos')
@@ -214,7 +214,7 @@ describe('quick entry', () => {
   })
 
   test('items entered together keep their order, above the existing ones', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'sal')
     for (const entry of ['pão, ovos, 2 leites', 'mel\nchá\nsal\narroz']) await submitEntry(client, entry)
     const order = (await fetchListPageItems(client)).map(({ tipo }) => tipo)
@@ -224,7 +224,7 @@ describe('quick entry', () => {
   })
 
   test('a long comma-separated line becomes separate items, each with its own shop', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'pão @Continente')
     await submitEntry(
       client,
@@ -243,7 +243,7 @@ describe('quick entry', () => {
   })
 
   test('with a shop filter, items get that shop unless they name another', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'leite @Lidl')
     await client.get('/carrinho/?loja=Lidl')
     const loja = client.hidden('loja') ?? ''
@@ -259,7 +259,7 @@ describe('quick entry', () => {
   })
 
   test('an item gets the shop where it was last bought, until “any shop” is chosen', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const waitForSuggestedShop = (shop: string) =>
       eventually(async () => {
         const { suggestions } = (await client.getJson('/sugestoes?q=peras')).json() as {
@@ -294,7 +294,7 @@ describe('quick entry', () => {
   })
 
   test('a shop that the account already uses is recognised without @', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'pão no Continente')
     await submitEntry(client, 'leite @Continente')
     await submitEntry(client, 'detergente da loiça no continente')
@@ -306,7 +306,7 @@ describe('quick entry', () => {
   })
 
   test('pasted lines with a check mark are added as ticked, and the message reports it', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, '- [x] leite\n- [ ] pão\n☑ 2 ovos')
     const summarise = async () => (await fetchListPageItems(client)).map(({ tipo, done }) => `${tipo} ${done}`).sort()
     assert.deepEqual(await summarise(), ['leite true', 'ovos true', 'pão false'])
@@ -325,7 +325,7 @@ describe('quick entry', () => {
   })
 
   test('an existing item without a shop gets the entered one, and a different shop creates a new item, for every input method', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const summarise = async (type: string) =>
       (await fetchListPageItems(client))
         .filter(({ tipo }) => tipo === type)
@@ -371,7 +371,7 @@ describe('quick entry', () => {
   })
 
   test('a duplicate entered without a shop is reported with the existing item’s shop', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'leite @Lidl\nsal @Aldi\nmel @Aldi, Lidl\nchá')
     await submitEntry(client, 'leite')
     assert.match(await getListText(client), /«leite» já está na lista. Continua a comprar-se em Lidl./)
@@ -401,7 +401,7 @@ describe('quick entry', () => {
   })
 
   test('singular and plural forms of a unit are merged, and inflected in the item and the message', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const summarise = async () =>
       (await fetchListPageItems(client)).map(({ tipo, thousandths, unit }) => `${thousandths / 1000} ${unit} ${tipo}`)
     await submitEntry(client, '1 caixa ovos')
@@ -421,7 +421,7 @@ describe('quick entry', () => {
   })
 
   test('right-to-left names are isolated in messages, and bidi control characters are stripped from input', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, '2 kg תפוזים @חנות')
     const { text } = await client.get('/carrinho/')
     assert.ok(text.includes('Adicionado: \u2068תפוזים\u2069, 2 kg, \u2068חנות\u2069.'), text)
@@ -437,7 +437,7 @@ describe('quick entry', () => {
   })
 
   test('the form with separate fields detects duplicates too, but the legacy form always adds a row', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const bread = { tipo: 'Pão', local: 'Lidl' }
     for (let attempt = 0; attempt < 2; attempt++)
       assert.equal((await client.addItem({ ...bread, quantidade: 2 })).status, 303)
@@ -454,7 +454,7 @@ describe('quick entry', () => {
   })
 
   test('a retry adds nothing, even after its items were deleted', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'pão\nleite', 'one-paste')
     const added = await fetchListPageItems(client)
     assert.equal(added.length, 2)
@@ -464,7 +464,7 @@ describe('quick entry', () => {
   })
 
   test('the text is preserved through an expired form and a login redirect', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const expired = await client.postRaw('/carrinho/', { entry: 'pão\nleite', csrf_token: 'old' })
     assert.equal(expired.status, 403)
     assert.ok(expired.text.includes('pão\nleite</textarea>'))

@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
 import {
-  ApiClient,
-  createSignedInBrowser,
+  createSignedInClient,
   createTestApiToken,
   extractVisibleText,
   findHtmlInputByName,
@@ -12,26 +10,27 @@ import {
   needsOwnProcess,
   queryTestAccountIdByEmail,
   runCliInChildProcess,
-  TestBrowser,
-  type TestCleanupScope
+  setUpSuiteSite,
+  type TestCleanupScope,
+  TestClient
 } from '../helper.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 const PASSWORD_FORM = { new_password: NEW_PASSWORD, new_password_again: NEW_PASSWORD }
 
 forEachEngine('revoking all API tokens', engine => {
-  const site = setUpSuiteSiteWithMail(engine)
+  const site = setUpSuiteSite(engine, { mail: true })
 
   /** Creates an account with a read and a write token. `statuses` returns the status of an API request with each. */
   const createAccountWithTokens = async (t: TestCleanupScope) => {
-    const { email } = (await createSignedInBrowser(t, site.server)).account
+    const { email } = (await createSignedInClient(t, site.server)).account
     const tokens = [await createTestApiToken(site, email, 'read'), await createTestApiToken(site, email, 'write')]
     const statuses = () =>
-      Promise.all(tokens.map(async token => (await new ApiClient(site.server, token).get('/lists')).status))
+      Promise.all(tokens.map(async token => (await new TestClient(t, site.server, token).api.get('/lists')).status))
     return { email, statuses }
   }
   const openResetPage = async (t: TestCleanupScope, email: string) => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/recuperar')
     await client.post('/recuperar', { email })
     const link = await site.mailbox.waitForResetLink(email)
@@ -70,7 +69,7 @@ forEachEngine('revoking all API tokens', engine => {
   })
 
   test('the password change form notes that tokens stay valid, if there are any', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     assert.doesNotMatch((await ana.get('/conta')).text, /não revoga os tokens/)
     await createTestApiToken(site, ana.account.email)
     assert.match((await ana.get('/conta')).text, /não revoga os tokens/)
@@ -86,7 +85,7 @@ forEachEngine('revoking all API tokens', engine => {
       site.database.query(`select id from tokens where account_id = ${id} and revoked_at is null`)
 
     test('a token is not issued if the password is replaced while the token is being created', async t => {
-      const ana = await createSignedInBrowser(t, site.server)
+      const ana = await createSignedInClient(t, site.server)
       const id = await queryTestAccountIdByEmail(site.database, ana.account.email)
       await withTrigger(
         t,

@@ -7,20 +7,19 @@ import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
 import { createTestSmtpServer } from '../helper/mailbox.ts'
 import { startTestOpenIdProvider } from '../helper/openid.ts'
 import {
-  ApiClient,
   buildMultipartForm,
-  createSignedInBrowser,
   createSuiteCleanupScope,
   createTempFolder,
   createTestApiToken,
+  createTestUser,
   forEachEngine,
   generateTestJpeg,
   parsePictureUploadResponse,
   SESSION_COOKIE_NAME,
   sendTestRequest,
-  type TestAccountDetails,
-  TestBrowser,
+  TestClient,
   type TestResponse,
+  type TestUser,
   uploadPictureViaApi
 } from '../helper.ts'
 
@@ -211,10 +210,6 @@ type Role = (typeof ROLES)[number]
 /** Text that occurs only in the list under test, so that leaks can be detected. */
 const SECRET = 'Xarope de bordo'
 
-interface User {
-  client: TestBrowser & { account: TestAccountDetails }
-  apiClient: ApiClient
-}
 interface SharedList {
   list: string
   item: string
@@ -222,7 +217,7 @@ interface SharedList {
   /** The second list, for requests that name two. */
   other?: string
   /** Each member's id in the list. */
-  members: Map<User, string>
+  members: Map<TestUser, string>
 }
 
 forEachEngine('authorisation of every route', engine => {
@@ -244,25 +239,25 @@ forEachEngine('authorisation of every route', engine => {
     document = (await sendTestRequest(`${site.url}/api/v1/openapi.json`)).json() as OpenApiSpecForRequests
   })
 
-  const createUser = async (): Promise<User> => {
-    const client = await createSignedInBrowser(scope, site)
-    return { client, apiClient: new ApiClient(site, await createTestApiToken(site, client.account.email, 'write')) }
-  }
+  const createUser = () => createTestUser(scope, { database: site.database, server: site })
 
   /** Creates a list with one item and its picture, and adds these members. */
-  const createSharedList = async (owner: User, invitees: [User, 'reader' | 'writer'][]): Promise<SharedList> => {
-    const { apiClient } = owner
-    const { id: list } = (await apiClient.post('/lists', { name: `Com ${SECRET}` })).json() as { id: string }
-    const added = await apiClient.post(`/lists/${list}/items`, { name: SECRET })
+  const createSharedList = async (
+    owner: TestUser,
+    invitees: [TestUser, 'reader' | 'writer'][]
+  ): Promise<SharedList> => {
+    const { api } = owner
+    const { id: list } = (await api.post('/lists', { name: `Com ${SECRET}` })).json() as { id: string }
+    const added = await api.post(`/lists/${list}/items`, { name: SECRET })
     const { id: item } = added.json() as { id: string }
     const { id: picture } = parsePictureUploadResponse(
-      await uploadPictureViaApi(apiClient, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
+      await uploadPictureViaApi(api, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
     )
     for (const [user, role] of invitees) {
-      const { url } = (await apiClient.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
-      assert.equal((await user.apiClient.post(`/invitations/${url.split('/').at(-1)}/accept`)).status, 200)
+      const { url } = (await api.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
+      assert.equal((await user.api.post(`/invitations/${url.split('/').at(-1)}/accept`)).status, 200)
     }
-    const body = (await apiClient.get(`/lists/${list}/members`)).json() as { members: { id: string }[] }
+    const body = (await api.get(`/lists/${list}/members`)).json() as { members: { id: string }[] }
     const ids = body.members.map(({ id }) => id)
     return {
       list,
@@ -311,8 +306,8 @@ forEachEngine('authorisation of every route', engine => {
 
   /** Sends a valid request to the route. `user` is undefined for an anonymous client. */
   const callRoute = async (
-    client: TestBrowser,
-    user: User | undefined,
+    client: TestClient,
+    user: TestUser | undefined,
     route: Route,
     shared: SharedList
   ): Promise<TestResponse> => {
@@ -326,7 +321,7 @@ forEachEngine('authorisation of every route', engine => {
         method === 'POST' && path.endsWith('/pictures') ? await generateTestJpeg() : buildApiBody(route, shared)
       const type = path.endsWith('/pictures') ? 'image/jpeg' : 'application/json'
       const headers = {
-        ...(user && { authorization: `Bearer ${user.apiClient.token}` }),
+        ...(user && { authorization: `Bearer ${user.api.token}` }),
         ...(!isRead(route) && { 'content-type': type }),
         'idempotency-key': randomUUID(),
         'if-match': '*'
@@ -353,23 +348,21 @@ forEachEngine('authorisation of every route', engine => {
   }
 
   /** Calls the route as this user, and logs in again first if an earlier route has logged out. */
-  const callRouteAs = async (user: User, route: Route, shared: SharedList): Promise<TestResponse> => {
-    const { client } = user
-    if (!client.cookies.has(SESSION_COOKIE_NAME)) {
-      await client.login(client.account)
-      await client.get('/conta')
+  const callRouteAs = async (user: TestUser, route: Route, shared: SharedList): Promise<TestResponse> => {
+    if (!user.cookies.has(SESSION_COOKIE_NAME)) {
+      await user.login(user.account)
+      await user.get('/conta')
     }
-    return callRoute(client, user, route, shared)
+    return callRoute(user, user, route, shared)
   }
 
-  const getItems = async ({ apiClient }: User, { list }: SharedList) =>
-    (await apiClient.get(`/lists/${list}/items`)).json()
+  const getItems = async ({ api }: TestUser, { list }: SharedList) => (await api.get(`/lists/${list}/items`)).json()
 
   /** Returns everything that a request could change in a list: its version, items, pictures, members and links. */
-  const snapshot = async (owner: User, shared: SharedList) => [
+  const snapshot = async (owner: TestUser, shared: SharedList) => [
     await getItems(owner, shared),
-    (await owner.apiClient.get(`/lists/${shared.list}`)).json(),
-    (await owner.client.getJson(`/listas/${shared.list}/partilhar`)).json()
+    (await owner.api.get(`/lists/${shared.list}`)).json(),
+    (await owner.getJson(`/listas/${shared.list}/partilhar`)).json()
   ]
 
   test('the access table lists every registered route, and matches each list route’s declared role', () => {
@@ -397,7 +390,7 @@ forEachEngine('authorisation of every route', engine => {
     const owner = await createUser()
     const shared = await createSharedList(owner, [])
     const createGuestLink = async (may: 'read' | 'write') => {
-      const created = await owner.apiClient.post(`/lists/${shared.list}/guest-links`, { may })
+      const created = await owner.api.post(`/lists/${shared.list}/guest-links`, { may })
       const { id, url } = created.json() as { id: string; url: string }
       return { id, path: new URL(url).pathname }
     }
@@ -413,10 +406,10 @@ forEachEngine('authorisation of every route', engine => {
       { label: 'a guest with a writable link', path: writeLink.path, getStatus: 200, postStatus: 303 },
       { label: 'a guest whose link was revoked', path: revoked.path, getStatus: 410, postStatus: 410 },
       { label: 'a guest whose link has expired', path: expired.path, getStatus: 410, postStatus: 410 }
-    ].map(guest => ({ ...guest, client: new TestBrowser(t, site) }))
+    ].map(guest => ({ ...guest, client: new TestClient(t, site) }))
     for (const { client, path } of guests) assert.equal((await client.get(path ?? '/login')).status, 200)
-    await owner.client.get(`/listas/${shared.list}/partilhar`)
-    await owner.client.post(`/listas/${shared.list}/partilhar/revogar`, { id: revoked.id })
+    await owner.get(`/listas/${shared.list}/partilhar`)
+    await owner.post(`/listas/${shared.list}/partilhar/revogar`, { id: revoked.id })
     await site.database.query(`update invitations set expires_at = 1 where id = '${expired.id}'`)
 
     for (const { label, client, path, getStatus, postStatus } of guests) {
@@ -438,7 +431,7 @@ forEachEngine('authorisation of every route', engine => {
   })
 
   test('public routes are open to anonymous clients', async t => {
-    const client = new TestBrowser(t, site)
+    const client = new TestClient(t, site)
     await client.get('/login')
     for (const route of routesWithHead.filter(({ access }) => access === 'public')) {
       const { status, headers } = await callRoute(client, undefined, route, {} as SharedList)
@@ -453,7 +446,7 @@ forEachEngine('authorisation of every route', engine => {
       const [owner, user] = [await createUser(), await createUser()]
       const shared = await createSharedList(owner, caller === 'non-member' ? [] : [[user, 'writer']])
       const member = shared.members.get(user)
-      if (member) assert.equal((await owner.apiClient.delete(`/lists/${shared.list}/members/${member}`)).status, 200)
+      if (member) assert.equal((await owner.api.delete(`/lists/${shared.list}/members/${member}`)).status, 200)
       const before = await snapshot(owner, shared)
       for (const route of authenticatedRoutes) {
         const response = await callRouteAs(user, route, shared)
@@ -480,10 +473,10 @@ forEachEngine('authorisation of every route', engine => {
         caller === 'non-member' ? [] : [[user, caller === 'reader' ? caller : 'writer']]
       )
       if (caller === 'former member')
-        await owner.apiClient.delete(`/lists/${shared.list}/members/${shared.members.get(user)}`)
+        await owner.api.delete(`/lists/${shared.list}/members/${shared.members.get(user)}`)
       const before = await snapshot(owner, shared)
       const createAt = async (path: string) =>
-        ((await user.apiClient.post(path, { name: 'Sal' })).json() as { id: string }).id
+        ((await user.api.post(path, { name: 'Sal' })).json() as { id: string }).id
       const list = await createAt('/lists')
       for (const route of ROUTES.filter(({ access }) => access === 'reader' || access === 'writer')) {
         const { status, text, headers } = await callRouteAs(user, route, { ...shared, list })
@@ -499,7 +492,7 @@ forEachEngine('authorisation of every route', engine => {
         const { status } = await callRouteAs(user, route, { ...shared, list, item, other: shared.list })
         assert.ok(status !== 400 && status < 500, `${formatRoute(route)} returned ${status}`)
       }
-      if (caller !== 'reader') assert.ok(!(await user.apiClient.get('/export')).text.includes(SECRET))
+      if (caller !== 'reader') assert.ok(!(await user.api.get('/export')).text.includes(SECRET))
       assert.deepEqual(await snapshot(owner, shared), before)
     })
   }
@@ -514,11 +507,11 @@ forEachEngine('authorisation of every route', engine => {
       sendTestRequest(`${site.url}/eventos`, {
         headers: { accept: 'application/json', authorization: `Bearer ${token}` }
       })
-    for (const { client, apiClient } of [owner, writer, reader]) {
-      for (const { text } of [await client.getJson('/eventos'), await getEventsWithToken(apiClient.token)])
+    for (const user of [owner, writer, reader]) {
+      for (const { text } of [await user.getJson('/eventos'), await getEventsWithToken(user.api.token)])
         assert.ok(text.includes(`"list":${list},`))
     }
-    const { url } = (await owner.apiClient.post(`/lists/${list}/guest-links`, {})).json() as { url: string }
+    const { url } = (await owner.api.post(`/lists/${list}/guest-links`, {})).json() as { url: string }
     assert.equal((await getEventsWithToken(url.split('/').at(-1))).status, 401)
   })
 
@@ -530,7 +523,7 @@ forEachEngine('authorisation of every route', engine => {
     ])
     for (const user of [writer, reader]) {
       for (const [other, id] of members) {
-        if (other !== user) assert.equal((await user.apiClient.delete(`/lists/${list}/members/${id}`)).status, 403)
+        if (other !== user) assert.equal((await user.api.delete(`/lists/${list}/members/${id}`)).status, 403)
       }
     }
   })
@@ -552,8 +545,7 @@ forEachEngine('authorisation of every route', engine => {
         .filter(isListRoute)
         .toSorted((a, b) => destructiveness(a) - destructiveness(b))) {
         const { status, text } = await callRouteAs(actor, route, shared)
-        if (actor !== owner)
-          assert.ok(!text.includes(owner.client.account.email), `${formatRoute(route)} shows an e-mail`)
+        if (actor !== owner) assert.ok(!text.includes(owner.account.email), `${formatRoute(route)} shows an e-mail`)
         const isAllowed = ROLES.indexOf(role) >= ROLES.indexOf(route.access as Role)
         // A forbidden page is HTML, without an error code.
         const forbidden = isRead(route) && !isApiRoute(route) ? /^403 / : /^403 .*"not_allowed"/
@@ -568,14 +560,11 @@ forEachEngine('authorisation of every route', engine => {
   }
 
   test('a read-only token gets 403 for exactly the API routes that write', async () => {
-    const { client, apiClient } = await createUser()
-    const shared = await createSharedList({ client, apiClient }, [])
-    const readOnlyUser = {
-      client,
-      apiClient: new ApiClient(site, await createTestApiToken(site, client.account.email, 'read'))
-    }
+    const user = await createUser()
+    const shared = await createSharedList(user, [])
+    user.api.token = await createTestApiToken(site, user.account.email, 'read')
     for (const route of authenticatedRoutes.filter(isApiRoute)) {
-      const { status } = await callRoute(client, readOnlyUser, route, shared)
+      const { status } = await callRoute(user, user, route, shared)
       assert.equal(status === 403, !isRead(route), `${formatRoute(route)} returned ${status}`)
     }
   })

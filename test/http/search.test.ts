@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 interface SearchResult {
@@ -17,12 +17,12 @@ interface SearchResult {
 forEachEngine('search', engine => {
   const site = setUpSuiteSite(engine)
 
-  const search = async (client: TestBrowser, query: string): Promise<SearchResult> => {
+  const search = async (client: TestClient, query: string): Promise<SearchResult> => {
     const response = await client.getJson(`/procurar?${new URLSearchParams({ q: query })}`)
     assert.equal(response.status, 200, response.text)
     return response.json() as SearchResult
   }
-  const searchNames = async (client: TestBrowser, query: string) =>
+  const searchNames = async (client: TestClient, query: string) =>
     (await search(client, query)).items.map(({ name }) => name)
 
   const getAccountId = async (client: { account: { email: string } }) => {
@@ -49,7 +49,7 @@ forEachEngine('search', engine => {
   }
 
   test('matches names, shops and notes, ignoring accents and case, with all words in any order', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Pão de forma', local: 'Padaria São João' })
     await client.addItem({ tipo: 'Água com gás', local: 'Mercado' }, { note: 'a da Serra' })
     await client.addItem({ tipo: 'ΦΈΤΑ', local: 'Mercado' })
@@ -77,7 +77,7 @@ forEachEngine('search', engine => {
   })
 
   test('treats SQL wildcards, quotes and backslashes literally', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['leite 0%', 'a_b', "d'água", 'c\\d', 'leite 10']) await client.addItem({ tipo })
     for (const [query, expected] of [
       ['%', ['leite 0%']],
@@ -92,7 +92,7 @@ forEachEngine('search', engine => {
   })
 
   test('results name their list, include archived lists and exclude deleted ones', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const accountId = await getAccountId(client)
     await client.addItem({ tipo: 'sal da primeira' })
     const now = Date.now()
@@ -117,17 +117,17 @@ forEachEngine('search', engine => {
   })
 
   test('never returns another account’s items', async t => {
-    const other = await createSignedInBrowser(t, site.server)
+    const other = await createSignedInClient(t, site.server)
     await other.addItem({ tipo: 'segredo' })
     await addList(await getAccountId(other), 'Outra', 'segredo')
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'meu' })
     assert.deepEqual(await searchNames(client, 'segredo'), [])
     assert.equal((await searchNames(other, 'segredo')).length, 2)
   })
 
   test('returns at most 100 results, and reports that there are more', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const accountId = await getAccountId(client)
     const rows = Array.from({ length: 2300 }, (_, n) =>
       n === 0 ? `(${accountId}, 'o mais antigo', 1, '')` : `(${accountId}, 'artigo ${n}', 1, '')`
@@ -142,7 +142,7 @@ forEachEngine('search', engine => {
   })
 
   test('accepts any query, escapes it in the page, and requires a login', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const query of [
       'q=%22%3E%3Cscript%3E',
       `q=${'x'.repeat(3000)}`,
@@ -155,7 +155,7 @@ forEachEngine('search', engine => {
       assert.equal(response.status, 200, query)
       assert.doesNotMatch(response.text, /"><script>/)
     }
-    const anonymous = new TestBrowser(t, site.server)
+    const anonymous = new TestClient(t, site.server)
     assert.equal((await anonymous.get('/procurar?q=a')).headers.location, '/login?next=%2Fprocurar%3Fq%3Da')
   })
 })

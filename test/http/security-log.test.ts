@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  ApiClient,
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createTestApiToken,
   eventually,
   findHtmlInputByName,
@@ -11,8 +11,8 @@ import {
   generateAccountDetails,
   sendTestRequest,
   setUpSuiteSite,
-  TestBrowser,
-  type TestServer
+  shareFirstListViaForms,
+  TestClient
 } from '../helper.ts'
 
 interface SecurityEvent {
@@ -58,7 +58,7 @@ forEachEngine('the security log', engine => {
   }
 
   test('has one line per account event, with the account and IP address, and never a secret', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const account = generateAccountDetails()
     const newPassword = 'uma frase nova e comprida'
     const secrets = [account.password, newPassword, 'a wrong guess', account.email, account.name]
@@ -97,7 +97,7 @@ forEachEngine('the security log', engine => {
     assert.deepEqual([loggedIn?.account, loggedIn?.address], [id, client.address])
     recordCookies()
 
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     await expectEvents(['login'], () => phone.login(account))
     await client.get('/conta')
     await expectEvents(['password.wrong'], () => client.post('/conta/sessoes', { password: 'a wrong guess' }))
@@ -128,7 +128,7 @@ forEachEngine('the security log', engine => {
     await client.get('/conta/apagar')
     await expectEvents(['password.wrong'], () => client.post('/conta/apagar', { password: 'a wrong guess' }))
 
-    const otherClient = new TestBrowser(t, site.server)
+    const otherClient = new TestClient(t, site.server)
     await expectEvents([...Array(5).fill('login.failed'), 'login.throttled'], async () => {
       for (let guess = 0; guess < 6; guess++) await otherClient.tryLogin({ ...account, password: 'a wrong guess' })
     })
@@ -136,13 +136,13 @@ forEachEngine('the security log', engine => {
     assert.deepEqual([throttled?.account, throttled?.address], [id, otherClient.address])
     assert.ok((throttled?.waitSeconds ?? 0) > 0)
 
-    const signupClient = new TestBrowser(t, site.server)
+    const signupClient = new TestClient(t, site.server)
     await signupClient.get('/signup')
     await expectEvents(['signup.taken'], () =>
       signupClient.post('/signup', { ...generateAccountDetails(), email: account.email })
     )
 
-    const deletedUser = await createSignedInBrowser(t, site.server)
+    const deletedUser = await createSignedInClient(t, site.server)
     const deletedUserId = await getAccountId(deletedUser.account.email)
     secrets.push(deletedUser.account.password, deletedUser.account.email)
     await deletedUser.get('/conta')
@@ -166,10 +166,10 @@ forEachEngine('the security log', engine => {
   })
 
   test('records an attempt to delete another account’s item, which the response does not reveal', async t => {
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     await owner.addItem()
     const [item] = await owner.items()
-    const otherClient = await createSignedInBrowser(t, site.server)
+    const otherClient = await createSignedInClient(t, site.server)
     const [rejection] = await expectEvents(['refused.owner'], async () => {
       const foreign = await otherClient.postJson('/apagar_artigo', { id: item?.id })
       const missing = await otherClient.postJson('/apagar_artigo', { id: 2_000_000_000 })
@@ -185,7 +185,7 @@ forEachEngine('the security log', engine => {
   })
 
   test('user input cannot inject a log line', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const [failed] = await expectEvents(['login.failed'], () =>
       client.tryLogin({ email: 'a"},{"event":"login","account":1}@example.org', password: '\n{"event":"login"}' })
     )
@@ -194,9 +194,9 @@ forEachEngine('the security log', engine => {
   })
 
   test('records link and membership changes from both the API and the pages', async t => {
-    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
-    const owner = new ApiClient(site.server, await createTestApiToken(site, ana.account.email, 'write'))
-    const member = new ApiClient(site.server, await createTestApiToken(site, rui.account.email, 'write'))
+    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
+    const owner = new TestClient(t, site.server, await createTestApiToken(site, ana.account.email, 'write')).api
+    const member = new TestClient(t, site.server, await createTestApiToken(site, rui.account.email, 'write')).api
     const joinedAndLeft = ['invitation.made', 'invitation.accepted', 'member.changed']
     await expectEvents(['guest.linked', ...joinedAndLeft], async () => {
       await owner.post('/lists/first/guest-links', {})
@@ -213,7 +213,7 @@ forEachEngine('the security log', engine => {
   })
 
   test('omits a link’s token, also for requests that match no route', async t => {
-    const link = await createInvitationLinkViaForm(await createSignedInBrowser(t, site.server), { guest: '1' })
+    const link = await createInvitationLinkViaForm(await createSignedInClient(t, site.server), { guest: '1' })
     const secret = link.slice('/p/'.length)
     for (const [method, path] of [
       ['OPTIONS', link],

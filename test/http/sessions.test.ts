@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   extractVisibleText,
@@ -13,29 +13,29 @@ import {
   sendTestRequest,
   setUpSuiteSite,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 forEachEngine('sessions', engine => {
   const site = setUpSuiteSite(engine)
 
   test('logout requires a confirmation, and invalidates the session cookie', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const stolen = new Map(client.cookies)
     const confirmationPage = await client.get('/logout')
     assert.equal(confirmationPage.status, 200)
     assert.ok(await client.isSignedIn(), 'a GET does not log out')
     await client.logout()
     assert.equal(await client.isSignedIn(), false)
-    const thief = new TestBrowser(t, site.server)
+    const thief = new TestClient(t, site.server)
     for (const [name, value] of stolen) thief.cookies.set(name, value)
     assert.equal(await thief.isSignedIn(), false, 'the old cookie is no longer valid')
   })
 
   test('login issues a new session id, which prevents session fixation', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    const client = await createSignedInBrowser(t, site.server)
-    const planted = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const planted = new TestClient(t, site.server)
     for (const [name, value] of client.cookies) planted.cookies.set(name, value)
     assert.ok(await planted.isSignedIn(), 'the session is live before the login')
     // GET /login redirects a client that is signed in, so the CSRF token comes from another page.
@@ -47,7 +47,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('the session cookie is HttpOnly and SameSite=Lax', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/signup')
     const response = await client.post('/signup', { ...generateAccountDetails() })
     const line = response.headers['set-cookie']?.find(cookie => cookie.startsWith(`${SESSION_COOKIE_NAME}=`))
@@ -58,7 +58,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('the database stores neither session ids nor passwords in plain text', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const cookie = decodeURIComponent(client.cookies.get(SESSION_COOKIE_NAME) ?? '')
     const rows = [
       ...(await site.database.query('select * from sessions')),
@@ -72,10 +72,10 @@ forEachEngine('sessions', engine => {
   })
 
   test('the account page lists the account’s sessions, and ends the others with the password', async t => {
-    const client = await createSignedInBrowser(t, site.server)
-    const phone = new TestBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
+    const phone = new TestClient(t, site.server)
     await phone.login(client.account)
-    const otherUser = await createSignedInBrowser(t, site.server)
+    const otherUser = await createSignedInClient(t, site.server)
     const page = await client.get('/conta')
     assert.equal(page.status, 200)
     assert.ok(extractVisibleText(page.text).includes(client.account.email))
@@ -102,7 +102,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('an expired session is invalid', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     assert.ok(await client.isSignedIn())
     await site.database.query(`update sessions set expires_at = ${Date.now() - 1000}`)
     assert.equal(await client.isSignedIn(), false)
@@ -110,7 +110,7 @@ forEachEngine('sessions', engine => {
   })
 
   test('forged, truncated and malformed session cookies are treated as signed out, without an error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const real = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     assert.ok(real.length > 20)
     const flipped = real.slice(0, 5) + (real[5] === 'a' ? 'b' : 'a') + real.slice(6)
@@ -129,7 +129,7 @@ forEachEngine('sessions', engine => {
       'a'.repeat(4000),
       '"quoted"'
     ]) {
-      const thief = new TestBrowser(t, site.server)
+      const thief = new TestClient(t, site.server)
       thief.cookies.set(SESSION_COOKIE_NAME, forged)
       const list = await thief.get('/carrinho/')
       assert.equal(list.status, 302, `${forged.slice(0, 30)} returned ${list.status}`)
@@ -156,7 +156,7 @@ forEachEngine(
     test('a session expires after SESSION_IDLE_MS without use, and each use extends it', needsOwnProcess, async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, { ...database.env, SESSION_IDLE_MS: '600000' })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const getExpiry = async () => {
         const [row] = await database.query('select expires_at from sessions')
         return Number(row?.expires_at)
@@ -184,7 +184,7 @@ forEachEngine(
       const oldSecret = 'the old secret of these servers 1234'
       const newSecret = 'the new secret of these servers 5678'
       const oldServer = await startTestServerProcess(t, { ...database.env, SESSION_SECRET: oldSecret })
-      const client = await createSignedInBrowser(t, oldServer)
+      const client = await createSignedInClient(t, oldServer)
       const rotatedServer = await startTestServerProcess(t, {
         ...database.env,
         SESSION_SECRET: `${newSecret},${oldSecret}`
@@ -192,10 +192,10 @@ forEachEngine(
       client.moveTo(rotatedServer)
       assert.ok(await client.isSignedIn())
       const finalServer = await startTestServerProcess(t, { ...database.env, SESSION_SECRET: newSecret })
-      const newSecretClient = await createSignedInBrowser(t, rotatedServer)
+      const newSecretClient = await createSignedInClient(t, rotatedServer)
       newSecretClient.moveTo(finalServer)
       assert.ok(await newSecretClient.isSignedIn(), 'new sessions are signed with the first secret')
-      const oldSecretClient = await createSignedInBrowser(t, oldServer)
+      const oldSecretClient = await createSignedInClient(t, oldServer)
       oldSecretClient.moveTo(finalServer)
       assert.equal(await oldSecretClient.isSignedIn(), false, 'a removed secret is no longer accepted')
     })
@@ -207,7 +207,7 @@ forEachEngine(
         SESSION_MAX_AGE_MS: '600000',
         SESSION_IDLE_MS: '600000'
       })
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const [session] = await database.query('select created_at, expires_at from sessions')
       const createdAt = Number(session?.created_at)
       assert.equal(Number(session?.expires_at), createdAt + 600_000)

@@ -1,23 +1,27 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { TestListClient } from '../helper/households.ts'
-import { createListViaApi, setUpSuiteSiteWithUsers, shareListViaApi, type TestUser } from '../helper/users.ts'
 import {
-  createSignedInBrowser,
+  createListViaApi,
+  createSignedInClient,
+  createTestUser,
   decodeHtmlEntities,
   eventually,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
-  TestBrowser
+  setUpSuiteSite,
+  shareListViaApi,
+  TestClient,
+  TestList,
+  type TestUser
 } from '../helper.ts'
 
 const translate = getTranslatorForLanguage('pt')
 const RECIPE = '200 g farinha\n3 ovos\nsal & <b>pimenta'
 
 /** Requests a page and follows the redirects. Returns the last path, and what the page shows. */
-async function open(client: TestBrowser, url: string) {
+async function open(client: TestClient, url: string) {
   const { status, headers, text: html } = await client.get(url)
   if (headers.location) return open(client, String(headers.location))
   assert.equal(status, 200, url)
@@ -25,19 +29,19 @@ async function open(client: TestBrowser, url: string) {
   return { path: url.replace(/\?.*/, ''), html, field, text: extractVisibleText(html) }
 }
 
-const share = (client: TestBrowser, parameters: Record<string, string>) =>
+const share = (client: TestClient, parameters: Record<string, string>) =>
   open(client, `/receber?${new URLSearchParams(parameters)}`)
 
 describe('the share target', () => {
   // At this level, every request is logged.
-  const { site, createTestUser } = setUpSuiteSiteWithUsers('sqlite', { LOG_LEVEL: 'debug' })
+  const site = setUpSuiteSite('sqlite', { pictures: true, env: { LOG_LEVEL: 'debug' } })
   const users = {} as Record<'ana' | 'rui', TestUser>
   before(async () => {
-    for (const name of ['ana', 'rui'] as const) users[name] = await createTestUser(site.scope)
+    for (const name of ['ana', 'rui'] as const) users[name] = await createTestUser(site.scope, site)
   })
 
   test('is in the manifest, and opens the text in the add field without adding it', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const links = findHtmlTagAttributes((await client.get('/carrinho/')).text, 'link')
     const manifest = await client.get(String(links.find(({ rel }) => rel === 'manifest')?.href))
     const { action, method, params } = JSON.parse(manifest.text).share_target
@@ -56,24 +60,24 @@ describe('the share target', () => {
 
   test('opens the last list, unless the user may only read it', async () => {
     const { rui } = users
-    const own = new TestListClient(rui, await createListViaApi(rui))
+    const own = new TestList(rui, await createListViaApi(rui))
     await own.getPage()
-    await eventually(async () => assert.equal((await share(rui.client, { text: 'sal' })).path, `${own.base}/`))
-    const readOnly = new TestListClient(
+    await eventually(async () => assert.equal((await share(rui, { text: 'sal' })).path, `${own.base}/`))
+    const readOnly = new TestList(
       rui,
       await shareListViaApi(users.ana, await createListViaApi(users.ana), rui, 'reader')
     )
     await eventually(async () => {
       await readOnly.getPage()
-      assert.equal((await open(rui.client, '/listas/ultima')).path, `${readOnly.base}/`)
+      assert.equal((await open(rui, '/listas/ultima')).path, `${readOnly.base}/`)
     })
-    const { path, field } = await share(rui.client, { text: 'sal' })
+    const { path, field } = await share(rui, { text: 'sal' })
     assert.deepEqual([path, field], ['/carrinho/', 'sal'])
   })
 
   test('keeps the text through a login, and out of the log', async t => {
-    const { account } = await createSignedInBrowser(t, site.server)
-    const client = new TestBrowser(t, site.server)
+    const { account } = await createSignedInClient(t, site.server)
+    const client = new TestClient(t, site.server)
     const { path, html } = await share(client, { text: RECIPE })
     assert.equal(path, '/login')
     const next = String(findHtmlInputByName(html, 'next')?.value)
@@ -85,7 +89,7 @@ describe('the share target', () => {
 
   test('takes a selection out of the quotes and the link that Chrome adds', async () => {
     const text = `"${RECIPE}"\n https://a.example/bolo#:~:text=200%20g,pimenta`
-    assert.equal((await share(users.ana.client, { text })).field, RECIPE)
+    assert.equal((await share(users.ana, { text })).field, RECIPE)
   })
 
   test('leaves a link as text, and asks for the ingredients', async () => {
@@ -93,14 +97,14 @@ describe('the share target', () => {
       url: 'https://a.example/bolo',
       text: 'Bolo https://a.example/bolo'
     })) {
-      const { field, text } = await share(users.ana.client, { title: 'Bolo', [name]: value })
+      const { field, text } = await share(users.ana, { title: 'Bolo', [name]: value })
       assert.equal(field, value)
       assert.ok(text.includes(translate('received.link')))
     }
   })
 
   test('reports a text that is too long or missing, also before a login', async t => {
-    for (const client of [users.ana.client, new TestBrowser(t, site.server)]) {
+    for (const client of [users.ana, new TestClient(t, site.server)]) {
       const { field, text } = await share(client, { text: 'maçã\n'.repeat(400) })
       assert.equal(field, '')
       assert.ok(text.includes(translate('received.tooLong')))

@@ -3,7 +3,7 @@ import { describe, type TestContext, test } from 'node:test'
 import { createSessionCookieCodec } from '../../src/http/auth/session-cookie.ts'
 import {
   addPictureViaForm,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempPictureFolder,
   eventually,
   findHtmlTagAttributes,
@@ -14,7 +14,7 @@ import {
   SESSION_COOKIE_NAME,
   setUpSuiteSite,
   TEST_SESSION_SECRET,
-  TestBrowser,
+  TestClient,
   type TestResponse,
   type TestSite
 } from '../helper.ts'
@@ -31,8 +31,8 @@ function readCookies({ headers }: TestResponse): Record<string, boolean> {
 const isTicked = ({ text }: TestResponse): boolean => /name="shared"[^>]* checked/.test(text)
 
 async function logInShared(t: TestContext, { server }: TestSite) {
-  const { account } = await createSignedInBrowser(t, server)
-  const client = new TestBrowser(t, server)
+  const { account } = await createSignedInClient(t, server)
+  const client = new TestClient(t, server)
   await client.get('/login')
   const response = await client.post('/login', { ...account, shared: '1' })
   assert.equal(response.status, 303)
@@ -41,9 +41,11 @@ async function logInShared(t: TestContext, { server }: TestSite) {
 
 describe('a session on a shared computer', () => {
   const site = setUpSuiteSite('sqlite', {
-    SESSION_SECRET: `${TEST_SESSION_SECRET},${OLD_SECRET}`,
-    FILES_DIR: createTempPictureFolder(),
-    FILES_MS: '60000'
+    env: {
+      SESSION_SECRET: `${TEST_SESSION_SECRET},${OLD_SECRET}`,
+      FILES_DIR: createTempPictureFolder(),
+      FILES_MS: '60000'
+    }
   })
 
   test('starts with a session cookie, and without a known-browser cookie', async t => {
@@ -53,14 +55,14 @@ describe('a session on a shared computer', () => {
   })
 
   test('can be chosen at sign-up', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/signup')
     const response = await client.post('/signup', { ...generateAccountDetails(), shared: '1' })
     assert.deepEqual(readCookies(response), { [SESSION_COOKIE_NAME]: false, carrinho_flash: false })
   })
 
   test('stays chosen when the login or sign-up form is rejected', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     for (const path of ['/login', '/signup']) {
       assert.equal(isTicked(await client.get(path)), false)
       assert.equal(isTicked(await client.post(path, { shared: '1' })), true, path)

@@ -1,28 +1,30 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { acceptInvitationViaForm, createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
-  createSignedInBrowser,
+  acceptInvitationViaForm,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   extractVisibleText,
   forEachEngine,
   setUpSuiteSite,
+  shareFirstListViaForms,
   type TestAccountDetails,
-  type TestBrowser,
-  type TestCleanupScope
+  type TestCleanupScope,
+  type TestClient
 } from '../helper.ts'
 
-type SignedInClient = TestBrowser & { account: TestAccountDetails }
+type SignedInClient = TestClient & { account: TestAccountDetails }
 
 forEachEngine('a shared list', engine => {
   const site = setUpSuiteSite(engine)
 
   const setUpSharedList = async (t: TestCleanupScope, form: Record<string, string> = {}) => {
-    const ana = await createSignedInBrowser(t, site.server)
-    const rui = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
+    const rui = await createSignedInClient(t, site.server)
     await ana.addItem({ tipo: 'Maçãs' })
     return { ana, rui, base: await shareFirstListViaForms(ana, rui, form) }
   }
-  const getNamesOrStatus = async (client: TestBrowser, base: string) => {
+  const getNamesOrStatus = async (client: TestClient, base: string) => {
     const response = await client.getJson(`${base}/`)
     return response.status === 200
       ? (response.json() as { items: { tipo: string }[] }).items.map(({ tipo }) => tipo)
@@ -32,7 +34,7 @@ forEachEngine('a shared list', engine => {
     const [row] = await site.database.query(`select id_cliente from clientes where email = '${account.email}'`)
     return String(row?.id_cliente)
   }
-  const add = async (client: TestBrowser, base: string, entry: string) => {
+  const add = async (client: TestClient, base: string, entry: string) => {
     await client.get(`${base}/`)
     return client.post(`${base}/`, { entry, operation: client.hidden('operation') ?? '' })
   }
@@ -60,7 +62,7 @@ forEachEngine('a shared list', engine => {
     const [item] = (await ana.items()) as { id: number }[]
     await ana.get('/carrinho/')
     await ana.post('/listas/', { name: 'Modelo', template: '1' })
-    const bea = await createSignedInBrowser(t, site.server)
+    const bea = await createSignedInClient(t, site.server)
     await bea.post('/listas/', { name: 'Modelo da Bea', template: '1' })
     await shareFirstListViaForms(ana, bea)
     const pages = ['', 'historico', 'historico/1', 'opcoes', 'texto', 'imprimir', `artigo/${item?.id}`]
@@ -88,7 +90,7 @@ forEachEngine('a shared list', engine => {
 
   test('returns 404 to non-members, removed members and members who left', async t => {
     const { ana, rui, base } = await setUpSharedList(t)
-    const otherUser = await createSignedInBrowser(t, site.server)
+    const otherUser = await createSignedInClient(t, site.server)
     const unknownList = await otherUser.get('/listas/999999999/')
     assert.equal((await otherUser.get(`${base}/`)).status, 404)
     assert.equal(unknownList.status, 404)
@@ -100,7 +102,7 @@ forEachEngine('a shared list', engine => {
     assert.equal(await getNamesOrStatus(rui, base), 404)
     assert.equal((await rui.post(`${base}/`, { entry: 'pão' })).status, 404)
 
-    const bea = await createSignedInBrowser(t, site.server)
+    const bea = await createSignedInClient(t, site.server)
     const reusableLink = await createInvitationLinkViaForm(ana, { many: '1' })
     assert.equal((await acceptInvitationViaForm(bea, reusableLink)).status, 303)
     await ana.get('/carrinho/partilhar')
@@ -117,8 +119,8 @@ forEachEngine('a shared list', engine => {
   })
 
   test('a single-use invitation admits one account, and a used, revoked or expired one shows the reason', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
-    const [rui, bea] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const ana = await createSignedInClient(t, site.server)
+    const [rui, bea] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     const link = await createInvitationLinkViaForm(ana)
     assert.equal((await acceptInvitationViaForm(rui, link)).status, 303)
     assert.match(extractVisibleText((await bea.get(link)).text), /já foi usado/)
@@ -126,14 +128,14 @@ forEachEngine('a shared list', engine => {
 
     const reusableLink = await createInvitationLinkViaForm(ana, { many: '1' })
     assert.equal((await acceptInvitationViaForm(bea, reusableLink)).status, 303)
-    const carlos = await createSignedInBrowser(t, site.server)
+    const carlos = await createSignedInClient(t, site.server)
     assert.equal((await acceptInvitationViaForm(carlos, reusableLink)).status, 303)
 
     const cancelled = await createInvitationLinkViaForm(ana)
     await ana.get('/carrinho/partilhar')
     const [, id = ''] = /revogar">.*?name="id" value="([\w-]+)"/s.exec(ana.page) ?? []
     assert.equal((await ana.post('/carrinho/partilhar/revogar', { id })).status, 303)
-    const dora = await createSignedInBrowser(t, site.server)
+    const dora = await createSignedInClient(t, site.server)
     const closed = [
       extractVisibleText((await dora.get(cancelled)).text),
       extractVisibleText((await dora.get(reusableLink)).text)
@@ -150,8 +152,8 @@ forEachEngine('a shared list', engine => {
   })
 
   test('allows 50 members besides the owner, and reports the limit when inviting and accepting', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
-    const rui = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
+    const rui = await createSignedInClient(t, site.server)
     const link = await createInvitationLinkViaForm(ana)
     const list = `(select id from lists where first_of = ${await getAccountId(ana)})`
     for (let n = 1; n <= 50; n++) {
@@ -168,9 +170,9 @@ forEachEngine('a shared list', engine => {
   })
 
   test('an invitee without an account returns to the invitation after signing up', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const link = await createInvitationLinkViaForm(ana)
-    const newcomer = await createSignedInBrowser(t, site.server)
+    const newcomer = await createSignedInClient(t, site.server)
     await newcomer.logout()
     const page = await newcomer.get(link)
     assert.match(extractVisibleText(page.text), /Ana Sousa/)

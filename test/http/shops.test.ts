@@ -4,18 +4,18 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/lists/limits.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/lists/shops/item-order-from-trips.ts'
 import {
   buildQuickEntryFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   eventually,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
   setUpSuiteSite,
-  type TestBrowser
+  type TestClient
 } from '../helper.ts'
 
-const getShopOrder = async (client: TestBrowser) =>
+const getShopOrder = async (client: TestClient) =>
   ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
-const getItemOrder = async (client: TestBrowser, shop: string) =>
+const getItemOrder = async (client: TestClient, shop: string) =>
   ((await client.getJson(`/lojas?loja=${encodeURIComponent(shop)}`)).json() as { names: string[] }).names
 
 /** Finds the form with a button of this `aria-label`, and returns what pressing that button submits. */
@@ -34,7 +34,7 @@ function findFormByButton(page: string, label: string): { action: string; fields
 forEachEngine('the shops page', engine => {
   const site = setUpSuiteSite(engine)
 
-  const pressButton = async (client: TestBrowser, page: string, label: string) => {
+  const pressButton = async (client: TestClient, page: string, label: string) => {
     const { action, fields } = findFormByButton((await client.get(page)).text, label)
     const response = await client.postRaw(action, fields)
     assert.equal(response.status, 303, extractVisibleText(response.text))
@@ -42,7 +42,7 @@ forEachEngine('the shops page', engine => {
   }
 
   test('shows an error when the limit of stored shop orders is reached', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const [account] = await site.database.query(
       `select id_cliente from clientes where email = '${client.account.email}'`
     )
@@ -61,7 +61,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('moves shops up and down without JavaScript, and announces the new position', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Lidl', 'Talho'])
     const { location, action, fields } = await pressButton(client, '/lojas', 'Subir: Talho')
@@ -77,7 +77,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('every move of a shop or an item gives the order that it reports', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const local of ['', 'Aldi', 'Lidl']) await client.addItem({ tipo: `Sal ${local}`, local })
     for (const tipo of ['Chá', 'Ovos']) await client.addItem({ tipo, local: 'Lidl' })
     const [account] = await site.database.query(
@@ -109,7 +109,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('rejects a move beyond the places that an order holds, instead of reporting it as done', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const letters = (n: number) => String(n).replace(/\d/g, digit => 'bcdfghjkmn'.charAt(Number(digit)))
     const lines = Array.from({ length: MAX_ITEM_NAMES_PER_SHOP_ORDER + 1 }, (_, n) => `artigo ${letters(n)} @Lidl`)
     while (lines.length > 0) {
@@ -124,7 +124,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('the shop order also applies to past versions of the list', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     await pressButton(client, '/lojas', 'Subir: Talho')
     await pressButton(client, '/lojas', 'Subir: Talho')
@@ -139,7 +139,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('reorders a shop’s items and resets their positions, also with special characters in names', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const local = `Mercado "Zé" & <b>filhos</b> +1/2%`
     for (const tipo of ['Água', 'Bolo <i>', "D'ouro & prata"]) await client.addItem({ tipo, local })
     const page = `/lojas?loja=${encodeURIComponent(local)}`
@@ -160,7 +160,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('order learning can be turned off and on', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const isLearning = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
     assert.equal(await isLearning(), true)
     for (const enabled of [false, true]) {
@@ -173,7 +173,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('accepts moves as JSON, and returns the new order', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl, Aldi' })
     await client.get('/lojas')
     const moved = await client.postJson('/lojas/mover', { shop: 'lidl', name: 'B', before: 'a' })
@@ -186,7 +186,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('the list follows the shop order, learns item order from ticking and clearing, and can be filtered by shop', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const getSections = async (path = '/carrinho/') => {
       const { text } = await client.get(path)
       return text
@@ -253,7 +253,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('another account’s shops can be neither seen nor changed', async t => {
-    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     for (const tipo of ['a', 'b']) await ana.addItem({ tipo, local: 'Clínica' })
     await rui.get('/lojas')
     assert.ok(!rui.page.includes('Clínica'))
@@ -265,7 +265,7 @@ forEachEngine('the shops page', engine => {
   })
 
   test('rejects malformed, forged and anonymous requests, and changes nothing', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl' })
     await client.get('/lojas')
     const long = 'x'.repeat(141)

@@ -4,8 +4,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import type { TestResponse } from '../helper/requests.ts'
-import { createShareTokenViaApi, setUpSuiteSiteWithUsers, type TestUser } from '../helper/users.ts'
+import { createShareTokenViaApi, createTestUser, setUpSuiteSite, type TestResponse, type TestUser } from '../helper.ts'
 
 /** For each request, a line for each row that it wrote to `changes`: kind, key, digest and detail. */
 type StoredRows = Record<string, string[]>
@@ -38,7 +37,7 @@ const toSeenFields = (fields: Record<string, string>) =>
 
 /** Starts a site of its own, so that ids are the same in every run, and records what each request stores. */
 function createRecorder() {
-  const { site, createTestUser } = setUpSuiteSiteWithUsers('sqlite')
+  const site = setUpSuiteSite('sqlite', { pictures: true })
   const stored: StoredRows = {}
   const known = new Set<string>()
 
@@ -57,27 +56,21 @@ function createRecorder() {
       .map(row => [row.kind, row.change_key, row.digest, maskDetail(row.detail)].join(' '))
     return response
   }
-  return { createTestUser, stored, record }
+  return { site, stored, record }
 }
 
 describe('the changes that the API stores', () => {
-  const { createTestUser, stored, record } = createRecorder()
+  const { site, stored, record } = createRecorder()
 
   test('have the keys, digests and details of earlier releases', async t => {
-    const [owner, member] = [await createTestUser(t), await createTestUser(t)]
+    const [owner, member] = [await createTestUser(t, site), await createTestUser(t, site)]
     const headers = (name: string, ifMatch?: string) => ({
       'idempotency-key': name.replaceAll(' ', '-'),
       'if-match': ifMatch
     })
-    const send = async (
-      name: string,
-      route: string,
-      body?: object,
-      ifMatch?: string,
-      { apiClient }: TestUser = owner
-    ) => {
+    const send = async (name: string, route: string, body?: object, ifMatch?: string, { api }: TestUser = owner) => {
       const [method = '', path = ''] = route.split(' ')
-      const response = await record(name, apiClient.call(method, path, { body, headers: headers(name, ifMatch) }))
+      const response = await record(name, api.call(method, path, { body, headers: headers(name, ifMatch) }))
       return response.json() as { id: string; version: number }
     }
     const milk = { id: 'milk', name: 'Leite', quantity: 1.5, unit: 'l', shop: 'Lidl', note: 'magro' }
@@ -103,8 +96,8 @@ describe('the changes that the API stores', () => {
 
     const pictures = `${list}/items/milk/pictures`
     const upload = { raw: PIXEL, headers: { ...headers('add picture'), 'content-type': 'image/png' } }
-    const picture = (await record('add picture', owner.apiClient.post(pictures, undefined, upload))).json()
-    const removal = owner.apiClient.delete(`${pictures}/${(picture as { id: string }).id}`, {
+    const picture = (await record('add picture', owner.api.post(pictures, undefined, upload))).json()
+    const removal = owner.api.delete(`${pictures}/${(picture as { id: string }).id}`, {
       headers: headers('remove picture')
     })
     await record('remove picture', removal, 'digest')
@@ -113,7 +106,7 @@ describe('the changes that the API stores', () => {
     await send('mark as template', `PATCH ${list}`, { isTemplate: true }, '*')
     await send('archive list', `PATCH ${list}`, { isPutAway: true }, '*')
     await send('unarchive list', `PATCH ${list}`, { isPutAway: false }, '*')
-    const joining = member.apiClient.post(`/invitations/${await createShareTokenViaApi(owner, to)}/accept`, undefined, {
+    const joining = member.api.post(`/invitations/${await createShareTokenViaApi(owner, to)}/accept`, undefined, {
       headers: headers('join')
     })
     await record('join', joining, 'digest')
@@ -122,18 +115,18 @@ describe('the changes that the API stores', () => {
     await send('restore list', `POST ${list}/restore`)
     const raw = 'name,quantity,unit,shop,note,done\nArroz,2,kg,Lidl,agulha,yes\n'
     const file = { raw, headers: { ...headers('import'), 'content-type': 'text/csv' } }
-    await record('import', owner.apiClient.post('/import?name=Despensa', undefined, file))
+    await record('import', owner.api.post('/import?name=Despensa', undefined, file))
 
     assert.deepEqual(withoutLaterFields(stored), readExpected('api'))
   })
 })
 
 describe('the changes that forms store', () => {
-  const { createTestUser, stored, record } = createRecorder()
+  const { site, stored, record } = createRecorder()
 
   test('have the keys, digests and details of earlier releases', async t => {
-    const [owner, member] = [await createTestUser(t), await createTestUser(t)]
-    const submit = async (name: string, path: string, form: Record<string, string> = {}, { client } = owner) => {
+    const [owner, member] = [await createTestUser(t, site), await createTestUser(t, site)]
+    const submit = async (name: string, path: string, form: Record<string, string> = {}, client = owner) => {
       await client.get('/listas/')
       return record(name, client.post(path, { operation: name.replaceAll(' ', '-'), ...form }))
     }
@@ -155,7 +148,7 @@ describe('the changes that forms store', () => {
       note: 'meio-gordo'
     })
     await submit('remove', '/carrinho/apagar', { id: '4', boxes: '1' })
-    await record('remove with the legacy form', owner.client.post('/apagar_artigo', { id: '5' }), 'change_key')
+    await record('remove with the legacy form', owner.post('/apagar_artigo', { id: '5' }), 'change_key')
     await submit('undo', '/carrinho/anular', { version: '11' })
     await submit('undo from the history', '/carrinho/historico/10/anular')
     await submit('undo since', '/carrinho/historico/5/repor')
@@ -176,8 +169,8 @@ describe('the changes that forms store', () => {
     await submit('restore list', `${list}/recuperar`)
 
     const invitation = `/convite/${await createShareTokenViaApi(owner, to)}`
-    await member.client.get(invitation)
-    await record('join', member.client.post(invitation, { operation: 'join' }), 'digest')
+    await member.get(invitation)
+    await record('join', member.post(invitation, { operation: 'join' }), 'digest')
     await submit('set role', `${list}/partilhar/papel`, { id: String(member.id), role: 'reader' })
     await submit('hand over', `${list}/partilhar/papel`, { id: String(member.id), role: 'owner' })
     await submit('leave', `${list}/partilhar/sair`)
@@ -187,14 +180,14 @@ describe('the changes that forms store', () => {
 })
 
 describe('the changes that store aisles', () => {
-  const { createTestUser, stored, record } = createRecorder()
+  const { site, stored, record } = createRecorder()
 
   test('have an item’s aisle under `later`, and the list’s corrections under `aisles`', async t => {
-    const { apiClient, client } = await createTestUser(t)
+    const client = await createTestUser(t, site)
     const send = (name: string, route: string, body?: object, ifMatch?: string) => {
       const [method = '', path = ''] = route.split(' ')
       const headers = { 'idempotency-key': name.replaceAll(' ', '-'), 'if-match': ifMatch }
-      return record(name, apiClient.call(method, path, { body, headers }))
+      return record(name, client.api.call(method, path, { body, headers }))
     }
     const submit = async (name: string, path: string, form: Record<string, string>) => {
       await client.get('/listas/')

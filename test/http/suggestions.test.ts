@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   eventually,
   extractVisibleText,
   findHtmlTagAttributes,
@@ -11,7 +11,7 @@ import {
   scaledTimeout,
   setUpSuiteSite,
   startTestServerProcess,
-  type TestBrowser
+  type TestClient
 } from '../helper.ts'
 
 interface Suggestion {
@@ -22,10 +22,10 @@ interface Suggestion {
   boughtAt: number
 }
 
-const getSuggestions = async (client: TestBrowser, q = ''): Promise<Suggestion[]> =>
+const getSuggestions = async (client: TestClient, q = ''): Promise<Suggestion[]> =>
   ((await client.getJson(`/sugestoes?q=${encodeURIComponent(q)}`)).json() as { suggestions: Suggestion[] }).suggestions
 
-const waitForNames = (client: TestBrowser, q: string, names: string[]) =>
+const waitForNames = (client: TestClient, q: string, names: string[]) =>
   eventually(async () =>
     assert.deepEqual(
       (await getSuggestions(client, q)).map(({ name }) => name),
@@ -47,26 +47,26 @@ forEachEngine('suggestions', engine => {
         return box ? [[extractVisibleText(`<p${label.split('</label')[0]}`).trim(), box.value ?? '']] : []
       })
   /** Submits the current page's form with these checkboxes selected. */
-  const submitSelection = (client: TestBrowser, entries: string[], path = page) => {
+  const submitSelection = (client: TestClient, entries: string[], path = page) => {
     const hidden = ['csrf_token', 'operation', 'seen'].map((name): [string, string] => [
       name,
       client.hidden(name) ?? ''
     ])
     return client.postRaw(path, [...hidden, ...entries.map((entry): [string, string] => ['entry', entry])])
   }
-  const summariseList = async (client: TestBrowser) => {
+  const summariseList = async (client: TestClient) => {
     const items = (await client.items()) as unknown as Record<string, unknown>[]
     return items.map(({ tipo, thousandths, unit, local }) => [tipo, thousandths, unit, local].join('|')).sort()
   }
   /** Ticks and then deletes every item of the first list. */
-  const buyAll = async (client: TestBrowser) => {
+  const buyAll = async (client: TestClient) => {
     const ids = (await client.items()).map(({ id }) => id)
     await client.postJson('/carrinho/marcar', { done: ids, open: [] })
     for (const id of ids) await client.postJson('/apagar_artigo', { id })
   }
 
   test('an added item is suggested afterwards, with its quantity and shop, as JSON and on the page', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Maçã <b>reineta</b>', quantidade: 3, local: 'Mercado do Bolhão' })
     await waitForNames(client, 'maca', ['Maçã <b>reineta</b>'])
     const [suggestion] = await getSuggestions(client, 'MAÇ')
@@ -81,7 +81,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('selected suggestions are added to the current list as one idempotent change, which can be undone', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', {
       entry: '1,5 kg laranjas @Pingo Doce\n2 pacotes de "7up"\nsal',
@@ -115,7 +115,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('items on the list are marked instead of offered, and items deleted unticked are not suggested', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Arroz', 'Manteiga', 'Mantiega']) await client.addItem({ tipo, quantidade: 1 })
     await waitForNames(client, 'm', ['Mantiega', 'Manteiga'])
     const getItemId = async (name: string) => (await client.items()).find(({ tipo }) => tipo === name)?.id
@@ -141,7 +141,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('dismissed suggestions are deleted unless bought since, and the list is unchanged', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Arroz', 'Salsa', 'Pato']) await client.addItem({ tipo, quantidade: 1 })
     await eventually(async () => assert.equal((await getSuggestions(client)).length, 3))
     const beforePurchase = Date.now()
@@ -169,7 +169,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('an empty selection gets an error message, and invalid or too many entries get 400', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get(page)
     for (const path of [page, `${page}/esquecer`]) {
       const empty = await submitSelection(client, [], path)
@@ -191,7 +191,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('legacy forms still add to the first list and dismiss suggestions', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Arroz', quantidade: 2, local: 'Mercado' })
     await waitForNames(client, '', ['Arroz'])
     const [suggestion] = await getSuggestions(client)
@@ -208,7 +208,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('singular and plural units are one suggestion, inflected for the quantity', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', { entry: '1 caixa de ovos', operation: 'box' })
     await eventually(async () =>
@@ -239,7 +239,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('clearing ticked items counts them as bought, but does not restore a dismissed suggestion', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Leite', 'Pão', 'Sal']) await client.addItem({ tipo, quantidade: 1 })
     const getScores = async () =>
       (await site.database.query('select name, score from remembered')).filter(({ name }) =>
@@ -264,7 +264,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('dismissing a suggestion also removes its name from every shop’s order and learned trips', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const local of ['Lidl', 'Aldi']) {
       for (const tipo of ['Medicamento', 'Pão']) await client.addItem({ tipo, quantidade: 1, local })
       await client.postJson('/lojas/mover', { shop: local, name: 'Medicamento', end: '1' })
@@ -282,7 +282,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('an account can neither see nor dismiss another account’s suggestions', async t => {
-    const [ana, rui] = [await createSignedInBrowser(t, site.server), await createSignedInBrowser(t, site.server)]
+    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     await ana.addItem({ tipo: 'Medicamento' })
     await waitForNames(ana, '', ['Medicamento'])
     for (const q of ['', 'm', 'med', 'medicamento']) assert.deepEqual(await getSuggestions(rui, q), [])
@@ -295,7 +295,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('an anonymous client is redirected to the login page, or gets 401 as JSON', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.logout()
     assert.equal((await client.getJson('/sugestoes?q=a')).status, 401)
     const page = await client.get('/sugestoes?q=a')
@@ -303,7 +303,7 @@ forEachEngine('suggestions', engine => {
   })
 
   test('unusual queries and seen values cause no error', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     for (const q of ['%00', '%', '_', "'", '%F0%9F%A7%80', 'a'.repeat(3000), '&q=a&q=b', '%EF%BF%BF', '%E2%80%8F']) {
       assert.equal((await client.getJson(`/sugestoes?q=${q}`)).status, 200, q)
     }
@@ -316,7 +316,7 @@ forEachEngine('suggestions', engine => {
 
   test('a server that shuts down first stores its pending suggestions', needsOwnProcess, async t => {
     const stoppingServer = await startTestServerProcess(t, site.database.env)
-    const client = await createSignedInBrowser(t, stoppingServer)
+    const client = await createSignedInClient(t, stoppingServer)
     const names = Array.from({ length: 5 }, (_, n) => `Artigo ${n}`)
     const responses = await Promise.all(names.map((tipo, n) => client.addItem({ tipo }, { operation: `key-${n}` })))
     for (const { status } of responses) assert.equal(status, 303)
@@ -330,11 +330,11 @@ forEachEngine('suggestions', engine => {
 forEachEngine(
   'a slow write of a suggestion',
   engine => {
-    const site = setUpSuiteSite(engine, { DB_STATEMENT_MS: scaledTimeout(6000) })
+    const site = setUpSuiteSite(engine, { env: { DB_STATEMENT_MS: scaledTimeout(6000) } })
 
     test('may take DB_STATEMENT_MS, and a shutdown waits for it', async t => {
       await site.database.query('create trigger slow before insert on remembered for each row do sleep(2.5)')
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       await client.addItem({ tipo: 'Sal' })
       assert.equal(await site.server.stop(), 0)
       assert.doesNotMatch(site.server.logs.join('\n'), /failed to update suggestions/)
@@ -348,7 +348,7 @@ forEachEngine('a failure to store a suggestion', engine => {
   const site = setUpSuiteSite(engine)
 
   test('is logged, and the item is still added', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await site.database.query('drop table remembered')
     assert.equal((await client.addItem({ tipo: 'Sal' })).status, 303)
     assert.equal((await client.items()).length, 1)

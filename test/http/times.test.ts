@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
-import { createSignedInBrowser, needsOwnProcess, startTestServerProcess } from '../helper.ts'
+import { createSignedInClient, needsOwnProcess, startTestServerProcess } from '../helper.ts'
 
 describe('times', () => {
   test('show their time zone without JavaScript, on every page and in every language', {
     ...needsOwnProcess
   }, async t => {
     const server = await startTestServerProcess(t, { TZ: 'Asia/Kolkata' })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await client.addItem({ tipo: 'Leite' })
     await client.get('/conta/tokens')
     await client.post('/conta/tokens', { name: 'x', scope: 'read', days: '30', password: client.account.password })

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { generateAccountDetails, setUpSuiteSite, TestBrowser } from '../helper.ts'
+import { generateAccountDetails, setUpSuiteSite, TestClient } from '../helper.ts'
 
 describe('the form for creating an API token', () => {
   const site = setUpSuiteSite('sqlite')
 
   test('accepts the password like the login does: with surrounding spaces, and up to 256 characters', async t => {
-    const ana = new TestBrowser(t, site.server)
+    const ana = new TestClient(t, site.server)
     const { password } = await ana.signup({ ...generateAccountDetails(), password: ' uma frase com espaços ' })
     await ana.get('/conta/tokens')
     const createToken = (password: string) =>

@@ -2,13 +2,10 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { createTokenService } from '../../src/accounts/tokens/service.ts'
-import { readConfig } from '../../src/config/config.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { openStore } from '../../src/open-store.ts'
 import { computeSha256Digest } from '../../src/shared/crypto.ts'
-import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   extractVisibleText,
@@ -16,18 +13,18 @@ import {
   forEachEngine,
   generateAccountDetails,
   needsOwnProcess,
+  openTestStore,
   runCliInChildProcess,
   setUpSuiteSite,
   startTestServerProcess,
-  TEST_SESSION_SECRET,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const TOKENS_PATH = '/conta/tokens'
 
 forEachEngine('API tokens on the account page', engine => {
   const site = setUpSuiteSite(engine)
-  type SignedInClient = Awaited<ReturnType<typeof createSignedInBrowser>>
+  type SignedInClient = Awaited<ReturnType<typeof createSignedInClient>>
 
   const buildForm = (client: SignedInClient, extra: Record<string, string> = {}) => ({
     name: 'Telefone',
@@ -42,7 +39,7 @@ forEachEngine('API tokens on the account page', engine => {
     site.database.query(`select * from tokens where token_hash = '${computeSha256Digest(token)}'`)
 
   test('a new token is shown once, and only its hash is stored', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     const page = await client.get(TOKENS_PATH)
     assert.ok(extractVisibleText(page.text).includes(getTranslatorForLanguage('pt')('tokens.none')))
     const created = await client.post(TOKENS_PATH, buildForm(client))
@@ -70,7 +67,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('resubmitting the form shows the same token until it is used, and creates no second one', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get(TOKENS_PATH)
     const submitted = buildForm(client)
     const first = findToken((await client.post(TOKENS_PATH, submitted)).text) ?? ''
@@ -88,7 +85,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('invalid input gets 400, preserves the name and creates no token', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get(TOKENS_PATH)
     for (const [invalid, status] of [
       [{ name: '' }, 400],
@@ -112,7 +109,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('an account can have at most 50 tokens, also with concurrent requests', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.get(TOKENS_PATH)
     const first = findToken((await client.post(TOKENS_PATH, buildForm(client))).text) ?? ''
     const [row] = await getTokenRows(first)
@@ -127,11 +124,7 @@ forEachEngine('API tokens on the account page', engine => {
     assert.match(extractVisibleText(rejected.text), /50/)
 
     await site.database.query(`delete from tokens where id = '1-${row?.account_id}'`)
-    const store = await openStore(
-      readConfig({ ...site.database.env, SESSION_SECRET: TEST_SESSION_SECRET }),
-      NOOP_STORE_EVENTS
-    )
-    t.after(() => store.dialect.close(0))
+    const store = await openTestStore(t, site.database.env)
     const create = () =>
       createTokenService(store).create(store.createSession(60_000), Number(row?.account_id), {
         name: 'x',
@@ -143,11 +136,11 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('only its owner can revoke a token', async t => {
-    const owner = await createSignedInBrowser(t, site.server)
+    const owner = await createSignedInClient(t, site.server)
     await owner.get(TOKENS_PATH)
     const token = findToken((await owner.post(TOKENS_PATH, buildForm(owner))).text) ?? ''
     const [row] = await getTokenRows(token)
-    const otherUser = await createSignedInBrowser(t, site.server)
+    const otherUser = await createSignedInClient(t, site.server)
     await otherUser.get(TOKENS_PATH)
     const rejected = await otherUser.postJson('/conta/tokens/revogar', { id: row?.id })
     assert.deepEqual(rejected.json(), { revoked: false })
@@ -167,7 +160,7 @@ forEachEngine('API tokens on the account page', engine => {
   })
 
   test('the tokens page requires a login', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     assert.equal((await client.get(TOKENS_PATH)).status, 302)
     assert.equal((await client.getJson(TOKENS_PATH)).status, 401)
   })
@@ -177,7 +170,7 @@ forEachEngine('carrinho token add', engine => {
   test('prints only the new token, and applies the options or their defaults', needsOwnProcess, async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, database.env)
-    const { account } = await createSignedInBrowser(t, server)
+    const { account } = await createSignedInClient(t, server)
     const { code, stdout, stderr } = await runCliInChildProcess(
       ['token', 'add', account.email, '--scope', 'write', '--name', 'CI', '--days', '7'],
       database.env

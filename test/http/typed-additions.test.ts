@@ -1,23 +1,29 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
-import type { ItemResponseBody } from '../helper/api-site.ts'
-import { setUpSuiteHousehold, type TestListClient } from '../helper/households.ts'
-import { assertProblemResponse, extractVisibleText, forEachEngine } from '../helper.ts'
+import {
+  assertProblemResponse,
+  createTestList,
+  extractVisibleText,
+  forEachEngine,
+  type ItemResponseBody,
+  setUpSuiteSite,
+  type TestList
+} from '../helper.ts'
 
 type Additions = { version: number; items: (ItemResponseBody & { wasListed?: true })[]; ignored: string[] }
 
-const addText = ({ user, api }: TestListClient, body: object, key = randomUUID()) =>
-  user.apiClient.post(`${api}/add`, body, { headers: { 'idempotency-key': key } })
+const addText = ({ user, apiPath }: TestList, body: object, key = randomUUID()) =>
+  user.api.post(`${apiPath}/add`, body, { headers: { 'idempotency-key': key } })
 const describeItems = (items: readonly ItemResponseBody[]) =>
   items.map(({ quantity, unit, name, shop }) => [quantity, unit, name, shop].join('|'))
 
 forEachEngine('typed additions', engine => {
-  const { site, createList } = setUpSuiteHousehold(engine)
+  const site = setUpSuiteSite(engine, { pictures: true, household: true })
 
   describe('through the API', () => {
     test('give the same items as the page’s field', async () => {
-      const [viaApi, viaPage] = [await createList(), await createList()]
+      const [viaApi, viaPage] = [await createTestList(site.users.ana), await createTestList(site.users.ana)]
       const text = 'For the sauce:\n2 tbsp olive oil\n2 kg laranjas 1,99 €/kg @Lidl\npão no Lidl'
       await viaPage.type('sal @Lidl')
       await viaPage.buy('sal')
@@ -29,7 +35,7 @@ forEachEngine('typed additions', engine => {
     })
 
     test('leave an item that is on the list, unless `merge` says otherwise', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       await addText(list, { text: '2 ovos' })
       const { items } = (await addText(list, { text: '2 ovos' })).json() as Additions
       assert.deepEqual([describeItems(items), items[0]?.wasListed], [['2||ovos|'], true])
@@ -39,7 +45,7 @@ forEachEngine('typed additions', engine => {
     })
 
     test('get the same response when retried, and reject the key for another text', async () => {
-      const [list, key] = [await createList(), randomUUID()]
+      const [list, key] = [await createTestList(site.users.ana), randomUUID()]
       await list.add('mel')
       const first = await addText(list, { text: 'mel\n3 peras' }, key)
       await list.edit('mel', { done: true })
@@ -50,7 +56,7 @@ forEachEngine('typed additions', engine => {
     })
 
     test('need either `items` or `text`, and name the line with an error', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       for (const body of [{}, { text: '' }, { text: ' ' }, { text: 'sal', items: [{ name: 'sal' }] }])
         assertProblemResponse(await addText(list, body), 400, 'invalid')
       const { errors } = (await addText(list, { text: 'sal\nmel 1,299€' })).json() as { errors: object[] }
@@ -61,7 +67,7 @@ forEachEngine('typed additions', engine => {
 
   describe('that are retried after their text came to be read differently', () => {
     /** Stores what release 1.0 read from a line: the items, without a digest of the text. */
-    const commitAsRelease1 = async (list: TestListClient, name: string, quantity = '1') => {
+    const commitAsRelease1 = async (list: TestList, name: string, quantity = '1') => {
       const operation = randomUUID()
       await list.submit('/novo', '/', { operation, product_type: name, quantity })
       return operation
@@ -73,7 +79,7 @@ forEachEngine('typed additions', engine => {
       ['vale 1,299€', 'vale 1,299€', '1']
     ] as const) {
       test(`are a replay of what an older release stored for “${entry}”`, async () => {
-        const list = await createList()
+        const list = await createTestList(site.users.ana)
         const operation = await commitAsRelease1(list, name, quantity)
         assert.equal((await list.submit('/', '/', { operation, entry })).status, 303)
         assert.match(extractVisibleText(await list.getPage()), /já tinha sido/)
@@ -82,14 +88,14 @@ forEachEngine('typed additions', engine => {
     }
 
     test('are no replay of an older release’s change if the text is another', async () => {
-      const list = await createList()
+      const list = await createTestList(site.users.ana)
       const operation = await commitAsRelease1(list, 'leite', '2')
       for (const entry of ['pão', '2 leite\npão', '3 leite', '2 leite magro', '2 leite 1€'])
         assert.equal((await list.submit('/', '/', { operation, entry })).status, 409, entry)
     })
 
     test('are a replay if the account has learned a shop since', async () => {
-      const [list, operation] = [await createList(), randomUUID()]
+      const [list, operation] = [await createTestList(site.users.ana), randomUUID()]
       await list.submit('/', '/', { operation, entry: 'broa no Zeca' })
       await list.add({ name: 'sal', shop: 'Zeca' })
       assert.equal((await list.submit('/', '/', { operation, entry: 'broa no Zeca' })).status, 303)

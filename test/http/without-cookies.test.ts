@@ -6,7 +6,7 @@ import {
   findHtmlInputByName,
   generateAccountDetails,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 describe('a browser that blocks cookies', () => {
@@ -19,7 +19,7 @@ describe('a browser that blocks cookies', () => {
     ['/idioma', { lang: 'en', next: '/' }]
   ] as const) {
     test(`gets a “cookies required” message from ${path} in each language, with the input preserved`, async t => {
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       for (const lang of SUPPORTED_LANGUAGES as Language[]) {
         const translate = getTranslatorForLanguage(lang)
         const headers = { 'accept-language': lang }
@@ -37,7 +37,7 @@ describe('a browser that blocks cookies', () => {
   }
 
   test('can resubmit the form once it accepts cookies', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     await client.get('/signup')
     client.cookies.clear()
     assert.equal((await client.post('/signup', { ...account })).status, 403)
@@ -45,7 +45,7 @@ describe('a browser that blocks cookies', () => {
   })
 
   test('is not assumed if the form has merely expired', async t => {
-    const client = new TestBrowser(t, site.server)
+    const client = new TestClient(t, site.server)
     const translate = getTranslatorForLanguage('pt')
     await client.get('/login')
     const { status, text } = await client.post('/login', { email: account.email, password: 'x', csrf_token: 'old' })

@@ -3,33 +3,31 @@ import { describe, type TestContext, test } from 'node:test'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
 import { readConfig } from '../../src/config/config.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { startInProcessServer } from '../helper/in-process.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
 import {
-  ApiClient,
   assertProblemResponse,
-  createSignedInBrowser,
+  createInvitationLinkViaForm,
+  createSignedInClient,
   createTestApiToken,
   extractVisibleText,
   setUpSuiteSite,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 
 const LIMIT = 4
 const translate = getTranslatorForLanguage('pt')
 
 describe('the write limit', () => {
-  const site = setUpSuiteSite('sqlite', { WRITE_LIMIT: String(LIMIT) }, startInProcessServer)
+  const site = setUpSuiteSite('sqlite', { server: 'in-process', env: { WRITE_LIMIT: String(LIMIT) } })
 
   const signInOnFakeClock = (t: TestContext) => {
     t.mock.timers.enable({ apis: ['Date'], now: Date.now() })
-    return createSignedInBrowser(t, site.server)
+    return createSignedInClient(t, site.server)
   }
-  const exhaust = async (client: TestBrowser) => {
+  const exhaust = async (client: TestClient) => {
     for (let n = 0; n < LIMIT; n++) assert.equal((await client.addItem({ tipo: `Artigo ${n}` })).status, 303)
   }
   /** Submits the form of the 429 page. */
-  const resend = (client: TestBrowser, action: string) => {
+  const resend = (client: TestClient, action: string) => {
     const form = scrapeHtmlForms(client.page).find(candidate => candidate.action === action)
     assert.ok(form, 'the page has the form')
     return client.postRaw(action, form.buildSubmission().form as Record<string, string>)
@@ -37,7 +35,7 @@ describe('the write limit', () => {
 
   test('rejects the writes of one account for the rest of the minute, in all of its sessions', async t => {
     const ana = await signInOnFakeClock(t)
-    const phone = new TestBrowser(t, site.server)
+    const phone = new TestClient(t, site.server)
     await phone.login(ana.account)
     await exhaust(ana)
     await phone.get('/listas/')
@@ -47,7 +45,7 @@ describe('the write limit', () => {
     assert.equal((rejected.json() as { error: string }).error, 'rate_limited')
     assert.equal((await ana.items()).length, LIMIT, 'reads are not limited')
     assert.equal(
-      (await (await createSignedInBrowser(t, site.server)).addItem()).status,
+      (await (await createSignedInClient(t, site.server)).addItem()).status,
       303,
       'another account has its own limit'
     )
@@ -78,7 +76,7 @@ describe('the write limit', () => {
 
   test('lets the user end a session that has exhausted the limit', async t => {
     const ana = await signInOnFakeClock(t)
-    const other = new TestBrowser(t, site.server)
+    const other = new TestClient(t, site.server)
     await other.login(ana.account)
     await exhaust(other)
     const statuses: number[] = []
@@ -91,7 +89,7 @@ describe('the write limit', () => {
   test('is shared by the pages and all API tokens of an account', async t => {
     const ana = await signInOnFakeClock(t)
     const createClient = async () =>
-      new ApiClient(site.server, await createTestApiToken(site, ana.account.email, 'write'))
+      new TestClient(t, site.server, await createTestApiToken(site, ana.account.email, 'write')).api
     const [first, second] = [await createClient(), await createClient()]
     for (const client of [first, second, first, second]) {
       assert.equal((await client.post('/lists', { name: 'Festa' })).status, 201)
@@ -105,7 +103,7 @@ describe('the write limit', () => {
 
   test('applies to all guests of an owner together, and leaves the owner’s allowance alone', async t => {
     const ana = await signInOnFakeClock(t)
-    const add = async (guest: TestBrowser, link: string, entry: string) => {
+    const add = async (guest: TestClient, link: string, entry: string) => {
       await guest.get(link)
       return (await guest.post(link, { entry, operation: guest.hidden('operation') ?? '' })).status
     }
@@ -114,8 +112,8 @@ describe('the write limit', () => {
       await createInvitationLinkViaForm(ana, terms),
       await createInvitationLinkViaForm(ana, terms)
     ]
-    for (let n = 0; n < LIMIT; n++) assert.equal(await add(new TestBrowser(t, site.server), first, 'sal'), 303)
-    const guest = new TestBrowser(t, site.server)
+    for (let n = 0; n < LIMIT; n++) assert.equal(await add(new TestClient(t, site.server), first, 'sal'), 303)
+    const guest = new TestClient(t, site.server)
     assert.equal(await add(guest, second, 'arroz'), 429)
     assert.equal((await ana.addItem({ tipo: 'pão' })).status, 303)
     t.mock.timers.tick(60_000)

@@ -5,8 +5,7 @@ import { writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { eventually } from '../helper/timeouts.ts'
-import { createTempFolder, REPO_ROOT } from '../helper.ts'
+import { createTempFolder, eventually, REPO_ROOT } from '../helper.ts'
 
 // Tests the script that kills pgpool's connections to an unresponsive host, with `ss` and `pkill` stubbed. The lab
 // depends on it after a network cut only if the watchdog's leader happens to hold the virtual IP.

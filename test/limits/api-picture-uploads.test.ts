@@ -8,11 +8,11 @@ import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import sharp from 'sharp'
 import {
-  ApiClient,
   assertProblemResponse,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempPictureFolder,
   createTestApiToken,
+  createTestUser,
   fetchOpenApiDocument,
   forEachEngine,
   generateTestJpeg,
@@ -21,15 +21,16 @@ import {
   parseItemResponse,
   parsePictureUploadResponse,
   scaledTimeout,
-  setUpSuiteApiSite,
   setUpSuiteSite,
   sleepMs,
   stripApiPrefix,
+  type TestApi,
+  TestClient,
   uploadPictureViaApi
 } from '../helper.ts'
 
 /** Starts a picture upload. The caller writes the body. */
-const startUpload = ({ url }: { url: string }, { token }: ApiClient, path: string, length: number) =>
+const startUpload = ({ url }: { url: string }, { token }: TestApi, path: string, length: number) =>
   http.request(`${url}/api/v1${path}`, {
     method: 'POST',
     agent: false,
@@ -51,7 +52,7 @@ forEachEngine(
   'invalid picture uploads to the API',
   engine => {
     const folder = createTempPictureFolder()
-    const { site, createUser } = setUpSuiteApiSite(engine, undefined, { FILES_DIR: folder, FILES_MS: '60000' })
+    const site = setUpSuiteSite(engine, { env: { FILES_DIR: folder, FILES_MS: '60000' } })
     const latin1Body = (text: string) => async () => Buffer.from(text, 'latin1')
     const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
     const oversized = async () =>
@@ -73,13 +74,13 @@ forEachEngine(
     ]
     for (const [title, buildBody, status, code, detail] of cases) {
       test(`${title}: is rejected with a reason, stores nothing and leaves the idempotency key unused`, async t => {
-        const { apiClient } = await createUser(t)
-        const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+        const { api } = await createTestUser(t, site)
+        const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
         const path = `/lists/first/items/${id}/pictures`
         const key = { headers: { 'idempotency-key': randomUUID() } }
         const before = await listPictureFileNames(folder)
         const { errors } = assertProblemResponse(
-          await uploadPictureViaApi(apiClient, path, await buildBody(), key),
+          await uploadPictureViaApi(api, path, await buildBody(), key),
           status,
           code
         )
@@ -90,21 +91,21 @@ forEachEngine(
         assert.match(errors?.[0]?.detail ?? '', detail)
         assert.deepEqual(await listPictureFileNames(folder), before)
         assert.equal(
-          (await uploadPictureViaApi(apiClient, path, await generateTestJpeg({ width: 60, height: 40 }), key)).status,
+          (await uploadPictureViaApi(api, path, await generateTestJpeg({ width: 60, height: 40 }), key)).status,
           201
         )
       })
     }
 
     test('returns 415 for a non-image content type or a compressed body', async t => {
-      const { apiClient } = await createUser(t)
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+      const { api } = await createTestUser(t, site)
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
       const jpeg = await generateTestJpeg({ width: 60, height: 40 })
       const gzipHeaders = { 'content-type': 'image/jpeg', 'content-encoding': 'gzip' }
       for (const body of [jpeg, gzipSync(jpeg)]) {
         assertProblemResponse(
-          await uploadPictureViaApi(apiClient, path, body, { headers: gzipHeaders }),
+          await uploadPictureViaApi(api, path, body, { headers: gzipHeaders }),
           415,
           'unsupported_media_type'
         )
@@ -120,60 +121,60 @@ forEachEngine(
         'ximage/jpeg',
         'application/octet-streams'
       ]) {
-        const reply = await uploadPictureViaApi(apiClient, path, jpeg, { headers: { 'content-type': type } })
+        const reply = await uploadPictureViaApi(api, path, jpeg, { headers: { 'content-type': type } })
         assertProblemResponse(reply, 415, 'unsupported_media_type')
       }
       // Other routes accept no picture, and keep their smaller body limit.
       for (const otherPath of ['/lists/first/items', `/lists/first/items/${id}/adjust`, '/lists']) {
-        assertProblemResponse(await uploadPictureViaApi(apiClient, otherPath, jpeg), 415, 'unsupported_media_type')
+        assertProblemResponse(await uploadPictureViaApi(api, otherPath, jpeg), 415, 'unsupported_media_type')
         const longBody = { raw: JSON.stringify({ name: 'x'.repeat(70_000) }) }
         assertProblemResponse(
-          await apiClient.post(otherPath, undefined, { ...longBody, headers: { 'content-type': 'application/json' } }),
+          await api.post(otherPath, undefined, { ...longBody, headers: { 'content-type': 'application/json' } }),
           413,
           'too_large'
         )
       }
-      assert.equal((await apiClient.get(path)).text.includes('"pictures":[]'), true)
+      assert.equal((await api.get(path)).text.includes('"pictures":[]'), true)
     })
 
     test('an aborted upload stores nothing', async t => {
-      const { apiClient } = await createUser(t)
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+      const { api } = await createTestUser(t, site)
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
       const jpeg = await generateTestJpeg()
       const before = await listPictureFileNames(folder)
       await new Promise<void>(resolve => {
-        const upload = startUpload(site.server, apiClient, path, jpeg.length)
+        const upload = startUpload(site.server, api, path, jpeg.length)
         upload.once('error', () => resolve())
         upload.write(jpeg.subarray(0, jpeg.length >> 1), () => upload.destroy(new Error('cut')))
       })
       assert.equal(
-        (await uploadPictureViaApi(apiClient, path, await generateTestJpeg({ width: 60, height: 40 }))).status,
+        (await uploadPictureViaApi(api, path, await generateTestJpeg({ width: 60, height: 40 }))).status,
         201
       )
       assert.equal((await listPictureFileNames(folder)).length, before.length + 2)
     })
 
     test('a corrupted file returns 404 until it is uploaded again, and other pictures are unaffected', async t => {
-      const { apiClient } = await createUser(t)
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+      const { api } = await createTestUser(t, site)
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
       const jpeg = await generateTestJpeg()
-      const bad = parsePictureUploadResponse(await uploadPictureViaApi(apiClient, path, jpeg))
-      const good = parsePictureUploadResponse(await uploadPictureViaApi(apiClient, path, await generateTestJpeg()))
+      const bad = parsePictureUploadResponse(await uploadPictureViaApi(api, path, jpeg))
+      const good = parsePictureUploadResponse(await uploadPictureViaApi(api, path, await generateTestJpeg()))
       await writeFile(join(folder, bad.id.slice(0, 2), bad.id), 'something else')
-      assertProblemResponse(await apiClient.get(stripApiPrefix(bad.url)), 404, 'not_found')
-      assert.equal((await apiClient.get(stripApiPrefix(good.url))).status, 200)
-      assert.equal((await uploadPictureViaApi(apiClient, path, jpeg)).status, 200)
-      assert.equal((await apiClient.get(stripApiPrefix(bad.url))).status, 200)
+      assertProblemResponse(await api.get(stripApiPrefix(bad.url)), 404, 'not_found')
+      assert.equal((await api.get(stripApiPrefix(good.url))).status, 200)
+      assert.equal((await uploadPictureViaApi(api, path, jpeg)).status, 200)
+      assert.equal((await api.get(stripApiPrefix(bad.url))).status, 200)
     })
 
     test("an account's third concurrent upload gets 503 while the other two complete", async t => {
-      const { apiClient } = await createUser(t)
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+      const { api } = await createTestUser(t, site)
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
       const path = `/lists/first/items/${id}/pictures`
       const photos = await Promise.all([generateTestJpeg(), generateTestJpeg(), generateTestJpeg()])
-      const uploads = photos.map(jpeg => startUpload(site.server, apiClient, path, jpeg.length))
+      const uploads = photos.map(jpeg => startUpload(site.server, api, path, jpeg.length))
       const statuses = uploads.map(awaitStatus)
       for (const [n, jpeg] of photos.entries()) uploads[n]?.write(jpeg.subarray(0, 100))
       assert.equal(await Promise.race(statuses), 503)
@@ -208,17 +209,19 @@ forEachEngine(
   engine => {
     const limitMs = Number(scaledTimeout(2000))
     const site = setUpSuiteSite(engine, {
-      FILES_DIR: createTempPictureFolder(),
-      FILES_MS: '60000',
-      DB_REQUEST_MS: String(limitMs)
+      env: {
+        FILES_DIR: createTempPictureFolder(),
+        FILES_MS: '60000',
+        DB_REQUEST_MS: String(limitMs)
+      }
     })
 
     test('succeeds even if it takes longer than DB_REQUEST_MS', async t => {
-      const { account } = await createSignedInBrowser(t, site.server)
-      const apiClient = new ApiClient(site.server, await createTestApiToken(site, account.email, 'write'))
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+      const { account } = await createSignedInClient(t, site.server)
+      const api = new TestClient(t, site.server, await createTestApiToken(site, account.email, 'write')).api
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
       const jpeg = await generateTestJpeg()
-      const upload = startUpload(site.server, apiClient, `/lists/first/items/${id}/pictures`, jpeg.length)
+      const upload = startUpload(site.server, api, `/lists/first/items/${id}/pictures`, jpeg.length)
       const status = awaitStatus(upload)
       upload.write(jpeg.subarray(0, 100))
       await sleepMs(limitMs + 500)

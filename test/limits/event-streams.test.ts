@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { connect } from 'node:net'
 import { describe, type TestContext, test } from 'node:test'
-import { createSignedInBrowser, eventually, sendTestRequest, setUpSuiteSite, type TestBrowser } from '../helper.ts'
+import { createSignedInClient, eventually, sendTestRequest, setUpSuiteSite, type TestClient } from '../helper.ts'
 
 describe('GET /eventos', () => {
   const site = setUpSuiteSite('sqlite')
 
   /** Pipelines these requests on one connection, and collects the responses. */
-  const sendPipelined = async (t: TestContext, client: TestBrowser, ...lines: string[]) => {
+  const sendPipelined = async (t: TestContext, client: TestClient, ...lines: string[]) => {
     const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
     const socket = connect(site.server.port, '127.0.0.1').on('error', () => {})
     t.after(() => socket.destroy())
@@ -23,7 +23,7 @@ describe('GET /eventos', () => {
   test('HEAD returns the headers and leaves the connection usable', async t => {
     const connection = await sendPipelined(
       t,
-      await createSignedInBrowser(t, site.server),
+      await createSignedInClient(t, site.server),
       'HEAD /eventos',
       'GET /whoami'
     )
@@ -31,7 +31,7 @@ describe('GET /eventos', () => {
   })
 
   test('closes the oldest stream beyond twenty, even after a client left before its stream began', async t => {
-    const ana = await createSignedInBrowser(t, site.server)
+    const ana = await createSignedInClient(t, site.server)
     const abandoned = await sendPipelined(t, ana, 'GET /eventos', 'GET /eventos')
     await eventually(() => assert.match(abandoned.text, /event: ready/))
     abandoned.socket.destroy()

@@ -18,18 +18,18 @@ import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/vie
 import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
-import { setUpSuiteSiteWithMail } from '../helper/mailbox.ts'
 import { fetchListPageItems } from '../helper/row-forms.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
   generateAccountDetails,
   type HtmlAttributes,
   REPO_ROOT,
-  TestBrowser,
+  setUpSuiteSite,
   type TestCleanupScope,
+  TestClient,
   type TestResponse
 } from '../helper.ts'
 
@@ -56,7 +56,7 @@ const password = 'uma palavra-passe comprida'
 const item = { product_type: 'Leite', quantity: '1', unit: 'l', local: 'Mercado', note: '' }
 
 function casesFor(
-  client: TestBrowser & { account: { password: string; email: string } },
+  client: TestClient & { account: { password: string; email: string } },
   id: string | number
 ): FormCase[] {
   const current = client.account.password
@@ -153,14 +153,14 @@ const getFieldError = (html: string, { id = '' }: HtmlAttributes): string =>
 
 forEachEngine('form field limits', engine => {
   // The password reset form exists only when mail is configured.
-  const site = setUpSuiteSiteWithMail(engine)
+  const site = setUpSuiteSite(engine, { mail: true })
 
   const createUserWithCases = async (t: TestCleanupScope) => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await client.addItem()
     const [{ id = 0 } = {}] = await fetchListPageItems(client)
     // Log in again, so that there is another session to end.
-    await new TestBrowser(t, site.server).login(client.account)
+    await new TestClient(t, site.server).login(client.account)
     return { client, cases: casesFor(client, id) }
   }
 
@@ -179,7 +179,7 @@ forEachEngine('form field limits', engine => {
     for (const formCase of cases) {
       const { form, page, action, isSignedIn = true } = formCase
       for (const field of Object.values(form.fields)) {
-        const browser = isSignedIn ? client : new TestBrowser(t, site.server)
+        const browser = isSignedIn ? client : new TestClient(t, site.server)
         const { text } = await browser.get(page)
         const input = findForms(text, action)
           .flat()
@@ -193,7 +193,7 @@ forEachEngine('form field limits', engine => {
           continue
         }
         const send = async (value: string): Promise<FormResponse> => {
-          const visitor = isSignedIn ? client : new TestBrowser(t, site.server)
+          const visitor = isSignedIn ? client : new TestClient(t, site.server)
           await visitor.get(page)
           const operation = visitor.hidden('operation') ?? ''
           return visitor.post(action, { ...formCase.validValues, operation, [field.name]: value })
@@ -329,7 +329,7 @@ forEachEngine('form field limits', engine => {
     }
     for (const page of new Set(cases.map(({ page }) => page))) {
       const browser =
-        cases.find(formCase => formCase.page === page)?.isSignedIn === false ? new TestBrowser(t, site.server) : client
+        cases.find(formCase => formCase.page === page)?.isSignedIn === false ? new TestClient(t, site.server) : client
       const { text } = await browser.get(page)
       const knownFields = cases
         .filter(formCase => formCase.page === page)

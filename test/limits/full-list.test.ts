@@ -2,13 +2,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 const full = { status: 'full' }
 
 forEachEngine('a full list', engine => {
-  const { site, deviceA, deviceB, add, createAccountWithItems, createList } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, createAccountWithItems, createList } = createListHelpers(site)
 
   const countItems = async ({ ownerId: accountId }: ListAccess): Promise<number> => {
     const rows = await site.database.query(

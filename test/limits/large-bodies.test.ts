@@ -3,16 +3,17 @@ import { randomUUID } from 'node:crypto'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
-  type ApiClient,
   createTempPictureFolder,
+  createTestUser,
   extractVisibleText,
   forEachEngine,
   parseItemResponse,
   registerTestCleanup,
-  setUpSuiteApiSite,
+  setUpSuiteSite,
   signUpUserForPictureTest,
-  type TestBrowser,
-  type TestCleanupScope
+  type TestApi,
+  type TestCleanupScope,
+  type TestClient
 } from '../helper.ts'
 
 const MEGABYTE = 1024 * 1024
@@ -74,14 +75,14 @@ const FORM = 'application/x-www-form-urlencoded'
 const FILE_FORM = 'multipart/form-data; boundary=x'
 const FILE_HEAD = '--x\r\ncontent-disposition: form-data; name="fotografia"; filename="a.jpg"\r\n\r\n'
 
-const browserHeaders = ({ cookies }: TestBrowser, url: string, type: string, headers = {}) => ({
+const browserHeaders = ({ cookies }: TestClient, url: string, type: string, headers = {}) => ({
   'content-type': type,
   origin: url,
   accept: 'text/html',
   cookie: [...cookies].map(([name, value]) => `${name}=${value}`).join('; '),
   ...headers
 })
-const apiHeaders = ({ token }: ApiClient, type: string) => ({
+const apiHeaders = ({ token }: TestApi, type: string) => ({
   'content-type': type,
   authorization: `Bearer ${token}`,
   'idempotency-key': randomUUID()
@@ -90,18 +91,20 @@ const apiHeaders = ({ token }: ApiClient, type: string) => ({
 forEachEngine(
   'a body that is too large',
   engine => {
-    const { site, createUser } = setUpSuiteApiSite(engine, undefined, {
-      FILES_DIR: createTempPictureFolder(),
-      FILES_MS: '60000'
+    const site = setUpSuiteSite(engine, {
+      env: {
+        FILES_DIR: createTempPictureFolder(),
+        FILES_MS: '60000'
+      }
     })
 
     /** Returns a request for each kind of route that accepts a body, with the expected error message. */
     async function buildRequests(t: TestCleanupScope): Promise<[RawRequest, RegExp][]> {
       const { url } = site.server
       const { client, page } = await signUpUserForPictureTest(t, site.server)
-      const { apiClient } = await createUser(t)
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
-      const api = '/api/v1/lists/first/items'
+      const { api } = await createTestUser(t, site)
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
+      const apiPath = '/api/v1/lists/first/items'
       return [
         [{ path: page, headers: browserHeaders(client, url, FILE_FORM) }, /A fotografia tem mais de 32 MB/],
         [{ path: '/carrinho/', headers: browserHeaders(client, url, FORM) }, /passa o tamanho permitido/],
@@ -113,8 +116,8 @@ forEachEngine(
           },
           /"error":"too_large"/
         ],
-        [{ path: api, headers: apiHeaders(apiClient, 'application/json') }, /"code":"too_large"/],
-        [{ path: `${api}/${id}/pictures`, headers: apiHeaders(apiClient, 'image/jpeg') }, /"code":"too_large"/]
+        [{ path: apiPath, headers: apiHeaders(api, 'application/json') }, /"code":"too_large"/],
+        [{ path: `${api}/${id}/pictures`, headers: apiHeaders(api, 'image/jpeg') }, /"code":"too_large"/]
       ]
     }
 

@@ -2,12 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   createListViaApi,
+  createTestUser,
   deleteAccountViaForm,
+  eventually,
+  forEachEngine,
   getChangeVersionFromResponse,
-  setUpSuiteSiteWithUsers,
+  IF_MATCH_ANY_OPTIONS,
+  scaledTimeout,
+  setUpSuiteSite,
   shareListViaApi
-} from '../helper/users.ts'
-import { eventually, forEachEngine, IF_MATCH_ANY_OPTIONS, scaledTimeout } from '../helper.ts'
+} from '../helper.ts'
 
 const ITEM_COUNT = 10_000
 /** Undos and redos of all items: about 270 MB of history. */
@@ -15,23 +19,26 @@ const CHANGE_COUNT = 40
 const HEAP_OPTION = '--max-old-space-size=256'
 
 forEachEngine('a server with a heap of 256 MB', engine => {
-  const { site, createTestUser, changesSince } = setUpSuiteSiteWithUsers(engine, {
-    NODE_OPTIONS: HEAP_OPTION,
-    HISTORY_LIMIT_MB: '0'
+  const site = setUpSuiteSite(engine, {
+    pictures: true,
+    env: {
+      NODE_OPTIONS: HEAP_OPTION,
+      HISTORY_LIMIT_MB: '0'
+    }
   })
 
   const countRows = async (from: string) =>
     Number((await site.database.query(`select count(*) as n from ${from}`))[0]?.n)
 
   test('reads, exports, transfers and deletes a history of 270 MB', async t => {
-    const [ana, rui] = [await createTestUser(t), await createTestUser(t)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     const rows = Array.from({ length: ITEM_COUNT }, (_, n) => `item ${n},${'n'.repeat(499)}`)
     const file = { raw: Buffer.from(['name,note', ...rows].join('\n')), headers: { 'content-type': 'text/csv' } }
-    const imported = await ana.apiClient.post('/import', undefined, file)
+    const imported = await ana.api.post('/import', undefined, file)
     assert.equal(imported.status, 201, imported.text.slice(0, 500))
     const list = (imported.json() as { lists: { id: string }[] }).lists[0]?.id ?? ''
     for (const version of [2, 3])
-      getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/changes/${version}/undo`))
+      getChangeVersionFromResponse(await ana.api.post(`/lists/${list}/changes/${version}/undo`))
     // Further rounds would only repeat these two changes, and copying them is quicker.
     const latest = 2 + CHANGE_COUNT
     for (let version = 5; version <= latest; version++) {
@@ -48,32 +55,32 @@ forEachEngine('a server with a heap of 256 MB', engine => {
 
     const base = `/listas/${list}`
     const pages = ['historico', `historico?antes=${latest}`, `historico/${latest - 4}`, `artigo/${item?.id}`]
-    for (const page of pages) assert.equal((await ana.client.get(`${base}/${page}`)).status, 200, page)
-    assert.equal((await ana.client.get(`${base}/artigo/2000000000`)).status, 404)
+    for (const page of pages) assert.equal((await ana.get(`${base}/${page}`)).status, 200, page)
+    assert.equal((await ana.get(`${base}/artigo/2000000000`)).status, 404)
 
     const concurrentRequests = [
-      () => ana.client.get(`${base}/artigo/${item?.id}`),
-      () => ana.client.get(`${base}/historico?antes=${latest}`),
-      () => ana.apiClient.get(`/lists/${list}/changes?since=${latest - 1}`),
-      () => ana.apiClient.get(`/lists/${list}/history?before=${latest}`)
+      () => ana.get(`${base}/artigo/${item?.id}`),
+      () => ana.get(`${base}/historico?antes=${latest}`),
+      () => ana.api.get(`/lists/${list}/changes?since=${latest - 1}`),
+      () => ana.api.get(`/lists/${list}/history?before=${latest}`)
     ]
     for (const send of concurrentRequests) {
       const statuses = (await Promise.all(Array.from({ length: 30 }, send))).map(({ status }) => status)
       assert.ok(statuses.includes(200) && statuses.every(status => [200, 503].includes(status)), statuses.join())
     }
 
-    const history = await ana.apiClient.get(`/lists/${list}/history?limit=100&before=${latest + 1}`)
+    const history = await ana.api.get(`/lists/${list}/history?limit=100&before=${latest + 1}`)
     const { changes, next } = history.json() as { changes: { version: number; items: unknown[] }[]; next: string }
     assert.deepEqual(
       changes.map(({ version, items }) => [version, items.length]),
       [[latest, ITEM_COUNT]]
     )
     assert.ok(next.endsWith(`before=${latest}`), next)
-    const since = await changesSince(ana.apiClient, 1, list)
+    const since = await ana.api.getChangesSince(1, list)
     assert.deepEqual([since.full, since.items.length], [true, ITEM_COUNT])
 
     const dataExport = await fetch(`${site.server.url}/conta/copia.json`, {
-      headers: { cookie: [...ana.client.cookies].map(pair => pair.join('=')).join('; ') }
+      headers: { cookie: [...ana.cookies].map(pair => pair.join('=')).join('; ') }
     })
     let [bytes, end] = [0, '']
     for await (const chunk of dataExport.body ?? []) {
@@ -96,7 +103,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
   })
 
   test('deletes and restores a list that undos have filled beyond the item limit', async t => {
-    const ana = await createTestUser(t)
+    const ana = await createTestUser(t, site)
     const list = await createListViaApi(ana)
     for (let part = 0; part < 20; part++) {
       const rows = Array.from({ length: 1000 }, (_, n) => `(${ana.id}, ${list}, 'item ${part} ${n}', 1, '')`)
@@ -104,8 +111,8 @@ forEachEngine('a server with a heap of 256 MB', engine => {
         `insert into compras (id_cliente, list_id, tipo, quantidade, local) values ${rows.join()}`
       )
     }
-    getChangeVersionFromResponse(await ana.apiClient.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
-    getChangeVersionFromResponse(await ana.apiClient.post(`/lists/${list}/restore`))
+    getChangeVersionFromResponse(await ana.api.delete(`/lists/${list}`, IF_MATCH_ANY_OPTIONS))
+    getChangeVersionFromResponse(await ana.api.post(`/lists/${list}/restore`))
     assert.equal(await countRows(`compras where list_id = ${list}`), 20_000)
   })
 })

@@ -3,12 +3,13 @@ import { test } from 'node:test'
 import sharp from 'sharp'
 import {
   createTempPictureFolder,
+  createTestUser,
   extractVisibleText,
   findPictureLinksInHtml,
   forEachEngine,
   parseItemResponse,
   parsePictureUploadResponse,
-  setUpSuiteApiSite,
+  setUpSuiteSite,
   signUpUserForPictureTest,
   stripApiPrefix,
   submitPictureForm,
@@ -27,9 +28,11 @@ const padToFileSize = (file: Buffer) => Buffer.concat([file, Buffer.alloc(FILE_B
 forEachEngine(
   'photographs of 50 megapixels and 25 MB',
   engine => {
-    const { site, createUser } = setUpSuiteApiSite(engine, undefined, {
-      FILES_DIR: createTempPictureFolder(),
-      FILES_MS: '60000'
+    const site = setUpSuiteSite(engine, {
+      env: {
+        FILES_DIR: createTempPictureFolder(),
+        FILES_MS: '60000'
+      }
     })
 
     test('are accepted concurrently through the form and the API, and stored upright and scaled down', async t => {
@@ -47,12 +50,12 @@ forEachEngine(
         return (await client.get(path)).body
       }
       const uploadByApi = async (file: Buffer) => {
-        const { apiClient } = await createUser(t)
-        const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Pão' }))
+        const { api } = await createTestUser(t, site)
+        const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Pão' }))
         const { url } = parsePictureUploadResponse(
-          await uploadPictureViaApi(apiClient, `/lists/first/items/${id}/pictures`, file)
+          await uploadPictureViaApi(api, `/lists/first/items/${id}/pictures`, file)
         )
-        return (await apiClient.get(stripApiPrefix(url))).body
+        return (await api.get(stripApiPrefix(url))).body
       }
       const stored = await Promise.all([uploadByForm(progressive), uploadByApi(rotated), uploadByForm(png)])
       const sizes = await Promise.all(stored.map(file => sharp(file).metadata()))

@@ -6,10 +6,17 @@ import { EXPORT_FORMATS, serializeListsForExport } from '../../src/lists/import-
 import { MAX_UNIT_LENGTH } from '../../src/lists/items/quantity.ts'
 import { MAX_IMPORTED_EXPORT_BYTES, MAX_ITEMS_PER_LIST, MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
-import { IF_MATCH_ANY_OPTIONS } from '../helper/api-site.ts'
 import { createSeededTestRandom } from '../helper/seed.ts'
-import { setUpSuiteSiteWithUsers, type TestUser } from '../helper/users.ts'
-import { assertProblemResponse, buildMultipartForm, forEachEngine, scaledTimeout } from '../helper.ts'
+import {
+  assertProblemResponse,
+  buildMultipartForm,
+  createTestUser,
+  forEachEngine,
+  IF_MATCH_ANY_OPTIONS,
+  scaledTimeout,
+  setUpSuiteSite,
+  type TestUser
+} from '../helper.ts'
 
 let state = 1 + Math.floor(createSeededTestRandom('largest export')() * 1e9)
 /** The Lehmer generator, because the helper's is too slow for millions of characters. */
@@ -51,13 +58,16 @@ const hash = (file: Uint8Array) => createHash('sha256').update(file).digest('hex
 const toUpload = (raw: Buffer) => ({ raw, headers: { 'content-type': 'text/plain', 'accept-language': 'en' } })
 
 forEachEngine('the export of a full list, on a server with a heap of 256 MB', engine => {
-  const { createTestUser } = setUpSuiteSiteWithUsers(engine, {
-    NODE_OPTIONS: '--max-old-space-size=256',
-    DB_REQUEST_MS: scaledTimeout(8000)
+  const site = setUpSuiteSite(engine, {
+    pictures: true,
+    env: {
+      NODE_OPTIONS: '--max-old-space-size=256',
+      DB_REQUEST_MS: scaledTimeout(8000)
+    }
   })
 
-  const exportList = async ({ apiClient }: TestUser, id: string, format: string) =>
-    (await apiClient.get(`/lists/${id}/export?format=${format}`, { headers: { 'accept-language': 'en' } })).body
+  const exportList = async ({ api }: TestUser, id: string, format: string) =>
+    (await api.get(`/lists/${id}/export?format=${format}`, { headers: { 'accept-language': 'en' } })).body
 
   for (const [description, content] of Object.entries(CONTENTS)) {
     // Once a file is parsed, its format makes no difference to the database.
@@ -65,8 +75,8 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
       test(`${format} of ${description} is imported, and exported again unchanged`, async t => {
         const file = Buffer.from(serializeListsForExport([buildList(content)], format, 'en'))
         t.diagnostic(`${(file.length / 2 ** 20).toFixed(1)} MB`)
-        const user = await createTestUser(t)
-        const response = await user.apiClient.post('/import', undefined, toUpload(file))
+        const user = await createTestUser(t, site)
+        const response = await user.api.post('/import', undefined, toUpload(file))
         assert.equal(response.status, 201, response.text.slice(0, 500))
         const { lists, unread, doubts } = response.json() as { lists: [{ id: string }]; unread: []; doubts: [] }
         assert.deepEqual([unread.slice(0, 3), doubts.slice(0, 3)], [[], []])
@@ -84,15 +94,15 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
     test(`deleting a list with ${count} items of ${description} ${isRejected ? 'returns 413' : 'can be undone'}`, async t => {
       const list = buildList(CONTENTS[description])
       const file = Buffer.from(serializeListsForExport([{ ...list, items: list.items.slice(0, count) }], 'json', 'en'))
-      const user = await createTestUser(t)
-      const imported = await user.apiClient.post('/import', undefined, toUpload(file))
+      const user = await createTestUser(t, site)
+      const imported = await user.api.post('/import', undefined, toUpload(file))
       assert.equal(imported.status, 201, imported.text.slice(0, 500))
       const [{ id }] = (imported.json() as { lists: [{ id: string }] }).lists
-      const deleted = await user.apiClient.delete(`/lists/${id}`, IF_MATCH_ANY_OPTIONS)
+      const deleted = await user.api.delete(`/lists/${id}`, IF_MATCH_ANY_OPTIONS)
       if (isRejected) assertProblemResponse(deleted, 413, 'too_large')
       else {
         assert.equal(deleted.status, 200, deleted.text)
-        assert.equal((await user.apiClient.post(`/lists/${id}/restore`)).status, 200)
+        assert.equal((await user.api.post(`/lists/${id}/restore`)).status, 200)
       }
       assert.equal(hash(await exportList(user, id, 'json')), hash(file))
     })
@@ -101,12 +111,7 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
   if (engine !== 'sqlite') return
 
   /** Submits the import page's form, with the hidden fields of `page`. */
-  function submitImportForm(
-    { client }: TestUser,
-    page: string,
-    fields: Record<string, string>,
-    bytes = Buffer.alloc(0)
-  ) {
+  function submitImportForm(client: TestUser, page: string, fields: Record<string, string>, bytes = Buffer.alloc(0)) {
     const hidden = ['csrf_token', 'operation', 'packed'].map(name => [
       name,
       new RegExp(`name="${name}" value="([^"]*)"`).exec(page)?.[1] ?? ''
@@ -125,8 +130,8 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
       const list = buildList(content)
       const file = Buffer.from(serializeListsForExport([list], format, 'en'))
       const expected = hash(Buffer.from(serializeListsForExport([list], 'json', 'en')))
-      const user = await createTestUser(t)
-      const preview = await submitImportForm(user, (await user.client.get(IMPORT_PATH)).text, { do: 'look' }, file)
+      const user = await createTestUser(t, site)
+      const preview = await submitImportForm(user, (await user.get(IMPORT_PATH)).text, { do: 'look' }, file)
       assert.equal(preview.status, 200)
       const imported = await submitImportForm(user, preview.text, { do: 'import' })
       assert.equal(imported.status, 303)
@@ -138,8 +143,8 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
   }
 
   test('a form with that much text is rejected without repeating it, whatever else is invalid', async t => {
-    const user = await createTestUser(t)
-    const page = (await user.client.get(IMPORT_PATH)).text
+    const user = await createTestUser(t, site)
+    const page = (await user.get(IMPORT_PATH)).text
     const quotes = '"'.repeat(MAX_IMPORTED_EXPORT_BYTES - 1000)
     for (const fields of [{ text: quotes }, { packed: quotes, csrf_token: 'expired' }] as Record<string, string>[]) {
       const { status, body } = await submitImportForm(user, page, fields)
@@ -148,15 +153,15 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
   })
 
   test('a larger file is rejected with the advice to import list by list', async t => {
-    const { apiClient } = await createTestUser(t)
+    const { api } = await createTestUser(t, site)
     const file = Buffer.alloc(MAX_IMPORTED_EXPORT_BYTES + 1, '# Casa\n\n')
-    const response = await apiClient.post('/import', undefined, toUpload(file))
+    const response = await api.post('/import', undefined, toUpload(file))
     assertProblemResponse(response, 413, 'too_large')
     assert.match(response.text, /list by list/)
   })
 
   test('a file of that size that only starts like an export is rejected', async t => {
-    const { apiClient } = await createTestUser(t)
+    const { api } = await createTestUser(t, site)
     for (const [start, rest] of [
       ['{\n  "lists": [', '{},'],
       ['# Casa\n\n', '\r\n'],
@@ -169,7 +174,7 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
         Buffer.alloc(MAX_IMPORTED_EXPORT_BYTES - 100, rest),
         Buffer.from('a')
       ])
-      const { status } = await apiClient.post('/import', undefined, toUpload(file))
+      const { status } = await api.post('/import', undefined, toUpload(file))
       assert.ok([400, 413].includes(status), `${status} for ${JSON.stringify(rest)}`)
     }
   })

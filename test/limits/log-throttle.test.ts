@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import net from 'node:net'
 import { test } from 'node:test'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   createTestDatabase,
   eventually,
   forEachEngine,
   sendTestRequest,
   startTestServerProcess,
-  TestBrowser,
-  type TestServer
+  TestClient
 } from '../helper.ts'
 
 interface LogLine {
@@ -111,7 +111,7 @@ forEachEngine(
       const server = await startTestServerProcess(t, env)
       const startedAt = performance.now()
       // All forms are opened first, so that the logins arrive together and overflow the queue.
-      const clients = Array.from({ length: 300 }, () => new TestBrowser(t, server))
+      const clients = Array.from({ length: 300 }, () => new TestClient(t, server))
       await Promise.all(clients.map(client => client.get('/login')))
       const replies = await Promise.all(
         clients.map((client, n) => client.post('/login', { email: `guess-${n}@example.org`, password: 'not the one' }))
@@ -127,7 +127,7 @@ forEachEngine(
     test('throttled logins are logged once and then summarised, with the IP address in each line', async t => {
       const { env } = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, { ...env, LOGIN_LIMIT: '1' })
-      const client = new TestBrowser(t, server)
+      const client = new TestClient(t, server)
       const guess = { email: 'nobody@example.org', password: 'not the one' }
       assert.equal((await client.tryLogin(guess)).status, 401)
       const startedAt = performance.now()

@@ -3,8 +3,9 @@ import { before, describe, test } from 'node:test'
 import { PASSWORD_HASH_CONCURRENCY } from '../../src/config/config.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { createSeededTestRandom } from '../helper/seed.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTestDatabase,
   eventually,
@@ -13,10 +14,9 @@ import {
   generateAccountDetails,
   startTestServerProcess,
   type TestAccountDetails,
-  TestBrowser,
+  TestClient,
   type TestDatabase,
-  type TestResponse,
-  type TestServer
+  type TestResponse
 } from '../helper.ts'
 
 const FREE_ATTEMPTS = 5
@@ -49,10 +49,10 @@ forEachEngine('concurrent password guesses', engine => {
   })
 
   /** Opens the login page in `count` new browsers, half on each server. */
-  const openLoginPages = (scope: Parameters<typeof createSignedInBrowser>[0], count: number) =>
+  const openLoginPages = (scope: Parameters<typeof createSignedInClient>[0], count: number) =>
     Promise.all(
       Array.from({ length: count }, async (_, index) => {
-        const client = new TestBrowser(scope, servers[index % servers.length] as TestServer)
+        const client = new TestClient(scope, servers[index % servers.length] as TestServer)
         await client.get('/login')
         return client
       })
@@ -61,7 +61,7 @@ forEachEngine('concurrent password guesses', engine => {
   test('at most five fail across two servers, counting earlier failures, and the rest are throttled alike', async scope => {
     const fingerprints = new Set<string>()
     for (let round = 0; round < FREE_ATTEMPTS; round++) {
-      const { account } = await createSignedInBrowser(scope, servers[0] as TestServer)
+      const { account } = await createSignedInClient(scope, servers[0] as TestServer)
       // Each round starts with one more earlier failure, up to one below the limit.
       const earlier = round
       const [first] = await openLoginPages(scope, 1)
@@ -99,7 +99,7 @@ forEachEngine('concurrent password guesses', engine => {
   })
 
   test('concurrent logins with the correct password all succeed', async scope => {
-    const { account } = await createSignedInBrowser(scope, servers[0] as TestServer)
+    const { account } = await createSignedInClient(scope, servers[0] as TestServer)
     const replies = await Promise.all(
       (await openLoginPages(scope, 12)).map(client => client.post('/login', { ...account }))
     )
@@ -108,10 +108,10 @@ forEachEngine('concurrent password guesses', engine => {
 
   test('at most five wrong current passwords are checked, across the account forms', async scope => {
     for (let round = 1; round <= 4; round++) {
-      const client = await createSignedInBrowser(scope, servers[0] as TestServer)
+      const client = await createSignedInClient(scope, servers[0] as TestServer)
       const thieves = await Promise.all(
         Array.from({ length: 16 }, async (_, index) => {
-          const thief = new TestBrowser(scope, servers[index % servers.length] as TestServer)
+          const thief = new TestClient(scope, servers[index % servers.length] as TestServer)
           for (const [name, value] of client.cookies) thief.cookies.set(name, value)
           await thief.get('/conta')
           return thief
@@ -157,21 +157,21 @@ forEachEngine('the login throttle', engine => {
     ])
   })
 
-  const lockOut = async (scope: Parameters<typeof createSignedInBrowser>[0], email: string) => {
-    const attacker = new TestBrowser(scope, server)
+  const lockOut = async (scope: Parameters<typeof createSignedInClient>[0], email: string) => {
+    const attacker = new TestClient(scope, server)
     for (let failure = 1; failure <= FREE_ATTEMPTS + 1; failure++) await attacker.tryLogin({ email, password: 'guess' })
     assert.equal((await attacker.tryLogin({ email, password: 'guess' })).status, 429)
     return attacker
   }
 
   test("an attacker's failures do not lock out the account's known browsers", async scope => {
-    const owner = await createSignedInBrowser(scope, server)
-    const phone = new TestBrowser(scope, other)
+    const owner = await createSignedInClient(scope, server)
+    const phone = new TestClient(scope, other)
     await phone.login(owner.account)
     await owner.logout()
     await lockOut(scope, owner.account.email)
     assert.equal(
-      (await new TestBrowser(scope, server).tryLogin(owner.account)).status,
+      (await new TestClient(scope, server).tryLogin(owner.account)).status,
       429,
       'a new browser is throttled'
     )
@@ -183,8 +183,8 @@ forEachEngine('the login throttle', engine => {
   })
 
   test('a known browser has five attempts of its own, which do not count against others', async scope => {
-    const owner = await createSignedInBrowser(scope, server)
-    const phone = new TestBrowser(scope, server)
+    const owner = await createSignedInClient(scope, server)
+    const phone = new TestClient(scope, server)
     await phone.login(owner.account)
     await owner.logout()
     for (let failure = 1; failure <= FREE_ATTEMPTS; failure++) {
@@ -194,12 +194,12 @@ forEachEngine('the login throttle', engine => {
     assert.equal((await owner.tryLogin(owner.account)).status, 429)
     await phone.logout()
     await phone.login(owner.account)
-    await new TestBrowser(scope, server).login(owner.account)
+    await new TestClient(scope, server).login(owner.account)
   })
 
   test("a device token is ignored if it is another account's, altered or forged", async scope => {
-    const owner = await createSignedInBrowser(scope, server)
-    const attacker = await createSignedInBrowser(scope, server)
+    const owner = await createSignedInClient(scope, server)
+    const attacker = await createSignedInClient(scope, server)
     await attacker.logout()
     await lockOut(scope, owner.account.email)
     const deviceToken = attacker.cookies.get('carrinho_known') ?? ''
@@ -228,11 +228,11 @@ forEachEngine('the login throttle', engine => {
   })
 
   test('after a password change, earlier browsers share five attempts and do not lock out the owner', async scope => {
-    const thief = await createSignedInBrowser(scope, server)
+    const thief = await createSignedInClient(scope, server)
     const { account } = thief
-    const second = new TestBrowser(scope, server)
+    const second = new TestClient(scope, server)
     await second.login(account)
-    const owner = new TestBrowser(scope, server)
+    const owner = new TestClient(scope, server)
     await owner.login(account)
     await owner.get('/conta')
     const password = 'só a dona sabe desta'
@@ -252,7 +252,7 @@ forEachEngine('the login throttle', engine => {
     const LIMIT = 6
     const strict = await startTestServerProcess(scope, { ...database.env, LOGIN_LIMIT: String(LIMIT) })
     const guess = async (address: string) => {
-      const client = new TestBrowser(scope, strict)
+      const client = new TestClient(scope, strict)
       const headers = { 'x-forwarded-for': address }
       await client.get('/login', headers)
       return (await client.post('/login', { email: generateAccountDetails().email, password: 'guess' }, headers)).status
@@ -272,19 +272,19 @@ forEachEngine('the login throttle', engine => {
   })
 
   test('failures recorded by a clock that was far ahead do not throttle', async scope => {
-    const { account } = await createSignedInBrowser(scope, server)
+    const { account } = await createSignedInClient(scope, server)
     await lockOut(scope, account.email)
     for (const hours of [24, 24 * 365]) {
       await database.query(`update login_failures set failed_at = ${Date.now() + hours * 3_600_000}`)
-      await new TestBrowser(scope, server).login(account)
+      await new TestClient(scope, server).login(account)
     }
   })
 
   test('failures recorded by a clock that was slightly ahead throttle for at most 15 minutes', async scope => {
-    const { account } = await createSignedInBrowser(scope, server)
+    const { account } = await createSignedInClient(scope, server)
     await lockOut(scope, account.email)
     await database.query(`update login_failures set failed_at = ${Date.now() + 10 * 60_000}`)
-    const reply = await new TestBrowser(scope, server).tryLogin(account)
+    const reply = await new TestClient(scope, server).tryLogin(account)
     assert.equal(reply.status, 429)
     assert.ok(Number(reply.headers['retry-after']) <= 15 * 60)
   })
@@ -303,19 +303,19 @@ forEachEngine('the sign-up throttle', engine => {
   })
 
   const signUpFrom = async (
-    scope: Parameters<typeof createSignedInBrowser>[0],
+    scope: Parameters<typeof createSignedInClient>[0],
     address: string,
     index: number,
     account = generateAccountDetails()
   ) => {
-    const client = new TestBrowser(scope, servers[index % 2] as TestServer)
+    const client = new TestClient(scope, servers[index % 2] as TestServer)
     const headers = { 'x-forwarded-for': address }
     await client.get('/signup', headers)
     return client.post('/signup', { ...account }, headers)
   }
 
   test('throttles one network on every server, but not other networks or logins', async scope => {
-    const { account } = await createSignedInBrowser(scope, servers[0])
+    const { account } = await createSignedInClient(scope, servers[0])
     const address = (index: number) => `2001:db8:77:1::${index.toString(16)}`
     for (let index = 1; index <= LIMIT; index++)
       assert.equal((await signUpFrom(scope, address(index), index)).status, 303, `sign-up ${index}`)
@@ -330,14 +330,14 @@ forEachEngine('the sign-up throttle', engine => {
       assert.ok(!reply.text.includes(newUser.password))
     }
     assert.equal((await signUpFrom(scope, '2001:db8:77:2::1', 0)).status, 303)
-    const client = new TestBrowser(scope, servers[0])
+    const client = new TestClient(scope, servers[0])
     const headers = { 'x-forwarded-for': address(1) }
     await client.get('/login', headers)
     assert.equal((await client.post('/login', { ...account }, headers)).status, 303, 'logins are counted separately')
   })
 
   test('limits probing for registered e-mail addresses, and then responds identically to all', async scope => {
-    const { account } = await createSignedInBrowser(scope, servers[0])
+    const { account } = await createSignedInClient(scope, servers[0])
     const statuses = []
     for (let index = 0; index < 6; index++)
       statuses.push(
@@ -383,14 +383,14 @@ describe('a flood of sign-ups', () => {
   test('does not make logins wait behind it for the password hasher', async scope => {
     const database = await createTestDatabase(scope, 'sqlite')
     const server = await startTestServerProcess(scope, database.env)
-    const clients = await Promise.all(Array.from({ length: 6 }, () => createSignedInBrowser(scope, server)))
+    const clients = await Promise.all(Array.from({ length: 6 }, () => createSignedInClient(scope, server)))
     const statuses = new Set<number>()
     let isStopped = false
     let sent = 0
     let signedUp = 0
     const signupLoops = Array.from({ length: SIGNUP_COUNT }, async () => {
       while (!isStopped) {
-        const client = new TestBrowser(scope, server)
+        const client = new TestClient(scope, server)
         await client.get('/signup')
         sent++
         const { status } = await client.post('/signup', { ...generateAccountDetails() })
@@ -401,7 +401,7 @@ describe('a flood of sign-ups', () => {
 
     /** Returns the number of sign-ups that finished while the login waited. A slow machine may time it out: then it is retried. */
     const logIn = async ({ email, password }: TestAccountDetails): Promise<number> => {
-      const client = new TestBrowser(scope, server)
+      const client = new TestClient(scope, server)
       for (let attempt = 1; attempt <= 10; attempt++) {
         await client.get('/login')
         const [signedUpBefore, startedAt] = [signedUp, performance.now()]

@@ -3,14 +3,13 @@ import { test } from 'node:test'
 import {
   assertFormValuesPreserved,
   buildAddItemFormFields,
-  createSignedInBrowser,
+  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   forEachEngine,
   type LegacyJsonItem,
   setUpSuiteSite,
-  startTestServerProcess,
-  type TestBrowser,
+  type TestClient,
   type TestDatabase,
   type TestResponse
 } from '../helper.ts'
@@ -52,7 +51,7 @@ async function countItems(database: TestDatabase, email: string): Promise<number
   return Number(row?.n)
 }
 
-const buildAddForm = (client: TestBrowser, operation: string) => ({
+const buildAddForm = (client: TestClient, operation: string) => ({
   ...buildAddItemFormFields(client, { tipo: `Laranjas ${operation}` }),
   operation
 })
@@ -65,11 +64,11 @@ function assertListFull(reply: TestResponse): void {
 }
 
 forEachEngine('a long list', engine => {
-  const site = setUpSuiteSite(engine, {}, startTestServerProcess)
+  const site = setUpSuiteSite(engine, { server: 'own-process' })
 
   test('returns 409 with a field error when full, and accepts the same idempotency key once there is space', async t => {
     const { database, server } = site
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await fillList(database, client.account.email, ITEM_LIMIT - 1)
     const last = buildAddForm(client, 'the-last')
     assert.equal((await client.postRaw('/carrinho/', last, acceptJson)).status, 201)
@@ -97,7 +96,7 @@ forEachEngine('a long list', engine => {
 
   test('is returned as JSON in pages of 10,000 items, with a link to the next page', async t => {
     const { database, server } = site
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     const { email } = client.account
     const readFrom = async (path: string) => (await client.getJson(path)).json() as ListResponse
     assert.deepEqual((await readFrom('/carrinho/')).items, [])
@@ -135,12 +134,12 @@ forEachEngine('a long list', engine => {
 const smallHeap = { NODE_OPTIONS: '--max-old-space-size=96' }
 
 forEachEngine('ten clients that read 20,000 long items concurrently', engine => {
-  const site = setUpSuiteSite(engine, smallHeap, startTestServerProcess)
+  const site = setUpSuiteSite(engine, { server: 'own-process', env: smallHeap })
 
   test('all get complete responses from a server whose heap cannot hold ten such lists', async t => {
-    const client = await createSignedInBrowser(t, site.server)
+    const client = await createSignedInClient(t, site.server)
     await fillList(site.database, client.account.email, 20_000, `'${'🥖'.repeat(255)}'`)
-    const readers = await Promise.all(Array.from({ length: 10 }, () => createSignedInBrowser(t, site.server)))
+    const readers = await Promise.all(Array.from({ length: 10 }, () => createSignedInClient(t, site.server)))
     for (const reader of readers) for (const [name, value] of client.cookies) reader.cookies.set(name, value)
     await Promise.all(
       readers.map(async reader => {

@@ -14,7 +14,7 @@ import {
   hashTestPicture,
   listPictureFileNames,
   PHONE_PHOTO_DIMENSIONS,
-  setUpSuiteSiteWithPictures,
+  setUpSuiteSite,
   signUpUserForPictureTest,
   submitPictureForm
 } from '../helper.ts'
@@ -22,7 +22,8 @@ import {
 forEachEngine(
   'invalid picture uploads through the form',
   engine => {
-    const { site, folder } = setUpSuiteSiteWithPictures(engine)
+    const site = setUpSuiteSite(engine, { pictures: true })
+    const folder = site.filesDir
     const svg = Buffer.from(
       '<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><script>alert(1)</script></svg>'
     )
@@ -78,7 +79,8 @@ forEachEngine(
 forEachEngine(
   'edge cases of picture uploads',
   engine => {
-    const { site, folder } = setUpSuiteSiteWithPictures(engine)
+    const site = setUpSuiteSite(engine, { pictures: true })
+    const folder = site.filesDir
 
     test('a polyglot file is stored as the picture only', async t => {
       const { client, id, page } = await signUpUserForPictureTest(t, site.server)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTestDatabase,
   eventually,
   forEachEngine,
@@ -64,7 +64,10 @@ async function outlastClientTimeouts(t: TestCleanupScope, port: number): Promise
 forEachEngine(
   'a slow client',
   engine => {
-    const site = setUpSuiteSite(engine, { ...sendTimeouts, CLIENT_READ_MS: String(READ_MS) }, startTestServerProcess)
+    const site = setUpSuiteSite(engine, {
+      server: 'own-process',
+      env: { ...sendTimeouts, CLIENT_READ_MS: String(READ_MS) }
+    })
     const connectClient = (t: TestCleanupScope) => connect(t, site.server.port)
 
     test('gets 408 when its headers take too long', async t => {
@@ -143,7 +146,7 @@ forEachEngine(
           ...sendTimeouts,
           TRUST_PROXY
         })
-        const client = await createSignedInBrowser(t, server)
+        const client = await createSignedInClient(t, server)
         proxy.freeze()
         const response = client.get('/carrinho/')
         await outlastClientTimeouts(t, server.port)

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import {
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   eventually,
@@ -107,7 +107,7 @@ test("every metric and label in the alert rules exists in a server's /metrics", 
   // The hints' counters need a peer, and invalid hints need one with another secret.
   const peer = await startTestServerProcess(t, { ...env, SESSION_SECRET: 'the secret of another site' })
   const server = await startTestServerProcess(t, env)
-  const client = await createSignedInBrowser(t, server)
+  const client = await createSignedInClient(t, server)
   let metrics = ''
   let attempt = 0
   await eventually(async () => {

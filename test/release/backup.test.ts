@@ -6,7 +6,7 @@ import {
   addPictureViaForm,
   assertItemsAddedOnce,
   cloneDatabaseViaBackup,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   findPictureLinksInHtml,
@@ -17,7 +17,7 @@ import {
   sendTestRequest,
   skipWithoutDumpProgram,
   startTestServerProcess,
-  TestBrowser,
+  TestClient,
   type TestEnvVariables
 } from '../helper.ts'
 
@@ -35,12 +35,12 @@ describe('the embedded database', () => {
   test('is complete in its main file after a server or a command exits cleanly', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, database.env)
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     for (let n = 1; n <= 5; n++) await client.addItem({ tipo: `item ${n}` })
     assert.equal(await server.stop(), 0)
 
     const restored = await serveCopy(t, join(dataDir(database), 'carrinho.db'))
-    const restoredClient = new TestBrowser(t, restored)
+    const restoredClient = new TestClient(t, restored)
     await restoredClient.login(client.account)
     assert.equal((await restoredClient.items()).length, 5)
 
@@ -51,7 +51,7 @@ describe('the embedded database', () => {
     )
     assert.equal(added.code, 0, added.stderr)
     const second = await serveCopy(t, join(dataDir(database), 'carrinho.db'))
-    await new TestBrowser(t, second).login({ email: 'rui@x.pt', password: 'uma palavra comprida' })
+    await new TestClient(t, second).login({ email: 'rui@x.pt', password: 'uma palavra comprida' })
   })
 
   test('is complete in its main file after the last of two servers has stopped', async t => {
@@ -60,13 +60,13 @@ describe('the embedded database', () => {
       await startTestServerProcess(t, database.env),
       await startTestServerProcess(t, database.env)
     ]
-    const client = await createSignedInBrowser(t, firstServer)
+    const client = await createSignedInClient(t, firstServer)
     await client.addItem({ tipo: 'by the first' })
     assert.equal(await firstServer.stop(), 0)
     client.moveTo(secondServer)
     await client.addItem({ tipo: 'by the second' })
     assert.equal(await secondServer.stop(), 0)
-    const restoredClient = new TestBrowser(t, await serveCopy(t, join(dataDir(database), 'carrinho.db')))
+    const restoredClient = new TestClient(t, await serveCopy(t, join(dataDir(database), 'carrinho.db')))
     await restoredClient.login(client.account)
     assert.equal((await restoredClient.items()).length, 2)
   })
@@ -77,7 +77,7 @@ describe('the embedded database', () => {
     const umask = process.umask(0)
     t.after(() => process.umask(umask))
     const server = await startTestServerProcess(t, { DATA_DIR: folder })
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await client.addItem()
     const files = readdirSync(folder)
     assert.ok(files.includes('carrinho.db-wal'), `${files}`)
@@ -87,7 +87,7 @@ describe('the embedded database', () => {
   test("resets the mode of an older release's files to 0600, even after a crash", async t => {
     const folder = await createTempFolder(t)
     const crashed = await startTestServerProcess(t, { DATA_DIR: folder })
-    const client = await createSignedInBrowser(t, crashed)
+    const client = await createSignedInClient(t, crashed)
     await crashed.kill()
     const files = readdirSync(folder)
     for (const name of files) chmodSync(join(folder, name), 0o644)
@@ -104,7 +104,7 @@ describe('carrinho backup', () => {
   test('writes a consistent copy with mode 0600 during concurrent writes', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, database.env)
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await client.addItem({ tipo: 'before' })
     const folder = await createTempFolder(t)
     const file = join(folder, 'copy.db')
@@ -127,7 +127,7 @@ describe('carrinho backup', () => {
     assert.deepEqual(readdirSync(folder), ['copy.db'], 'no temporary file is left')
 
     const restored = await serveCopy(t, file)
-    const restoredClient = new TestBrowser(t, restored)
+    const restoredClient = new TestClient(t, restored)
     await restoredClient.login(client.account)
     const restoredNames = (await restoredClient.items()).map(item => item.tipo)
     assert.ok(restoredNames.includes('before'))
@@ -140,7 +140,7 @@ describe('carrinho backup', () => {
   test('never overwrites a file, and leaves nothing behind when it fails', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     const server = await startTestServerProcess(t, database.env)
-    await createSignedInBrowser(t, server)
+    await createSignedInClient(t, server)
     const folder = await createTempFolder(t)
     const existingFile = join(folder, 'taken')
     writeFileSync(existingFile, 'something of value')
@@ -176,7 +176,7 @@ describe('carrinho backup', () => {
     const [data, backup] = [await createTempFolder(t), await createTempFolder(t)]
     const env = { DATA_DIR: data }
     const server = await startTestServerProcess(t, env)
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     await client.addItem({ tipo: 'before' })
     const itemId = Number((await client.items())[0]?.id)
     await addPictureViaForm(client, itemId, await generateTestJpeg())
@@ -222,7 +222,7 @@ forEachEngine(
     test('a restored dump has every account, item and session, and accepts writes', { skip }, async t => {
       const database = await createTestDatabase(t, engine)
       const server = await startTestServerProcess(t, database.env)
-      const client = await createSignedInBrowser(t, server)
+      const client = await createSignedInClient(t, server)
       const added = ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']
       for (const tipo of added) assert.equal((await client.addItem({ tipo })).status, 303)
       await client.get('/carrinho/')
@@ -247,7 +247,7 @@ forEachEngine(
       assertItemsAddedOnce(items, 5)
       await client.get('/carrinho/')
       assert.equal((await client.addItem({ tipo: 'after' })).status, 303)
-      const newUser = await createSignedInBrowser(t, { url: client.url })
+      const newUser = await createSignedInClient(t, { url: client.url })
       assert.equal((await newUser.addItem()).status, 303)
     })
 

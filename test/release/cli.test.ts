@@ -10,11 +10,10 @@ import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
 import { RELEASE_VERSION } from '../../src/shared/release.ts'
 import { DELETED_ACCOUNT_PASSWORD_MARKER } from '../../src/store/tables.ts'
-import { createSignedInBrowserWithName, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
   buildChildProcessEnv,
   CLI_PATH,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   eventually,
@@ -25,10 +24,11 @@ import {
   reserveFreePort,
   runCliInChildProcess,
   sendTestRequest,
+  shareFirstListViaForms,
   skipUnlessInCi,
   startTestServerProcess,
   TEST_SESSION_SECRET,
-  TestBrowser,
+  TestClient,
   type TestEnvVariables
 } from '../helper.ts'
 
@@ -80,7 +80,7 @@ forEachEngine('carrinho', engine => {
     const { code, screen } = await runOnTerminal(['user', 'add', account.email, '--name', 'Ana'], env, inputs)
     assert.equal(code, 0, screen)
     assert.match(screen, /^password: \r\nagain: \r\n/)
-    await new TestBrowser(t, await startTestServerProcess(t, env)).login(account)
+    await new TestClient(t, await startTestServerProcess(t, env)).login(account)
   })
 
   test('Ctrl-C at the password prompt exits with 130', needsTerminal, async t => {
@@ -99,14 +99,14 @@ forEachEngine('carrinho', engine => {
     assert.equal(duplicate.code, 1)
     assert.ok(duplicate.stderr.includes(account.email), duplicate.stderr)
     const server = await startTestServerProcess(t, env)
-    await new TestBrowser(t, server).login(account)
+    await new TestClient(t, server).login(account)
   })
 
   test("user passwd sets the password and ends only that account's sessions", async t => {
     const { env } = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, env)
-    const client = await createSignedInBrowser(t, server)
-    const other = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
+    const other = await createSignedInClient(t, server)
     const args = ['user', 'passwd', client.account.email, '--password-stdin']
     const changed = await runCliInChildProcess(args, env, 'the new password')
     assert.equal(changed.code, 0, changed.stderr)
@@ -126,7 +126,7 @@ forEachEngine('carrinho', engine => {
   test('user reset-link prints only a link, which sets a new password', async t => {
     const { env } = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, env)
-    const client = await createSignedInBrowser(t, server)
+    const client = await createSignedInClient(t, server)
     const { email } = client.account
     const withPublicUrl = await runCliInChildProcess(['user', 'reset-link', email], {
       ...env,
@@ -138,7 +138,7 @@ forEachEngine('carrinho', engine => {
     assert.match(stdout, /^\/recuperar\/[\w-]{22}\n$/)
     assert.match(stderr, /PUBLIC_URL is not set/)
     const link = stdout.trim()
-    const visitor = new TestBrowser(t, server)
+    const visitor = new TestClient(t, server)
     await visitor.get(link)
     const password = 'uma frase nova e comprida'
     assert.equal((await visitor.post(link, { new_password: password, new_password_again: password })).status, 303)
@@ -151,7 +151,7 @@ forEachEngine('carrinho', engine => {
   test('user list prints one tab-separated line for each open account, with control characters escaped', async t => {
     const database = await createTestDatabase(t, engine)
     assert.deepEqual(await runCliInChildProcess(['user', 'list'], database.env), { code: 0, stdout: '', stderr: '' })
-    const { account } = await createSignedInBrowserWithName(t, await startTestServerProcess(t, database.env), 'Inês Sá')
+    const { account } = await createSignedInClient(t, await startTestServerProcess(t, database.env), 'Inês Sá')
     await database.query(`update sessions set last_seen_at = ${Date.UTC(2026, 2, 4)}`)
     const emails = Array.from({ length: 2100 }, (_, n) => `user${n}@example.org`)
     const rows = [
@@ -173,8 +173,8 @@ forEachEngine('carrinho', engine => {
   test('user delete --yes deletes an account and hands over its shared list while a server runs', async t => {
     const database = await createTestDatabase(t, engine)
     const server = await startTestServerProcess(t, database.env)
-    const ana = await createSignedInBrowserWithName(t, server, 'Ana')
-    const rui = await createSignedInBrowserWithName(t, server, 'Rui')
+    const ana = await createSignedInClient(t, server, 'Ana')
+    const rui = await createSignedInClient(t, server, 'Rui')
     await ana.addItem({ tipo: 'Azeitonas' })
     const sharedList = await shareFirstListViaForms(ana, rui)
     await database.query(`update clientes set nome = 'Rui\x1b' where nome = 'Rui'`)
@@ -191,7 +191,7 @@ forEachEngine('carrinho', engine => {
     assert.match((await deleteUser(rui.account.email)).stdout, /unshared lists with 1 item/)
     for (const table of ['clientes', 'compras', 'lists', 'sessions', 'changes'])
       assert.equal((await database.query(`select 1 from ${table}`)).length, 0, table)
-    await new TestBrowser(t, server).signup(ana.account)
+    await new TestClient(t, server).signup(ana.account)
   })
 
   test('serve and the other commands read secrets from files', async t => {
@@ -203,7 +203,7 @@ forEachEngine('carrinho', engine => {
       writeFileSync(join(folder, name), `${value}\n`)
       env[`${name}_FILE`] = join(folder, name)
     }
-    const { account } = await createSignedInBrowser(t, await startTestServerProcess(t, env))
+    const { account } = await createSignedInClient(t, await startTestServerProcess(t, env))
     for (const args of [['migrate'], ['token', 'add', account.email]]) {
       const { code, stderr } = await runCliInChildProcess(args, env)
       assert.equal(code, 0, stderr)

@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
+import type { TestServer } from '../helper/test-server.ts'
 import {
   buildAddItemFormFields,
   buildWebHaproxyConfig,
   CLI_PATH,
-  createSignedInBrowser,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   eventually,
@@ -17,11 +18,10 @@ import {
   sleepMs,
   startTestHaproxy,
   startTestServerProcess,
-  type TestBrowser,
   type TestCleanupScope,
+  type TestClient,
   type TestDatabaseEngine,
   type TestResponse,
-  type TestServer,
   waitUntilServersAlternate
 } from '../helper.ts'
 import type { EarlierRelease } from './releases.ts'
@@ -41,7 +41,7 @@ export async function startEarlierCluster(
     DB_STATEMENT_MS: scaledTimeout(5000),
     DB_REQUEST_MS: scaledTimeout(15_000)
   }
-  const env = { ...database.env, ...timeouts, FILES_DIR: files, DRAIN_MS: '1000', API_LIMIT: '100000' }
+  const env = { ...database.env, ...timeouts, FILES_DIR: files, DRAIN_MS: '1000' }
   const run = async (args: string[], cliPath = CLI_PATH, targetDatabase = database) => {
     const { code, stdout, stderr } = await runCliInChildProcess(
       args,
@@ -59,7 +59,7 @@ export async function startEarlierCluster(
   await waitUntilServersAlternate(site)
 
   const signUp = async () => {
-    const client = await createSignedInBrowser(t, site)
+    const client = await createSignedInClient(t, site)
     const token = hasApi && (await run(['token', 'add', client.account.email, '--scope', 'write'], oldCli))
     return { client, token: token ? token.trim() : undefined }
   }
@@ -76,7 +76,7 @@ const THINK_MS = 50
 export function startWriting(
   t: TestCleanupScope,
   site: { url: string },
-  client: TestBrowser,
+  client: TestClient,
   token: string | undefined
 ) {
   const written: string[] = []

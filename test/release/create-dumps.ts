@@ -6,17 +6,19 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { test } from 'node:test'
-import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
   buildAddItemFormFields,
+  createInvitationLinkViaForm,
   createTempFolder,
   createTestDatabase,
   forEachEngine,
   installEarlierRelease,
   runCliInChildProcess,
+  shareFirstListViaForms,
   startTestServerProcess,
   TEST_SESSION_SECRET,
-  TestBrowser
+  TestClient,
+  type TestUser
 } from '../helper.ts'
 import {
   getReleaseDumpManifestPath,
@@ -64,32 +66,32 @@ for (const { commit, hasApi, hasSharing, hasHouseholdData } of EARLIER_RELEASES)
       await run('migrate')
       const server = await startTestServerProcess(t, env, { cli: cliPath })
       const signUp = async (name: string, email: string) => {
-        const client = new TestBrowser(t, server)
+        const client = new TestClient(t, server)
         const account = await client.signup({ name, email, password: `palavra-passe de ${name}` })
         const token = hasApi ? await run('token', 'add', email, '--scope', 'write') : undefined
-        return { ...(await toTestUser(database, Object.assign(client, { account }), token)), account, token }
+        return toTestUser(database, Object.assign(client, { account }), token)
       }
       const owner = await signUp('Ana Sousa', 'ana@example.org')
       const partner = await signUp('Rui Simões', 'rui@example.org')
 
-      await addItemsWithUnusualNames(owner.client)
-      assert.equal((await partner.client.addItem({ tipo: 'Café' })).status, 303)
-      await owner.client.get('/carrinho/')
-      const sentForm = buildAddItemFormFields(owner.client, { tipo: 'Ovos' })
-      assert.equal((await owner.client.postRaw('/carrinho/', sentForm)).status, 303)
+      await addItemsWithUnusualNames(owner)
+      assert.equal((await partner.addItem({ tipo: 'Café' })).status, 303)
+      await owner.get('/carrinho/')
+      const sentForm = buildAddItemFormFields(owner, { tipo: 'Ovos' })
+      assert.equal((await owner.postRaw('/carrinho/', sentForm)).status, 303)
       const extras: Pick<ReleaseDumpManifest, 'sentRequest' | 'links' | 'household'> = {}
-      if (owner.token) {
-        await createSampleLists(server, owner.token)
+      if (owner.api.token) {
+        await createSampleLists(server, owner.api.token)
         const [path, body, key] = ['/lists/first/items', { name: 'Sal' }, 'sent-before-the-dump']
-        const response = await callApiInReleaseTest(server, owner.token, 'POST', path, body, key)
+        const response = await callApiInReleaseTest(server, owner.api.token, 'POST', path, body, key)
         assert.equal(response.status, 201)
         extras.sentRequest = { path, body, key, response: response.json() }
       }
       if (hasSharing) {
-        await shareFirstListViaForms(owner.client, partner.client)
+        await shareFirstListViaForms(owner, partner)
         extras.links = {
-          invitation: await createInvitationLinkViaForm(owner.client),
-          guest: await createInvitationLinkViaForm(owner.client, { guest: '1' })
+          invitation: await createInvitationLinkViaForm(owner),
+          guest: await createInvitationLinkViaForm(owner, { guest: '1' })
         }
       }
       if (hasHouseholdData) {
@@ -100,11 +102,11 @@ for (const { commit, hasApi, hasSharing, hasHouseholdData } of EARLIER_RELEASES)
       // Suggestions are stored shortly after a change, and at the latest when the server stops.
       assert.equal(await server.stop(), 0)
       const restarted = await startTestServerProcess(t, env, { cli: cliPath })
-      for (const { client } of [owner, partner]) client.moveTo(restarted)
-      const describeUser = async ({ client, account, token }: typeof owner) => ({
-        account,
-        token,
-        responses: await fetchAccountTestSnapshot(client, token),
+      for (const client of [owner, partner]) client.moveTo(restarted)
+      const describeUser = async (client: TestUser) => ({
+        account: client.account,
+        token: client.api.token,
+        responses: await fetchAccountTestSnapshot(client, client.api.token),
         cookies: Object.fromEntries(client.cookies)
       })
       const users: ReleaseDumpManifest['users'] = [await describeUser(owner), await describeUser(partner)]

@@ -4,9 +4,9 @@ import http2 from 'node:http2'
 import { before, describe, test } from 'node:test'
 import { INSTALL_GUIDE_PROXY_NAMES, startInstallGuideProxy } from '../helper/documented-proxies.ts'
 import { openEventStream } from '../helper/event-stream.ts'
+import type { TestServer } from '../helper/test-server.ts'
 import {
-  ApiClient,
-  createSignedInBrowser,
+  createSignedInClient,
   createSuiteCleanupScope,
   createTempFolder,
   createTestApiToken,
@@ -26,11 +26,10 @@ import {
   startFaultInjectingTcpProxy,
   startTestServerProcess,
   submitPictureForm,
-  type TestBrowser,
+  TestClient,
   type TestDatabase,
-  type TestServer,
   uploadPictureViaApi,
-  TestBrowser as Visitor
+  TestClient as Visitor
 } from '../helper.ts'
 
 /** Headers that only a proxy may set. */
@@ -45,7 +44,7 @@ const FORGED_HEADERS = {
 }
 const MAX_PICTURE_BYTES = 32 * 1024 * 1024
 
-const cookieHeader = ({ cookies }: TestBrowser) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
+const cookieHeader = ({ cookies }: TestClient) => [...cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
 /** Requests a page over HTTP/2, as a browser would. */
 async function getByHttp2(url: string, path: string, headers: Record<string, string>) {
@@ -94,14 +93,14 @@ forEachEngine(
         })
 
         test('forwards each event of a stream without waiting for more', async t => {
-          const ana = await createSignedInBrowser(t, proxy)
+          const ana = await createSignedInClient(t, proxy)
           const stream = await openEventStream(t, ana)
           await ana.addItem()
           await eventually(() => assert.equal(stream.getUpdates().length, 1))
         })
 
         test('login works, and the site sees TLS and the real IP address despite forged headers', async t => {
-          const client = await createSignedInBrowser(t, proxy)
+          const client = await createSignedInClient(t, proxy)
           await client.logout()
           const visitor = new Visitor(t, proxy)
           await visitor.get('/login', FORGED_HEADERS)
@@ -125,10 +124,10 @@ forEachEngine(
         })
 
         test('the largest allowed picture is accepted, and a larger one is rejected by the site, not the proxy', async t => {
-          const { apiClient, path } = await createApiClientWithItem(proxy, t)
+          const { api, path } = await createApiClientWithItem(proxy, t)
           const small = await generateTestJpeg()
           const largest = Buffer.concat([small, Buffer.alloc(MAX_PICTURE_BYTES - small.length)])
-          parsePictureUploadResponse(await uploadPictureViaApi(apiClient, `${path}/pictures`, largest))
+          parsePictureUploadResponse(await uploadPictureViaApi(api, `${path}/pictures`, largest))
           const { client, id } = await signUpUserForPictureTest(t, proxy)
           assert.equal((await submitPictureForm(client, id, largest)).status, 303)
           const rejected = await submitPictureForm(client, id, Buffer.alloc(100 * 1024 * 1024))
@@ -136,18 +135,18 @@ forEachEngine(
         })
 
         test('conditional PATCH, PUT and DELETE work, with ETags from plain and gzip responses', async t => {
-          const { apiClient, path } = await createApiClientWithItem(proxy, t)
+          const { api, path } = await createApiClientWithItem(proxy, t)
           for (const encoding of ['identity', 'gzip']) {
             const { headers } = await sendTestRequest(`${proxy.url}/api/v1${path}`, {
-              headers: { authorization: `Bearer ${apiClient.token}`, 'accept-encoding': encoding }
+              headers: { authorization: `Bearer ${api.token}`, 'accept-encoding': encoding }
             })
             const precondition = { headers: { 'if-match': headers.etag } }
-            assert.equal((await apiClient.patch(path, { note: encoding }, precondition)).status, 200, headers.etag)
-            assert.equal((await apiClient.patch(path, { note: 'late' }, precondition)).status, 412)
+            assert.equal((await api.patch(path, { note: encoding }, precondition)).status, 200, headers.etag)
+            assert.equal((await api.patch(path, { note: 'late' }, precondition)).status, 412)
           }
-          const order = await apiClient.put('/shops', { shops: ['Lidl'] }, { headers: { 'if-match': '*' } })
+          const order = await api.put('/shops', { shops: ['Lidl'] }, { headers: { 'if-match': '*' } })
           assert.equal(order.status, 200, order.text)
-          assert.equal((await apiClient.delete(path)).status, 200)
+          assert.equal((await api.delete(path)).status, 200)
         })
       })
     }
@@ -155,7 +154,7 @@ forEachEngine(
     test('a slow response passes through every proxy, over HTTP/2 and HTTP/1.1', async t => {
       const [first] = proxies.values()
       if (!first) return t.skip(skipUnlessInCi('no documented proxy is installed'))
-      const cookie = cookieHeader(await createSignedInBrowser(t, first))
+      const cookie = cookieHeader(await createSignedInClient(t, first))
       databaseProxy.freeze()
       const pages = [...proxies.values()].flatMap(({ url }) => [
         getByHttp2(url, '/carrinho/', { cookie }),
@@ -171,12 +170,12 @@ forEachEngine(
     })
 
     /** Creates an API client for a new user with one item. */
-    const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof createSignedInBrowser>[0]) => {
+    const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof createSignedInClient>[0]) => {
       // Sign up without the proxy, since sign-up is not under test here.
-      const { account } = await createSignedInBrowser(t, server)
-      const apiClient = new ApiClient(proxy, await createTestApiToken({ database }, account.email, 'write'))
-      const { id } = parseItemResponse(await apiClient.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
-      return { apiClient, path: `/lists/first/items/${id}` }
+      const { account } = await createSignedInClient(t, server)
+      const api = new TestClient(t, proxy, await createTestApiToken({ database }, account.email, 'write')).api
+      const { id } = parseItemResponse(await api.post('/lists/first/items', { name: 'Iogurte', shop: 'Lidl' }))
+      return { api, path: `/lists/first/items/${id}` }
     }
   },
   { only: ['mariadb'] }

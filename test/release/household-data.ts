@@ -2,19 +2,22 @@
 
 import assert from 'node:assert/strict'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
-import { queryTestAccountIdByEmail } from '../helper/accounts.ts'
-import { ApiClient } from '../helper/api.ts'
-import { parsePictureUploadResponse, uploadPictureViaApi } from '../helper/api-pictures.ts'
-import { IF_MATCH_ANY_OPTIONS, parseSuccessJson } from '../helper/api-site.ts'
-import { TestListClient } from '../helper/households.ts'
 import {
   createListViaApi,
   deleteAccountViaForm,
+  generateTestJpeg,
+  IF_MATCH_ANY_OPTIONS,
+  parsePictureUploadResponse,
+  parseSuccessJson,
+  queryTestAccountIdByEmail,
+  type SignedInClient,
   shareListViaApi,
   submitMemberRoleForm,
-  type TestUser
-} from '../helper/users.ts'
-import { generateTestJpeg, type TestDatabase } from '../helper.ts'
+  type TestDatabase,
+  TestList,
+  type TestUser,
+  uploadPictureViaApi
+} from '../helper.ts'
 
 /** Stored in the dumps: do not rename the members. */
 export interface DumpedHousehold {
@@ -29,15 +32,14 @@ export interface DumpedHousehold {
   hiddenRows: Awaited<ReturnType<typeof queryHiddenRows>>
 }
 
-export const toTestUser = async (
+export async function toTestUser(
   database: TestDatabase,
-  client: TestUser['client'],
+  client: SignedInClient,
   token: string | undefined
-): Promise<TestUser> => ({
-  id: await queryTestAccountIdByEmail(database, client.account.email),
-  client,
-  apiClient: new ApiClient(client, token)
-})
+): Promise<TestUser> {
+  client.api.token = token
+  return Object.assign(client, { id: await queryTestAccountIdByEmail(database, client.account.email) })
+}
 
 /** Reads what shows only when a limit is reached, or after the parser has changed. */
 async function queryHiddenRows(database: TestDatabase) {
@@ -49,9 +51,9 @@ async function queryHiddenRows(database: TestDatabase) {
   }
 }
 
-const sendTypedText = ({ user, api }: TestListClient) =>
-  user.apiClient.post(
-    `${api}/add`,
+const sendTypedText = ({ user, apiPath }: TestList) =>
+  user.api.post(
+    `${apiPath}/add`,
     { text: '250 g fiambre £8.99/kg\n3 iogurtes £0.35' },
     { headers: { 'idempotency-key': 'typed-before-the-dump' } }
   )
@@ -61,7 +63,7 @@ async function fillAndDeleteList(owner: TestUser, writer: TestUser): Promise<str
   const id = await shareListViaApi(owner, await createListViaApi(owner), writer)
   for (let batch = 0; batch < 10; batch++) {
     const items = Array.from({ length: 25 }, (_, index) => ({ name: `Caixa ${index % 2}`, note: 'x'.repeat(500) }))
-    await new TestListClient(writer, id).add(...items)
+    await new TestList(writer, id).add(...items)
   }
   parseSuccessJson(await submitMemberRoleForm(owner, id, writer, 'none'))
   await deleteAccountViaForm(owner)
@@ -74,7 +76,7 @@ export async function createHouseholdData(
   { owner, partner, leaver }: Record<'owner' | 'partner' | 'leaver', TestUser>
 ): Promise<DumpedHousehold> {
   const sharedList = await shareListViaApi(owner, await createListViaApi(owner, 'Londres'), partner)
-  const [ana, rui] = [new TestListClient(owner, sharedList), new TestListClient(partner, sharedList)]
+  const [ana, rui] = [new TestList(owner, sharedList), new TestList(partner, sharedList)]
   const { version: typedVersion } = parseSuccessJson<{ version: number }>(await sendTypedText(ana))
   await ana.add({ name: 'presunto', quantity: 500, unit: 'g', shop: 'Talho', price: 4.5, pricePer: 500 })
   await rui.add('limões', 'café')
@@ -82,14 +84,14 @@ export async function createHouseholdData(
   const correctionVersion = await ana.edit('café', { aisle: 'snacks' })
   await rui.buy('presunto', 'limões')
   await rui.getPage('/habituais')
-  const hiddenRegular = { entry: 'limões', seen: partner.client.hidden('seen') ?? '' }
-  assert.equal((await partner.client.post(`${rui.base}/habituais/esquecer`, hiddenRegular)).status, 303)
-  const picturesPath = `${rui.api}/items/${(await rui.getItem('fiambre')).id}/pictures`
-  parsePictureUploadResponse(await uploadPictureViaApi(partner.apiClient, picturesPath, await generateTestJpeg()))
+  const hiddenRegular = { entry: 'limões', seen: partner.hidden('seen') ?? '' }
+  assert.equal((await partner.post(`${rui.base}/habituais/esquecer`, hiddenRegular)).status, 303)
+  const picturesPath = `${rui.apiPath}/items/${(await rui.getItem('fiambre')).id}/pictures`
+  parsePictureUploadResponse(await uploadPictureViaApi(partner.api, picturesPath, await generateTestJpeg()))
 
-  const invited = new TestListClient(owner, await createListViaApi(owner, 'Obras'))
+  const invited = new TestList(owner, await createListViaApi(owner, 'Obras'))
   for (const setting of [{ hasAisles: false }, { currency: 'BRL' }])
-    parseSuccessJson(await owner.apiClient.patch(invited.api, setting, IF_MATCH_ANY_OPTIONS))
+    parseSuccessJson(await owner.api.patch(invited.apiPath, setting, IF_MATCH_ANY_OPTIONS))
   assert.equal((await invited.submit('/partilhar', '/partilhar/convidar', { role: 'writer' })).status, 303)
 
   const deletedList = await fillAndDeleteList(leaver, partner)
@@ -104,18 +106,18 @@ export async function assertHouseholdDataWorks(
   { owner, partner }: Record<'owner' | 'partner', TestUser>,
   dumped: DumpedHousehold
 ): Promise<void> {
-  const [ana, rui] = [new TestListClient(owner, dumped.sharedList), new TestListClient(partner, dumped.sharedList)]
+  const [ana, rui] = [new TestList(owner, dumped.sharedList), new TestList(partner, dumped.sharedList)]
   assert.deepEqual(await queryHiddenRows(database), dumped.hiddenRows)
-  assert.equal((await partner.client.get('/listas/ultima')).headers.location, `${rui.base}/`)
+  assert.equal((await partner.get('/listas/ultima')).headers.location, `${rui.base}/`)
   assert.ok(Number(await createListViaApi(owner)) > Number(dumped.deletedList), 'a list id is not issued twice')
 
   const replay = await sendTypedText(ana)
   assert.equal(replay.headers['idempotency-replayed'], 'true')
   assert.equal(parseSuccessJson<{ version: number }>(replay).version, dumped.typedVersion)
-  assert.equal(parseSuccessJson<{ currency: string }>(await owner.apiClient.get(ana.api)).currency, 'GBP')
+  assert.equal(parseSuccessJson<{ currency: string }>(await owner.api.get(ana.apiPath)).currency, 'GBP')
   assert.equal((await ana.getItem('fiambre')).total, 2.25)
 
-  const regulars = await owner.apiClient.get(`/suggestions?list=${ana.id}`)
+  const regulars = await owner.api.get(`/suggestions?list=${ana.id}`)
   const names = parseSuccessJson<{ suggestions: { name: string }[] }>(regulars).suggestions.map(({ name }) => name)
   assert.deepEqual(names, ['presunto'], 'the hidden regular stays hidden')
 
@@ -128,7 +130,7 @@ export async function assertHouseholdDataWorks(
 
   const { path, form } = getHtmlFormByAction(await rui.getPage(), '/convites/aceitar').buildSubmission()
   assert.equal(
-    (await partner.client.postRaw(path, form as Record<string, string>)).headers.location,
+    (await partner.postRaw(path, form as Record<string, string>)).headers.location,
     `/listas/${dumped.invitedList}/`
   )
 }

@@ -7,19 +7,24 @@ import {
   expectItemsOnServer,
   locateItemCheckbox,
   openIsolatedPage,
-  openListAndAwaitEventStream,
-  setUpSuiteSiteWithChromium
+  openListAndAwaitEventStream
 } from '../browser/browser.ts'
 import { submitQuickEntry } from '../browser/outbox.ts'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { createInvitationLinkViaForm } from '../helper/invitations.ts'
-import { createSignedInBrowser, installEarlierRelease, skipWithoutCommit, startTestServerProcess } from '../helper.ts'
+import {
+  createInvitationLinkViaForm,
+  createSignedInClient,
+  installEarlierRelease,
+  setUpSuiteSite,
+  skipWithoutCommit,
+  startTestServerProcess
+} from '../helper.ts'
 import { RELEASE_1_0 } from './releases.ts'
 
 const skip = BROWSER_SUITE_OPTIONS.skip || (skipWithoutCommit(RELEASE_1_0.commit) ?? false)
 
 describe('a page with files of another release', { ...BROWSER_SUITE_OPTIONS, skip }, () => {
-  const site = setUpSuiteSiteWithChromium()
+  const site = setUpSuiteSite('sqlite', { chromium: true })
   const ports = { old: 0, new: 0 }
   before(async () => {
     const cli = await installEarlierRelease(RELEASE_1_0.commit)
@@ -38,7 +43,7 @@ describe('a page with files of another release', { ...BROWSER_SUITE_OPTIONS, ski
         proxy.target = method === 'POST' ? ports.new : ports[files.test(url) ? other : own]
         return undefined
       })
-      const client = await createSignedInBrowser(t, site.server)
+      const client = await createSignedInClient(t, site.server)
       for (const tipo of ['Leite', 'Ovos']) await client.addItem({ tipo })
       return { client, options: { baseURL: proxy.url, allowsNetworkErrors: true } }
     }

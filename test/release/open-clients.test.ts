@@ -12,7 +12,6 @@ import {
   expectItemsOnServer,
   expectOutboxDrained,
   hasNoReloadMarker,
-  launchChromium,
   locateItemCheckbox,
   openIsolatedPage,
   openListAndAwaitEventStream,
@@ -25,27 +24,27 @@ import {
   submitQuickEntry,
   triggerBackgroundSync
 } from '../browser/outbox.ts'
-import { ApiClient } from '../helper/api.ts'
+import { launchChromium } from '../helper/chromium.ts'
+import { openEventStream } from '../helper/event-stream.ts'
+import type { InterceptingHttpProxy } from '../helper/http-proxy.ts'
 import {
+  cloneDatabaseViaBackup,
+  createInvitationLinkViaForm,
+  createListViaApi,
+  eventually,
+  forEachEngine,
   IF_MATCH_ANY_OPTIONS,
   type ItemResponseBody,
   type ListChangesResponseBody,
   parseItemResponse,
-  parseSuccessJson
-} from '../helper/api-site.ts'
-import { openEventStream } from '../helper/event-stream.ts'
-import { TestListClient } from '../helper/households.ts'
-import type { InterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
-import { createListViaApi } from '../helper/users.ts'
-import {
-  cloneDatabaseViaBackup,
-  eventually,
-  forEachEngine,
+  parseSuccessJson,
+  shareFirstListViaForms,
   skipWithoutCommit,
   skipWithoutDumpProgram,
   skipWithoutHaproxy,
-  TestBrowser,
+  type TestApi,
+  TestClient,
+  TestList,
   TIMEOUTS
 } from '../helper.ts'
 import { startEarlierCluster, startWriting } from './cluster.ts'
@@ -159,20 +158,20 @@ async function updateServiceWorker(page: Page, proxy: InterceptingHttpProxy): Pr
  */
 async function startSyncClient(t: TestContext, { site, servers, signUp }: Cluster) {
   const { token } = await signUp()
-  const api = new ApiClient(site, token)
+  const api = new TestClient(t, site, token).api
   const { id } = parseSuccessJson<{ id: string }>(await api.post('/lists', { name: 'Casa' }))
   const list = `/lists/${id}`
-  const sent: { send: (client: ApiClient) => ReturnType<ApiClient['call']>; body: unknown }[] = []
+  const sent: { send: (client: TestApi) => ReturnType<TestApi['call']>; body: unknown }[] = []
   const write = async (method: string, path: string, body?: object, headers = {}) => {
     const options = { body, headers: { 'idempotency-key': randomUUID(), ...headers } }
-    const send = (client: ApiClient) => client.call(method, path, options)
+    const send = (client: TestApi) => client.call(method, path, options)
     const response = await send(api)
     sent.push({ send, body: parseSuccessJson(response) })
     return response
   }
   const added = await write('POST', `${list}/items`, { name: 'Ovos' })
   const eggs = `${list}/items/${parseItemResponse(added).id}`
-  const connect = () => openEventStream(t, new TestBrowser(t, site), '/eventos', { authorization: `Bearer ${token}` })
+  const connect = () => openEventStream(t, new TestClient(t, site), '/eventos', { authorization: `Bearer ${token}` })
   const mirror = new Map<string, ItemResponseBody>()
   const readChanges = async (since: number) => {
     const changes = parseSuccessJson<ListChangesResponseBody>(await api.get(`${list}/changes?since=${since}`))
@@ -198,7 +197,7 @@ async function startSyncClient(t: TestContext, { site, servers, signUp }: Cluste
     await write('POST', `${list}/add`, { items: [{ name: 'Pão' }, { name: 'Sal' }], merge: true })
 
     for (const server of servers) {
-      const direct = new ApiClient(server, token)
+      const direct = new TestClient(t, server, token).api
       for (const { send, body } of sent) {
         const replay = await send(direct)
         assert.equal(replay.headers['idempotency-replayed'], 'true', replay.text)
@@ -222,12 +221,16 @@ async function startSyncClient(t: TestContext, { site, servers, signUp }: Cluste
 }
 
 /** Needs the first server to be replaced, and the second one not. */
-async function assertNewFieldsSurviveOldServer({ database, servers: [newServer, oldServer], signUp }: Cluster) {
+async function assertNewFieldsSurviveOldServer(
+  t: TestContext,
+  { database, servers: [newServer, oldServer], signUp }: Cluster
+) {
   const { client, token } = await signUp()
   client.moveTo(oldServer)
   const user = await toTestUser(database, client, token)
-  const onOld = new TestListClient(user, await createListViaApi(user))
-  const onNew = new TestListClient({ ...user, apiClient: new ApiClient(newServer, token) }, onOld.id)
+  const onOld = new TestList(user, await createListViaApi(user))
+  const userOnNew = Object.assign(new TestClient(t, newServer, token), { account: user.account, id: user.id })
+  const onNew = new TestList(userOnNew, onOld.id)
   await onNew.post('/add', { text: '3 iogurtes £0.35' })
   await onNew.edit('iogurtes', { aisle: 'snacks' })
   const { id } = await onNew.getItem('iogurtes')
@@ -239,10 +242,10 @@ async function assertNewFieldsSurviveOldServer({ database, servers: [newServer, 
   const { items } = parseSuccessJson<{ items: { id: number }[] }>(await client.getJson(`${onOld.base}/`))
   const itemPage = `/artigo/${items[0]?.id}`
   assert.equal((await onOld.submit(itemPage, itemPage, { note: 'naturais' })).status, 303)
-  parseSuccessJson(await user.apiClient.patch(onOld.api, { name: 'Londres' }, IF_MATCH_ANY_OPTIONS))
+  parseSuccessJson(await user.api.patch(onOld.apiPath, { name: 'Londres' }, IF_MATCH_ANY_OPTIONS))
 
   const { quantity, note, aisle, price, total } = await onNew.getItem('gregos')
-  const { currency } = parseSuccessJson<{ currency: string }>(await onNew.user.apiClient.get(onNew.api))
+  const { currency } = parseSuccessJson<{ currency: string }>(await onNew.user.api.get(onNew.apiPath))
   assert.deepEqual(
     { quantity, note, aisle, price, total, currency },
     { quantity: 6, note: 'naturais', aisle: 'snacks', price: 0.35, total: 2.1, currency: 'GBP' }
@@ -287,7 +290,7 @@ forEachEngine('a rolling upgrade with clients of release 1.0', engine => {
     })
     await expectService('bananas')
     await tabs.addAsMembers('mel', 'atum')
-    await assertNewFieldsSurviveOldServer(cluster)
+    await assertNewFieldsSurviveOldServer(t, cluster)
 
     await replaceServer(servers[1])
     assert.doesNotMatch(await run(['migrate']), /held back/)

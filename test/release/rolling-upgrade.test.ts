@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { shareFirstListViaForms } from '../helper/invitations.ts'
 import {
   buildAddItemFormFields,
   CLI_PATH,
   cloneDatabaseViaBackup,
   forEachEngine,
   runCliInChildProcess,
+  shareFirstListViaForms,
   skipWithoutCommit,
   skipWithoutDumpProgram,
   skipWithoutHaproxy,
   startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 import { startEarlierCluster, startWriting } from './cluster.ts'
 import { EARLIER_RELEASES, RELEASE_1_0 } from './releases.ts'
@@ -91,7 +91,7 @@ for (const release of EARLIER_RELEASES) {
       await sendTypedForms()
       await ana.client.get('/carrinho/')
       assert.deepEqual(omitNewlyAddedProperties(before, await readAll(site)), before)
-      await new TestBrowser(t, site).login(ana.client.account)
+      await new TestClient(t, site).login(ana.client.account)
       for (let attempt = 1; attempt <= 2; attempt++) {
         assert.equal((await ana.client.postRaw('/carrinho/', openForm)).status, 303)
       }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { generateTestJpeg, sendTestRequest, type TestBrowser } from '../helper.ts'
+import { generateTestJpeg, sendTestRequest, type TestClient } from '../helper.ts'
 
 /** Returns `current` without the properties that `before` lacks, because later releases add properties. */
 export function omitNewlyAddedProperties(before: unknown, current: unknown): unknown {
@@ -18,7 +18,7 @@ export function omitNewlyAddedProperties(before: unknown, current: unknown): unk
  * Reads everything that the pages and the API show of an account. The result's keys are stored in the dumps: do not
  * rename them.
  */
-export async function fetchAccountTestSnapshot(client: TestBrowser, token: string | undefined) {
+export async function fetchAccountTestSnapshot(client: TestClient, token: string | undefined) {
   const list = await client.items()
   if (token === undefined) return { list }
   const read = async (path: string) => {
@@ -77,7 +77,7 @@ export async function createSampleLists(site: { url: string }, token: string): P
 }
 
 /** Adds items through the form that every release has, with names that a wrong encoding or quoting would damage. */
-export async function addItemsWithUnusualNames(client: TestBrowser): Promise<void> {
+export async function addItemsWithUnusualNames(client: TestClient): Promise<void> {
   for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
     assert.equal((await client.addItem({ tipo })).status, 303)
   }

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { acceptInvitationViaForm } from '../helper/invitations.ts'
 import {
-  createSignedInBrowser,
+  acceptInvitationViaForm,
+  createSignedInClient,
   extractVisibleText,
   forEachEngine,
   runCliInChildProcess,
   skipWithoutDumpProgram,
   startTestServerProcess,
   TEST_SESSION_SECRET,
-  TestBrowser,
-  type TestCleanupScope
+  type TestCleanupScope,
+  TestClient
 } from '../helper.ts'
 import {
   RELEASE_DUMP_CLOCK_EPOCH_MS,
@@ -25,7 +25,7 @@ import { callApiInReleaseTest, fetchAccountTestSnapshot, omitNewlyAddedPropertie
 const HOUR_MS = 3_600_000
 
 function resumeSession(t: TestCleanupScope, server: { url: string }, { account, cookies }: ReleaseDumpUser) {
-  const client = new TestBrowser(t, server)
+  const client = new TestClient(t, server)
   for (const [name, value] of Object.entries(cookies)) client.cookies.set(name, value)
   return Object.assign(client, { account })
 }
@@ -59,7 +59,7 @@ for (const { commit } of EARLIER_RELEASES) {
       for (const user of users) {
         const responses = await fetchAccountTestSnapshot(resumeSession(t, server, user), user.token)
         assert.deepEqual(omitNewlyAddedProperties(user.responses, responses), user.responses)
-        await new TestBrowser(t, server).login(user.account)
+        await new TestClient(t, server).login(user.account)
       }
       if (household) {
         const resume = (user: ReleaseDumpUser) => toTestUser(database, resumeSession(t, server, user), user.token)
@@ -74,7 +74,7 @@ for (const { commit } of EARLIER_RELEASES) {
       const getNames = async () => (await owner.items()).map(({ tipo }) => tipo).sort()
       const oldNames = users[0].responses.list.map(({ tipo }) => tipo)
       assert.deepEqual(await getNames(), [...oldNames, 'Mel'].sort())
-      const newcomer = await createSignedInBrowser(t, server)
+      const newcomer = await createSignedInClient(t, server)
       assert.deepEqual(await newcomer.items(), [])
       if (sentRequest) {
         const { version } = sentRequest.response as { version: number }
@@ -83,7 +83,7 @@ for (const { commit } of EARLIER_RELEASES) {
         assert.deepEqual(await getNames(), [...oldNames.filter(name => name !== 'Sal'), 'Mel'].sort())
       }
       if (links) {
-        assert.match(extractVisibleText((await new TestBrowser(t, server).get(links.guest)).text), /Maçãs/)
+        assert.match(extractVisibleText((await new TestClient(t, server).get(links.guest)).text), /Maçãs/)
         assert.equal((await acceptInvitationViaForm(newcomer, links.invitation)).status, 303)
       }
     })

@@ -3,11 +3,12 @@ import { test } from 'node:test'
 import { createSearchService } from '../../src/lists/search/service.ts'
 import { createShopService } from '../../src/lists/shops/service.ts'
 import { deleteExpiredRows } from '../../src/store/delete-expired.ts'
-import { twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('bounded work on large data', engine => {
-  const { site, deviceA, createList } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, createList } = createListHelpers(site)
 
   test('pruning deletes large changes in batches of 2 MB, the oldest first', async () => {
     const { id, ownerId } = await createList(await site.addAccount(), 'Festa')

@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createStoreFixture } from '../helper/store-fixture.ts'
-import { createTestDatabase, forEachEngine, getTestDatabasePort, startFaultInjectingTcpProxy } from '../helper.ts'
+import {
+  addTestAccount,
+  createTestDatabase,
+  forEachEngine,
+  getTestDatabasePort,
+  openTestStore,
+  startFaultInjectingTcpProxy
+} from '../helper.ts'
 
 forEachEngine(
   'a transaction',
@@ -9,7 +15,8 @@ forEachEngine(
     test('is retried when its connection closes while a statement is being sent', async t => {
       const database = await createTestDatabase(t, engine)
       const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database))
-      const { store } = await createStoreFixture(t, database.envWithPort(proxy.port))
+      const store = await openTestStore(t, { ...database.envWithPort(proxy.port), DB_POOL: '1' })
+      await addTestAccount(store)
       // Too long for one write: the first gets a TCP reset, and the second fails with EPIPE.
       const sql = `select 1 /* ${'.'.repeat(8_000_000)} */`
       const db = store.createSession(20_000)

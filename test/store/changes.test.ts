@@ -8,13 +8,13 @@ import {
   forEachEngine,
   reduceCaseCountInQuickRun,
   removeTestItemViaChangeLog,
-  setUpTwoDbStoresFixture
+  setUpSuiteSite
 } from '../helper.ts'
 
 const ROUNDS = reduceCaseCountInQuickRun(30)
 
 forEachEngine('the change log', engine => {
-  const site = setUpTwoDbStoresFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
   const milk = buildTestItemContent({ note: 'meio gordo' })
   const changeRequest = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
   const summarise = (outcome: ChangeOutcome<{ status: string }>) => ({

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, reduceCaseCountInQuickRun } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, reduceCaseCountInQuickRun, setUpSuiteSite } from '../helper.ts'
 
 /** Actions that two devices take on one item: 2 Leite, whose quantity has just been incremented from 1. */
 const actions = ['tick', 'untick', 'edit', 'plus', 'delete', 'undo', 'move', 'clear'] as const
@@ -100,7 +100,8 @@ const expected: Record<Action, Record<Action, [state: string, result?: string]>>
 const ROUNDS = reduceCaseCountInQuickRun(3)
 
 forEachEngine('two devices acting on one item', engine => {
-  const { deviceA, deviceB, site, add, getItem, describeItems, createList } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, getItem, describeItems, createList } = createListHelpers(site)
   let where: ListAccess
   let other: ListAccess
 

@@ -2,22 +2,20 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { before, describe, test } from 'node:test'
 import { buildNoPasswordMarker } from '../../src/accounts/queries.ts'
-import { readConfig } from '../../src/config/config.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
-import { openStore, type Store } from '../../src/open-store.ts'
+import type { Store } from '../../src/open-store.ts'
 import { getPruneCutoffs, pruneExpiredData } from '../../src/pruning.ts'
 import type { Db, DbSession } from '../../src/store/db-session.ts'
-import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import {
   addTestItemViaChangeLog,
   buildTestItemContent,
   createTestDatabase,
   forEachEngine,
+  openTestStore,
   removeTestItemViaChangeLog,
   scaledTimeout,
-  setUpTwoDbStoresFixture,
-  TEST_SESSION_SECRET
+  setUpSuiteSite
 } from '../helper.ts'
 
 const DAY_MS = 86_400_000
@@ -26,7 +24,7 @@ const DAY_MS = 86_400_000
 forEachEngine(
   'the store',
   engine => {
-    const site = setUpTwoDbStoresFixture(engine)
+    const site = setUpSuiteSite(engine, { server: 'none' })
     let store: Store
     let db: DbSession
     before(() => {
@@ -57,8 +55,7 @@ forEachEngine(
 
       test('is at version 0 in an empty database', async t => {
         const { env } = await createTestDatabase(t, engine, { migrate: false })
-        const empty = await openStore(readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET }), NOOP_STORE_EVENTS)
-        t.after(() => empty.dialect.close(0))
+        const empty = await openTestStore(t, env)
         assert.equal((await empty.readSchemaVersion(empty.createSession())).found, 0)
       })
     })

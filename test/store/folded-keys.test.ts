@@ -4,14 +4,14 @@ import { foldItemName } from '../../src/lists/items/known-names.ts'
 import { createShopService } from '../../src/lists/shops/service.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { forEachEngine, setUpTwoDbStoresFixture } from '../helper.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 /** Keys as stored by an older release, which did not fold these characters. */
 const keys = [...'ßæœøłđðþı‘ʼ′`„−'].map(char => `a${char}b 1`)
 const shopKeys = [...keys, ...[...'’“”‐–—'].map(char => `a${char}b 1`)]
 
 forEachEngine('name keys folded by an older release', engine => {
-  const site = setUpTwoDbStoresFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
 
   test('are refolded by migration 0012, which keeps the row that already has the new key', async () => {
     const { database } = site

@@ -4,11 +4,12 @@ import type { ListAccess, MemberRole } from '../../src/lists/access.ts'
 import type { ListChangeEvent } from '../../src/lists/changes/change-log.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
-import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, TEST_SESSION_SECRET } from '../helper.ts'
+import { buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite, TEST_SESSION_SECRET } from '../helper.ts'
 
 forEachEngine('a guest', engine => {
-  const { site, deviceA, deviceB, createAccountWithItems, describeItems } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, createAccountWithItems, describeItems } = createListHelpers(site)
 
   const admitGuest = async (where: ListAccess, role: MemberRole) => {
     const sharing = createSharingService(site.stores[0], [TEST_SESSION_SECRET])

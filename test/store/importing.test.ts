@@ -3,9 +3,8 @@ import { test } from 'node:test'
 import { createImportService } from '../../src/lists/import-export/service.ts'
 import type { ImportExportItem, ListData } from '../../src/lists/import-export/types.ts'
 import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
-import { twoServerFixture } from '../helper/list-fixtures.ts'
-import { needsManyRows } from '../helper/quick-run.ts'
-import { forEachEngine } from '../helper.ts'
+import { createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, needsManyRows, setUpSuiteSite } from '../helper.ts'
 
 const item = (name: string, overrides: Partial<ImportExportItem> = {}): ImportExportItem => ({
   name,
@@ -23,7 +22,8 @@ const list = (name: string, items: ImportExportItem[] = [], isTemplate = false):
 })
 
 forEachEngine('importing lists', engine => {
-  const { site, deviceA, deviceB, view } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, view } = createListHelpers(site)
   const importer = (device = deviceA) => createImportService(device.store, device.lists)
   const importLists = (accountId: number, fileLists: ListData[], key?: string, device = deviceA) =>
     importer(device).importLists(device.db, accountId, fileLists, key)

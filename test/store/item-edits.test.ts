@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('editing items', engine => {
-  const { deviceA, deviceB, createAccountWithItems, getItem, view } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, createAccountWithItems, getItem, view } = createListHelpers(site)
 
   test('concurrent edits of different fields are all applied', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
@@ -92,7 +93,8 @@ forEachEngine('editing items', engine => {
 })
 
 forEachEngine('adding items', engine => {
-  const { deviceA, deviceB, createAccountWithItems, view, describeItems, getItem } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, createAccountWithItems, view, describeItems, getItem } = createListHelpers(site)
 
   test('merges into an existing item with the same unit, and unticks a ticked one', async () => {
     const { access, ids } = await createAccountWithItems('Leite', 'Pão')
@@ -177,7 +179,8 @@ forEachEngine('adding items', engine => {
 })
 
 forEachEngine('a form sent to release 0.2.0 and retried on this one', engine => {
-  const { deviceA, createAccountWithItems, findDigest } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, createAccountWithItems, findDigest } = createListHelpers(site)
 
   test('has the same idempotency digest in both releases', async () => {
     const { access } = await createAccountWithItems()

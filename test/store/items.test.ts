@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
-import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { buildTestItemContent, forEachEngine } from '../helper.ts'
+import { buildItem, createListHelpers } from '../helper/list-services.ts'
+import { buildTestItemContent, forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('item operations', engine => {
-  const { site, deviceA, deviceB, add, view, getItem, createAccountWithItems } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, view, getItem, createAccountWithItems } = createListHelpers(site)
 
   test('ticking and unticking set a state instead of toggling it', async () => {
     const { access, ids } = await createAccountWithItems('Leite')

@@ -2,15 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createSearchService } from '../../src/lists/search/service.ts'
 import { ACCOUNT_TABLES } from '../../src/store/tables.ts'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 /**
  * Simulates editing only the legacy `quantidade` column, as one would in phpMyAdmin, on rows that also have
  * `thousandths`.
  */
 forEachEngine('a manual edit of the legacy quantity column', engine => {
-  const { site, deviceA, deviceB, add, createAccountWithItems, getItem, describeItems } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, createAccountWithItems, getItem, describeItems } = createListHelpers(site)
 
   const createItem = async (thousandths: number) => {
     const { access } = await createAccountWithItems()

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('undo', engine => {
-  const { site, deviceA, deviceB, view, add, createAccountWithItems, createList, find, getItem, describeItems } =
-    twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, view, add, createAccountWithItems, createList, find, getItem, describeItems } =
+    createListHelpers(site)
   const undo = (where: Parameters<typeof view>[0], version: number, key?: string) =>
     deviceB.history.undo(deviceB.db, where, version, key)
 
@@ -179,7 +180,8 @@ forEachEngine('undo', engine => {
 })
 
 forEachEngine('list history', engine => {
-  const { site, deviceA, deviceB, view, add, createAccountWithItems, getItem, describeItems } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, view, add, createAccountWithItems, getItem, describeItems } = createListHelpers(site)
 
   test('lists changes with their author, newest first, in pages', async () => {
     const { access, ids } = await createAccountWithItems('a')

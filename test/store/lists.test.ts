@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
 import { createListService } from '../../src/lists/service.ts'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, reduceCaseCountInQuickRun } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, reduceCaseCountInQuickRun, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('lists', engine => {
-  const { deviceA, deviceB, site, add, createAccountWithItems, createList, describeItems, view } =
-    twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, createAccountWithItems, createList, describeItems, view } = createListHelpers(site)
   const summariseLists = async (accountId: number) => {
     const lists = await deviceB.lists.findAll(deviceB.db, accountId)
     return lists.map(({ name, isFirst, open, done }) => [name, isFirst, open, done])

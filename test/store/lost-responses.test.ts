@@ -4,9 +4,14 @@ import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createListService } from '../../src/lists/service.ts'
-import { assertAppliedAndGetVersion, buildItem } from '../helper/list-fixtures.ts'
-import { createStoreFixture } from '../helper/store-fixture.ts'
-import { createTestDatabase, forEachEngine, startFaultInjectingTcpProxy } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem } from '../helper/list-services.ts'
+import {
+  addTestAccount,
+  createTestDatabase,
+  forEachEngine,
+  openTestStore,
+  startFaultInjectingTcpProxy
+} from '../helper.ts'
 
 forEachEngine(
   'a change whose database response is lost',
@@ -28,7 +33,13 @@ forEachEngine(
         lostCount++
         return 'lose'
       })
-      const { store, accountId, retried } = await createStoreFixture(t, database.envWithPort(proxy.port))
+      const retried: string[] = []
+      const store = await openTestStore(
+        t,
+        { ...database.envWithPort(proxy.port), DB_POOL: '1' },
+        { retried: cause => retried.push(cause) }
+      )
+      const accountId = await addTestAccount(store)
       const [itemService, history, lists] = [
         createItemService(store),
         createHistoryService(store),

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { fc } from '../helper/fast-check.ts'
-import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { reduceCaseCountInQuickRun } from '../helper/quick-run.ts'
-import { forEachEngine } from '../helper.ts'
+import { buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, reduceCaseCountInQuickRun, setUpSuiteSite } from '../helper.ts'
 
 /** An item as the model tracks it. */
 interface ModelItem {
@@ -100,7 +99,8 @@ const RUNS = {
 }
 
 forEachEngine('random operations by two devices on two servers', engine => {
-  const { deviceA, deviceB, site, add, createList } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, createList } = createListHelpers(site)
   const devices = [deviceA, deviceB] as const
 
   const readList = async (device: 0 | 1, where: ListAccess): Promise<DeviceView> => {

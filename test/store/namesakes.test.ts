@@ -3,11 +3,12 @@ import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { readNamesakes } from '../../src/lists/items/namesakes.ts'
-import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('the namesakes of an addition', engine => {
-  const { site, deviceA, deviceB, add, createAccountWithItems, createList, describeItems } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, add, createAccountWithItems, createList, describeItems } = createListHelpers(site)
 
   const read = (access: ListAccess, names: readonly string[]) =>
     deviceA.db.transaction(async tx => {

@@ -8,7 +8,7 @@ import { parsePictureHashes } from '../../src/lists/pictures/hashes.ts'
 import { createPictureService } from '../../src/lists/pictures/service.ts'
 import { sweepUnusedPictures } from '../../src/lists/pictures/sweep.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
-import { assertAppliedAndGetVersion, twoServerFixture } from '../helper/list-fixtures.ts'
+import { assertAppliedAndGetVersion, createListHelpers } from '../helper/list-services.ts'
 import {
   createTempPictureFolder,
   forEachEngine,
@@ -16,13 +16,15 @@ import {
   hashTestPicture,
   listPictureFileNames,
   reduceCaseCountInQuickRun,
+  setUpSuiteSite,
   TEST_SESSION_SECRET
 } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000
 
 forEachEngine('pictures and their files', engine => {
-  const { site, deviceA, deviceB, createAccountWithItems, getItem } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, createAccountWithItems, getItem } = createListHelpers(site)
   const folder = createTempPictureFolder()
   const openSharedFolder = () =>
     openFileStore({ path: folder, isOwn: true, limitMs: 60_000 }, { onStatusChange() {}, onCorruptFile() {} })

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createStoreFixture } from '../helper/store-fixture.ts'
 import {
+  addTestAccount,
   addTestItemViaChangeLog,
   buildTestItemContent,
   createTestDatabase,
   forEachEngine,
+  openTestStore,
   type TestCleanupScope
 } from '../helper.ts'
 
@@ -15,7 +16,9 @@ forEachEngine(
   engine => {
     const setUp = async (t: TestCleanupScope) => {
       const database = await createTestDatabase(t, engine)
-      const { store, accountId, retried } = await createStoreFixture(t, database.env)
+      const retried: string[] = []
+      const store = await openTestStore(t, { ...database.env, DB_POOL: '1' }, { retried: cause => retried.push(cause) })
+      const accountId = await addTestAccount(store)
       const db = store.createSession(20_000)
       await addTestItemViaChangeLog(
         store,

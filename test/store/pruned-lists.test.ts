@@ -3,13 +3,14 @@ import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
 import { pruneExpiredData } from '../../src/pruning.ts'
-import { twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, TEST_SESSION_SECRET } from '../helper.ts'
+import { createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite, TEST_SESSION_SECRET } from '../helper.ts'
 
 const DAY_MS = 24 * 60 * 60_000
 
 forEachEngine('pruning', engine => {
-  const { site, deviceA, createList } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, createList } = createListHelpers(site)
   const pruneAfter = (days: number) => pruneExpiredData(deviceA.store, Date.now() + days * DAY_MS)
   const countRows = async (table: string, { id }: ListAccess) =>
     (await site.database.query(`select role from ${table} where list_id = ${id}`)).length

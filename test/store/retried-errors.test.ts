@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createStoreFixture } from '../helper/store-fixture.ts'
-import { addTestItemViaChangeLog, buildTestItemContent, createTestDatabase, forEachEngine } from '../helper.ts'
+import {
+  addTestAccount,
+  addTestItemViaChangeLog,
+  buildTestItemContent,
+  createTestDatabase,
+  forEachEngine,
+  openTestStore
+} from '../helper.ts'
 
 /**
  * Statements for a trigger that fails every other insert with this error code. It counts with a sequence, which is not
@@ -34,7 +40,9 @@ forEachEngine(
 
     test('is retried and applied once after a lost connection or an invalidated prepared statement', async t => {
       const database = await createTestDatabase(t, engine)
-      const { store, accountId, retried } = await createStoreFixture(t, database.env)
+      const retried: string[] = []
+      const store = await openTestStore(t, { ...database.env, DB_POOL: '1' }, { retried: cause => retried.push(cause) })
+      const accountId = await addTestAccount(store)
       const db = () => store.createSession(20_000)
       for (const [index, code] of RETRYABLE_CODES[engine].entries()) {
         for (const statement of failOnceTriggers[engine](code)) await database.query(statement)

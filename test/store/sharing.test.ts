@@ -3,11 +3,12 @@ import { test } from 'node:test'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
 import { createListHandOverOperations } from '../../src/lists/sharing/hand-over.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
-import { assertAppliedAndGetVersion, buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine, TEST_SESSION_SECRET } from '../helper.ts'
+import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite, TEST_SESSION_SECRET } from '../helper.ts'
 
 forEachEngine('a shared list', engine => {
-  const { site, deviceA, deviceB, createList, add, describeItems, view } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, deviceB, createList, add, describeItems, view } = createListHelpers(site)
   const sharing = () => createSharingService(deviceA.store, [TEST_SESSION_SECRET])
   const terms = { role: 'writer', days: 7, isReusable: false } as const
 

@@ -7,13 +7,13 @@ import { groupItemsByShop } from '../../src/lists/shops/groups.ts'
 import { createShopService, type ShopService } from '../../src/lists/shops/service.ts'
 import { EMPTY_SHOP_ORDERING } from '../../src/lists/shops/sort-order-format.ts'
 import type { Store } from '../../src/open-store.ts'
-import { forEachEngine, setUpTwoDbStoresFixture } from '../helper.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 const MINUTE_MS = 60_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('stored shop order', engine => {
-  const site = setUpTwoDbStoresFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
   let store: Store
   let shops: ShopService
   let otherServerShops: ShopService

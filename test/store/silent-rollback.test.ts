@@ -2,8 +2,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
-import { createStoreFixture } from '../helper/store-fixture.ts'
-import { buildTestItemContent, createTestDatabase, forEachEngine, startFaultInjectingTcpProxy } from '../helper.ts'
+import {
+  addTestAccount,
+  buildTestItemContent,
+  createTestDatabase,
+  forEachEngine,
+  openTestStore,
+  startFaultInjectingTcpProxy
+} from '../helper.ts'
 
 /** The command byte in the MySQL protocol. */
 const COM_STMT_PREPARE = 0x16
@@ -24,7 +30,8 @@ forEachEngine(
         if (isOpen && chunk[4] === COM_STMT_PREPARE) prepared.push(text)
         return undefined
       })
-      const { store, accountId } = await createStoreFixture(t, database.envWithPort(proxy.port))
+      const store = await openTestStore(t, { ...database.envWithPort(proxy.port), DB_POOL: '1' })
+      const accountId = await addTestAccount(store)
       const [itemService, db, list] = [
         createItemService(store),
         store.createSession(60_000),

@@ -7,13 +7,13 @@ import {
   type SuggestionService
 } from '../../src/lists/suggestions/service.ts'
 import type { Store } from '../../src/open-store.ts'
-import { forEachEngine, pluckNames, setUpTwoDbStoresFixture } from '../helper.ts'
+import { forEachEngine, pluckNames, setUpSuiteSite } from '../helper.ts'
 
 const DAY_MS = 86_400_000
 const now = Date.UTC(2026, 10, 27)
 
 forEachEngine('suggestions', engine => {
-  const site = setUpTwoDbStoresFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
   let store: Store
   let suggestions: SuggestionService
   const failures: unknown[] = []

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { buildItem, twoServerFixture } from '../helper/list-fixtures.ts'
-import { forEachEngine } from '../helper.ts'
+import { buildItem, createListHelpers } from '../helper/list-services.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 forEachEngine('migration 0018', engine => {
-  const { site, deviceA, createAccountWithItems, createList, add, view } = twoServerFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
+  const { deviceA, createAccountWithItems, createList, add, view } = createListHelpers(site)
 
   test("keeps a duplicated uid only on a list's oldest item, and changes no other list", async () => {
     const { access } = await createAccountWithItems('older', 'newer', 'newest')

@@ -4,13 +4,12 @@
 import { describe, type TestContext, test } from 'node:test'
 import { createSelfSignedCertificate } from '../../helper/certificates.ts'
 import { startInterceptingHttpProxy } from '../../helper/http-proxy.ts'
-import { createInvitationLinkViaForm } from '../../helper/invitations.ts'
 import {
+  createInvitationLinkViaForm,
   createTempFolder,
   generateAccountDetails,
   setUpSuiteSite,
-  startTestServerProcess,
-  TestBrowser
+  TestClient
 } from '../../helper.ts'
 import { expectItemsOnServer } from '../browser.ts'
 import { dropAllRequests } from '../outbox.ts'
@@ -19,7 +18,7 @@ import { type BrowserEngine, skipWithoutEngine, startWebDriverSession } from './
 
 export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'): void {
   describe(`${engine} over ${scheme}`, { skip: skipWithoutEngine(engine) ?? false }, () => {
-    const site = setUpSuiteSite('sqlite', {}, startTestServerProcess)
+    const site = setUpSuiteSite('sqlite', { server: 'own-process' })
 
     /** Signs up in a new browser, and adds the items. `client` sees the same account's data on the server. */
     async function startShopping(t: TestContext, names: string[]) {
@@ -34,7 +33,7 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
         await ana.add(name)
         await ana.expectRows(names.slice(0, index + 1).map(added => `1 ${added}`))
       }
-      const client = new TestBrowser(t, site.server)
+      const client = new TestClient(t, site.server)
       await client.login(account)
 
       /** Waits until the server and these shoppers' pages have exactly these items, and no page shows a notice. */

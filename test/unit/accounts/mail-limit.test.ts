@@ -6,8 +6,7 @@ import type { QueuedMailRow } from '../../../src/mail/queries.ts'
 import { mergeDuplicateMails, reserveMailRateLimitSlot } from '../../../src/mail/rate-limit.ts'
 import { generateRandomId } from '../../../src/shared/crypto.ts'
 import type { MailKind } from '../../../src/store/tables.ts'
-import { setUpTwoDbStoresFixture } from '../../helper/two-stores.ts'
-import { forEachEngine } from '../../helper.ts'
+import { forEachEngine, setUpSuiteSite } from '../../helper.ts'
 
 const HOUR_MS = 60 * 60_000
 
@@ -29,7 +28,7 @@ test('dots distinguish mailboxes outside Gmail', () => {
 })
 
 forEachEngine('mail rate limit', engine => {
-  const servers = setUpTwoDbStoresFixture(engine)
+  const servers = setUpSuiteSite(engine, { server: 'none' })
   const reserve = (address: string, kind: MailKind = 'password', id = generateRandomId(), server: 0 | 1 = 0) =>
     reserveMailRateLimitSlot(servers.stores[server], servers.dbSessions[server], { id, kind }, address)
   /** Tries `count` new mails at once, on both servers, and returns how many got a slot. */

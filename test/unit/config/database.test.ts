@@ -7,8 +7,13 @@ import { rootCertificates } from 'node:tls'
 import { readConfig } from '../../../src/config/config.ts'
 import type { ServerDatabaseConfig } from '../../../src/config/database-url.ts'
 import { fc } from '../../helper/fast-check.ts'
-import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
-import { createTempFolder, needsOwnProcess, runCliInChildProcess, type TestEnvVariables } from '../../helper.ts'
+import {
+  createTempFolder,
+  needsOwnProcess,
+  reduceCaseCountInQuickRun,
+  runCliInChildProcess,
+  type TestEnvVariables
+} from '../../helper.ts'
 import { CONFIG_TEST_SESSION_SECRET, getConfigErrors } from './config-errors.ts'
 
 function readDatabaseConfig(env: TestEnvVariables): ServerDatabaseConfig {

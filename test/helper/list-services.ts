@@ -3,8 +3,8 @@ import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.t
 import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService, type NewItem } from '../../src/lists/items/service.ts'
 import { createListService } from '../../src/lists/service.ts'
-import type { TestDatabaseEngine } from './engines.ts'
-import { setUpTwoDbStoresFixture, type TwoDbStoresFixture } from './two-stores.ts'
+import type { TestSiteWith } from './site.ts'
+import type { TwoTestStores } from './stores.ts'
 
 export const buildItem = (name: string, overrides: Partial<NewItem> = {}): NewItem => ({
   name,
@@ -16,7 +16,7 @@ export const buildItem = (name: string, overrides: Partial<NewItem> = {}): NewIt
 })
 
 /** Returns the store, database session and services through which a device uses one of the two web servers. */
-const createDevice = (site: TwoDbStoresFixture, server: 0 | 1) => ({
+const createDevice = (site: TwoTestStores, server: 0 | 1) => ({
   get store() {
     return site.stores[server]
   },
@@ -34,9 +34,8 @@ const createDevice = (site: TwoDbStoresFixture, server: 0 | 1) => ({
   }
 })
 
-/** Sets up two devices on two web servers that share a database, with helpers to create and read lists and items. */
-export function twoServerFixture(engine: TestDatabaseEngine) {
-  const site = setUpTwoDbStoresFixture(engine)
+/** Returns two devices, each on one of the site's two stores, with helpers to create and read lists and items. */
+export function createListHelpers(site: TestSiteWith<{ server: 'none' }>) {
   const [deviceA, deviceB] = [createDevice(site, 0), createDevice(site, 1)]
 
   const view = async (access: ListAccess) => {
@@ -50,7 +49,6 @@ export function twoServerFixture(engine: TestDatabaseEngine) {
     return outcome.items.map(({ id }) => id)
   }
   return {
-    site,
     deviceA,
     deviceB,
     view,
