@@ -66,8 +66,9 @@ export async function createServices(
       // These services learn what an account buys, and a guest has no account.
       if (change.actorId !== GUEST_ACTOR_ID) service.listen(change)
     }, onListenerError)
-    app.addHook('onClose', () => service.whenIdle())
   }
+  app.addHook('onClose', () => suggestionService.close())
+  app.addHook('onClose', () => shopService.whenIdle())
 
   const watcher = createListVersionWatcher(store, createBackgroundFailureLogger(app, 'failed to poll list versions'))
   const hintCodec = createHintCodec(config.sessionSecrets, serverState.instance)

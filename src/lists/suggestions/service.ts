@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { AppError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
@@ -18,12 +19,15 @@ export const DEFAULT_SUGGESTION_COUNT = 8
 const MIN_WORD_PREFIX_LENGTH = 3
 /** The average number of additions between two trims of an account's names. Trimming happens at random. */
 const TRIM_EVERY = 100
-/** The limit of queued score updates. Further ones are dropped, as they are while the database is unavailable. */
+/** The limit of queued score updates. Further ones are dropped. */
 const MAX_QUEUE_LENGTH = 500
 /** The most additions in one statement. It is small, because each number of rows is another prepared statement. */
 const MAX_BATCH_SIZE = 16
 /** The pause between two queued writes, which leaves the database to the requests that users wait for. */
 const PAUSE_MS = 5
+/** The pause doubles with each write that an outage fails, because such a write is lost and logs all its retries. */
+const FIRST_OUTAGE_PAUSE_MS = 250
+const MAX_OUTAGE_PAUSE_MS = 30_000
 
 /** The fields of a bought item that are stored for suggestions. */
 export interface PurchasedItem {
@@ -66,6 +70,9 @@ function selectLeadingAdditions(queue: readonly ScoreUpdate[]): SuggestionRecord
   return rows
 }
 
+/** Whether the database was unavailable, full or read-only, as opposed to rejecting this particular statement. */
+const isOutage = (error: unknown): boolean => error instanceof AppError
+
 export type SuggestionService = ReturnType<typeof createSuggestionService>
 
 export const isSameFoldedItemName = (a: string, b: string): boolean => foldItemName(a) === foldItemName(b)
@@ -94,8 +101,10 @@ export const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: ItemSu
 
 /**
  * Creates the service that learns what each account buys and suggests item names. Its writes run in the background.
- * @param onError receives the error of a failed background write
- * @param writeTimeoutMs the deadline of each write, after which the whole queue is dropped
+ * They change scores by an amount, so one that may have taken effect is not retried. A failed write drops only its own
+ * updates.
+ * @param onError receives the error of a failed background write; of consecutive failures, only the first
+ * @param writeTimeoutMs the deadline of each write, including its retries
  */
 export function createSuggestionService(
   { suggestions, members, createJobSession }: ListStore,
@@ -104,9 +113,19 @@ export function createSuggestionService(
 ) {
   const queue: ScoreUpdate[] = []
   let running = Promise.resolve()
+  const shutdown = new AbortController()
 
   const addPurchases = async (db: DbSession, rows: readonly SuggestionRecord[]): Promise<void> => {
-    await db.withRetry(() => suggestions.add(db, rows))
+    try {
+      await db.retryIfNotApplied(() => suggestions.add(db, rows))
+    } catch (error) {
+      if (rows.length === 1 || isOutage(error)) throw error
+      // The rejected statement wrote nothing, and a single row may be the cause.
+      const errors: unknown[] = []
+      for (const row of rows) await addPurchases(db, [row]).catch(rowError => errors.push(rowError))
+      if (errors.length > 0) throw errors.at(-1)
+      return
+    }
     for (const { accountId } of rows) {
       if (Math.random() * TRIM_EVERY < 1)
         await db.withRetry(() => suggestions.trim(db, accountId, MAX_NAMES_PER_ACCOUNT))
@@ -114,12 +133,14 @@ export function createSuggestionService(
   }
 
   const countBought = async (db: DbSession, row: SuggestionRecord, listId: number): Promise<void> => {
-    if (await db.withRetry(() => suggestions.addIfExists(db, row))) return
+    if (await db.retryIfNotApplied(() => suggestions.addIfExists(db, row))) return
     // On a list without members the account added the item itself, so it has dismissed the name since.
     if ((await db.withRetry(() => members.findNames(db, [listId]))).length > 0) await addPurchases(db, [row])
   }
 
   const drainQueue = async () => {
+    let isFailing = false
+    let outagePauseMs = FIRST_OUTAGE_PAUSE_MS
     for (let next = queue[0]; next; next = queue[0]) {
       const { event, row } = next
       const rows = event === 'added' ? selectLeadingAdditions(queue) : [row]
@@ -127,15 +148,25 @@ export function createSuggestionService(
         const db = createJobSession('remembering', writeTimeoutMs)
         if (event === 'added') await addPurchases(db, rows)
         else if (event === 'deleted')
-          await db.withRetry(() => suggestions.subtractLatest(db, row.accountId, row.folded))
+          await db.retryIfNotApplied(() => suggestions.subtractLatest(db, row.accountId, row.folded))
         else await countBought(db, row, event.boughtOnListId)
-        await sleep(PAUSE_MS)
-        queue.splice(0, rows.length)
+        isFailing = false
+        outagePauseMs = FIRST_OUTAGE_PAUSE_MS
       } catch (error) {
-        // The database is unavailable, or busy with requests that users wait for.
-        queue.length = 0
-        onError(error)
+        if (!isFailing) onError(error)
+        isFailing = true
+        if (isOutage(error)) {
+          // Each remaining write could delay the shutdown by its whole deadline.
+          if (shutdown.signal.aborted) {
+            queue.length = 0
+            return
+          }
+          await sleep(outagePauseMs, undefined, { signal: shutdown.signal }).catch(() => {})
+          outagePauseMs = Math.min(2 * outagePauseMs, MAX_OUTAGE_PAUSE_MS)
+        }
       }
+      await sleep(PAUSE_MS)
+      queue.splice(0, rows.length)
     }
   }
 
@@ -201,6 +232,12 @@ export function createSuggestionService(
 
     /** Resolves when the queue of background writes is empty. */
     whenIdle: (): Promise<void> => running,
+
+    /** Like `whenIdle`, but ends any pause, and drops the rest of the queue when an outage fails a write. */
+    close(): Promise<void> {
+      shutdown.abort()
+      return running
+    },
 
     /**
      * Deletes a name, unless it was bought again after `seenAt`, the time that the page showed. Returns whether it was
