@@ -201,7 +201,10 @@ export const changes = table('changes', {
   key: text('change_key').notNull(),
   /** A hash of the request, to distinguish a retry from a different request with the same idempotency key. */
   digest: text('digest').notNull(),
-  /** For a typed addition, a hash of its text. Null in other changes, and in those of release 1.0. */
+  /**
+   * A hash of a typed text or an import as it was sent, or `NO_TEXT_DIGEST`. Null in other changes. Release 1.0 never
+   * set it, and 1.1 only for a typed addition.
+   */
   textDigest: text('text_digest'),
   kind: text('kind').$type<ListChangeKind>().notNull(),
   /** The affected item, if the change concerns a single one. */

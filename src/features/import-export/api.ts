@@ -19,6 +19,7 @@ import { createOwnerListAccess, type ListAccess } from '../../lists/access.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
+import { computeImportTextDigest } from '../../lists/import-export/replay.ts'
 import {
   getImportedListVersion,
   type ImportService,
@@ -53,6 +54,15 @@ interface ImportExportApiDeps {
   importService: ImportService
   shopService: Pick<ShopService, 'findKnownNames'>
   importUploadLimiter: UploadLimiter
+}
+
+type ImportQuery = Static<typeof importQuerySchema>
+type UploadRequest = FastifyRequest<{ Body: ReceivedUpload | undefined }>
+
+/** The existing list that receives the items. */
+interface TargetList {
+  access: ListAccess
+  currency: string
 }
 
 const invalidBodyProblem = (error: FieldError): ApiProblem => {
@@ -136,31 +146,22 @@ export function registerImportExportApiRoutes(
         }
       },
       async (request, reply) => {
-        const { preview, name = '', decimal, to } = request.query as Static<typeof importQuerySchema>
+        const { preview, to } = request.query as ImportQuery
         const target = to === undefined ? undefined : await loadTarget(request, to)
-        const knownShops = await shopService.findKnownNames(request.db, getApiCaller(request).account.id)
-        const parsed = await parseUpload(request.body, {
-          ...(decimal && { decimal: decimal as DecimalSeparator }),
-          shops: knownShops,
-          expectedCurrency: target?.currency || getRequestCurrency(request)
-        })
-        request.db.resetDeadline()
-        const t = getTranslatorForLanguage(getApiLanguage(request))
-        const toRemarksJson = (all: readonly ImportLineWarning[]) =>
-          all.map(({ line, text, why }) => ({
-            line: line ?? null,
-            text,
-            detail: t(why.key, why.params)
-          }))
-        const remarks = { unread: toRemarksJson(parsed.unread), doubts: toRemarksJson(parsed.doubts) }
         if (preview === 'true') {
+          const parsed = await parseRequest(request, target)
           const lists = await withGuessedAisles(parsed.lists, getRequestLanguage(request))
-          return reply.send({ lists: lists.map(toListExportJson), ...remarks })
+          return reply.send({ lists: lists.map(toListExportJson), ...toRemarksJson(request, parsed) })
         }
 
-        const { status, lists } = target
-          ? await addToList(request, target.access, parsed.lists)
-          : await createLists(request, parsed.lists, name || t('lists.new'))
+        const textDigest = computeRequestDigest(request)
+        const { status, lists, remarks } = await importFile(request, target, textDigest).catch(async error => {
+          // The first request may have reached a release that read this file differently.
+          const replay = error instanceof ApiProblem && (await findReplay(request, target, textDigest))
+          if (!replay) throw error
+          // Remarks are not stored, and those of another parse do not describe what was imported.
+          return { status: 'already' as const, lists: replay, remarks: { unread: [], doubts: [] } }
+        })
         return setHeaderIfReplayed(reply, status)
           .status(201)
           .send({ lists: lists.flatMap(list => (list ? toListJson(request, list) : [])), ...remarks })
@@ -168,7 +169,53 @@ export function registerImportExportApiRoutes(
     )
   })
 
-  async function loadTarget(request: FastifyRequest, to: string) {
+  async function parseRequest(request: UploadRequest, target: TargetList | undefined): Promise<ParsedFile> {
+    const { decimal } = request.query as ImportQuery
+    const knownShops = await shopService.findKnownNames(request.db, getApiCaller(request).account.id)
+    return parseUpload(request.body, {
+      ...(decimal && { decimal: decimal as DecimalSeparator }),
+      shops: knownShops,
+      expectedCurrency: target?.currency || getRequestCurrency(request)
+    }).finally(() => request.db.resetDeadline())
+  }
+
+  async function importFile(request: UploadRequest, target: TargetList | undefined, textDigest: string) {
+    const parsed = await parseRequest(request, target)
+    const result = target
+      ? await addToList(request, target.access, parsed.lists, textDigest)
+      : await createLists(request, parsed.lists, textDigest)
+    return { ...result, remarks: toRemarksJson(request, parsed) }
+  }
+
+  /** Returns the lists as an earlier, identical request left them, or undefined if there was none. */
+  async function findReplay(request: UploadRequest, target: TargetList | undefined, textDigest: string) {
+    if (!request.body?.bytes?.length) return undefined
+    const { db } = request
+    const key = getIdempotencyKey(request)
+    if (target) {
+      const change = await importService.findReplayInList(db, target.access, { key, textDigest })
+      return change && [await listService.findAtVersion(db, target.access, change)]
+    }
+    const { id: accountId } = getApiCaller(request).account
+    const replay = await importService.findReplay(db, accountId, { key, textDigest })
+    const getVersion = (index: number) => importService.findImportedListVersion(db, accountId, key, index)
+    return replay && loadCreatedLists(request, replay.lists, getVersion)
+  }
+
+  async function loadCreatedLists(
+    request: FastifyRequest,
+    listIds: readonly number[],
+    getVersion: (index: number) => number | Promise<number>
+  ) {
+    const created = []
+    for (const [index, listId] of listIds.entries()) {
+      const access = createOwnerListAccess(getApiCaller(request).account.id, listId)
+      created.push(await listService.findAtVersion(request.db, access, { listId, version: await getVersion(index) }))
+    }
+    return created
+  }
+
+  async function loadTarget(request: FastifyRequest, to: string): Promise<TargetList> {
     const id = parseListId(to)
     const access = id === undefined ? undefined : await checkListAccess(request, id)
     const list = access && (await listService.find(request.db, access))
@@ -176,17 +223,22 @@ export function registerImportExportApiRoutes(
     return { access, currency: list.currency }
   }
 
-  async function addToList(request: FastifyRequest, access: ListAccess, lists: readonly ListData[]) {
+  async function addToList(
+    request: FastifyRequest,
+    access: ListAccess,
+    lists: readonly ListData[],
+    textDigest: string
+  ) {
     const items = toItemsForExistingList(lists)
     if (!items?.length) throw invalidBodyProblem({ key: items ? 'file.nothing' : 'file.tooLargeToAdd' })
-    const options = { key: getIdempotencyKey(request), merge: true, isCopy: true }
+    const options = { key: getIdempotencyKey(request), merge: true, isCopy: true, textDigest }
     const outcome = await itemService.addItems(request.db, access, items, options)
     if (!('items' in outcome)) throw problemForReason(outcome.status)
     return { status: outcome.status, lists: [await listService.findAtVersion(request.db, access, outcome)] }
   }
 
-  /** @param name the name for lists that have none in the file */
-  async function createLists(request: FastifyRequest, lists: readonly ListData[], name: string) {
+  async function createLists(request: FastifyRequest, lists: readonly ListData[], textDigest: string) {
+    const name = (request.query as ImportQuery).name || getTranslatorForLanguage(getApiLanguage(request))('lists.new')
     const checkedName = listNameForm.check({ name })
     if (!checkedName.ok)
       throw createInvalidFieldsProblem({ field: 'name', in: 'query', error: checkedName.errors.name as FieldError })
@@ -198,17 +250,28 @@ export function registerImportExportApiRoutes(
       namedLists,
       getIdempotencyKey(request),
       getRequestLanguage(request),
-      getRequestCurrency(request)
+      getRequestCurrency(request),
+      textDigest
     )
     if (!('lists' in outcome)) throw problemForReason(outcome.status)
-    const created = []
-    for (const [index, listId] of outcome.lists.entries()) {
-      const version = getImportedListVersion(namedLists[index] as ListData)
-      const access = createOwnerListAccess(accountId, listId)
-      created.push(await listService.findAtVersion(request.db, access, { listId, version }))
-    }
-    return { status: outcome.status, lists: created }
+    const getVersion = (index: number) => getImportedListVersion(namedLists[index] as ListData)
+    return { status: outcome.status, lists: await loadCreatedLists(request, outcome.lists, getVersion) }
   }
+}
+
+function computeRequestDigest({ body, query }: UploadRequest): string {
+  const { to = '', name = '', decimal = '' } = query as ImportQuery
+  return computeImportTextDigest(body?.bytes ?? '', to, name, decimal)
+}
+
+function toRemarksJson(request: FastifyRequest, { unread, doubts }: ParsedFile) {
+  const t = getTranslatorForLanguage(getApiLanguage(request))
+  const toJson = ({ line, text, why }: ImportLineWarning) => ({
+    line: line ?? null,
+    text,
+    detail: t(why.key, why.params)
+  })
+  return { unread: unread.map(toJson), doubts: doubts.map(toJson) }
 }
 
 const busyProblem = (): ApiProblem => new ApiProblem('busy', { headers: { 'retry-after': '5' } })

@@ -10,10 +10,12 @@ import {
   UPLOAD_LOST_QUERY_PARAM,
   type UploadLimiter
 } from '../../http/request/uploads.ts'
+import type { ServiceRejectionReason } from '../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
 import { formatAisle } from '../../lists/aisles/labels.ts'
+import type { ChangeApplied } from '../../lists/changes/change-log.ts'
 import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
@@ -21,6 +23,7 @@ import { normalizeLineEndings } from '../../lists/import-export/parsers/line-end
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import { type ColumnSummary, summarizeImportTables } from '../../lists/import-export/parsers/table-summary.ts'
+import { computeImportTextDigest, type ImportRequest } from '../../lists/import-export/replay.ts'
 import { type ImportService, toItemsForExistingList } from '../../lists/import-export/service.ts'
 import {
   COLUMN_ROLES,
@@ -95,6 +98,52 @@ function presentItem(item: ImportExportItem, currency: string, language: Languag
 
 const countItems = (lists: readonly ListData[]): number => lists.reduce((sum, { items }) => sum + items.length, 0)
 
+/** Identifies a confirmed import by its fields as they were sent. */
+function toImportRequest(fields: RawFormValues): ImportRequest {
+  const upload = fields[FILE_FIELD]
+  const file = isNonEmptyUpload(upload) ? upload : undefined
+  const to = rawValue(fields, 'to')
+  const parameters = ['name', 'decimal', 'columns', PACKED_TEXT_FIELD].map(name => rawValue(fields, name))
+  return {
+    key: to === '' ? formIdempotencyKey(fields, 'import') : formIdempotencyKey(fields, 'import into', to),
+    textDigest: computeImportTextDigest(
+      file?.bytes ?? rawValue(fields, TEXT_FIELD),
+      to,
+      file?.name ?? '',
+      ...parameters
+    )
+  }
+}
+
+/** Builds the response to an import that created lists. It shows `name` only if there is a single list. */
+const toCreatedOutcome = ({ status, listId, version, lists, name }: ChangeApplied<{ lists: number[]; name: string }>) =>
+  ({
+    redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
+    flash: {
+      kind: 'success',
+      key: 'flash.imported',
+      params: { count: lists.length, name },
+      undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
+    },
+    json: { status, lists }
+  }) as const
+
+/** Builds the response to an import into an existing list. */
+const toAddedOutcome = (
+  { id, name }: ImportTarget,
+  { status, listId, version, count }: ChangeApplied<{ count: number }>
+) =>
+  ({
+    redirectTo: `${listBasePath(id)}/`,
+    flash: {
+      kind: 'success',
+      key: 'flash.importedInto',
+      params: { count, name },
+      undo: { path: `${listBasePath(id)}/anular`, version }
+    },
+    json: { status, lists: [listId], version }
+  }) as const
+
 /**
  * Registers the import page: the user pastes text or uploads a file, checks a preview, and then creates the lists or
  * adds their items to an existing one.
@@ -162,6 +211,10 @@ export async function registerImportRoutes(
     uploadScope.post(IMPORT_PATH, options, async (request, reply) => {
       const fields = getFormBody(request)
       if (hasTooMuchText(fields)) throw tooLargeError()
+      const importRequest = rawValue(fields, 'do') === 'import' ? toImportRequest(fields) : undefined
+      // This comes before parsing, because the first request may have reached a release that read the text differently.
+      const replay = importRequest && (await findReplayOutcome(request, importRequest))
+      if (replay) return sendRouteOutcome(request, reply, replay)
       const input: ImportInput = {
         text: normalizeLineEndings(rawValue(fields, TEXT_FIELD)),
         name: rawValue(fields, 'name'),
@@ -208,7 +261,7 @@ export async function registerImportRoutes(
       if (input.text.length <= MAX_IMPORT_BYTES) input.tables = summarizeImportTables(input.text, parseOptions)
       if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
       input.parsed = parsed
-      if (rawValue(fields, 'do') !== 'import') {
+      if (!importRequest) {
         return sendRouteOutcome(request, reply, {
           json: () => ({ ...parsed, lists: toFrozenImportFormat(parsed.lists) }),
           page: () => renderPage(reply, input, NO_ERRORS)
@@ -219,7 +272,7 @@ export async function registerImportRoutes(
         const target = input.targets.find(({ id }) => String(id) === input.to)
         if (!target) return rejectField('to', { key: 'import.noTarget' })
         if (countItems(parsed.lists) === 0) return rejectField(TEXT_FIELD, { key: 'file.nothing' })
-        return addToList(reply, target, parsed.lists, formErrors => renderPage(reply, input, formErrors))
+        return addToList(reply, target, parsed.lists, importRequest, formErrors => renderPage(reply, input, formErrors))
       }
       const checkedName = listNameForm.check({ name: input.name })
       if (!checkedName.ok) return rejectField('name', checkedName.errors.name as FieldError)
@@ -228,32 +281,52 @@ export async function registerImportRoutes(
         request.db,
         getSignedInAccount(request).id,
         lists,
-        formIdempotencyKey(fields, 'import'),
+        importRequest.key,
         getRequestLanguage(request),
-        getRequestCurrency(request)
+        getRequestCurrency(request),
+        importRequest.textDigest
       )
-      if (!('lists' in result)) {
-        return rejectForm(request, reply, result.status, { page: formErrors => renderPage(reply, input, formErrors) })
-      }
-      const { status, listId, version } = result
-      return sendRouteOutcome(request, reply, {
-        redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
-        flash: {
-          kind: 'success',
-          key: 'flash.imported',
-          params: { count: lists.length, name: lists[0]?.name ?? '' },
-          undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
-        },
-        json: { status, lists: result.lists }
-      })
+      if (!('lists' in result))
+        return rejectOrReplay(reply, result.status, importRequest, formErrors => renderPage(reply, input, formErrors))
+      return sendRouteOutcome(request, reply, toCreatedOutcome({ ...result, name: lists[0]?.name ?? '' }))
     })
   })
+
+  /** Returns the response to an earlier, identical request, or undefined if there was none. */
+  async function findReplayOutcome(request: FastifyRequest, importRequest: ImportRequest) {
+    const to = rawValue(getFormBody(request), 'to')
+    if (to === '') {
+      const replay = await importService.findReplay(request.db, getSignedInAccount(request).id, importRequest)
+      return replay && toCreatedOutcome(replay)
+    }
+    const target = (await loadImportTargets(request, listService)).find(({ id }) => String(id) === to)
+    if (!target) return undefined
+    const replay = await importService.findReplayInList(
+      request.db,
+      await checkListAccess(request, target.id),
+      importRequest
+    )
+    return replay && toAddedOutcome(target, replay)
+  }
+
+  /** Rejects the form, unless an identical request was committed while this one was being parsed. */
+  async function rejectOrReplay(
+    reply: FastifyReply,
+    reason: ServiceRejectionReason,
+    importRequest: ImportRequest,
+    page: (formErrors: FormErrors) => Promise<unknown>
+  ) {
+    const { request } = reply
+    const replay = reason === 'reused' && (await findReplayOutcome(request, importRequest))
+    return replay ? sendRouteOutcome(request, reply, replay) : rejectForm(request, reply, reason, { page })
+  }
 
   /** Merges the items of all parsed lists into an existing list, as one change that the list's undo route reverts. */
   async function addToList(
     reply: FastifyReply,
-    { id, name }: ImportTarget,
+    target: ImportTarget,
     lists: readonly ListData[],
+    importRequest: ImportRequest,
     page: (formErrors: FormErrors) => Promise<unknown>
   ) {
     const { request } = reply
@@ -261,8 +334,8 @@ export async function registerImportRoutes(
       sendRouteOutcome(request, reply, { status: 409, error, errors: { to: fieldError }, page })
     const items = toItemsForExistingList(lists)
     if (!items) return rejectTarget({ key: 'file.tooLargeToAdd' }, 'too_large')
-    const result = await itemService.addItems(request.db, await checkListAccess(request, id), items, {
-      key: formIdempotencyKey(getFormBody(request), 'import into', id),
+    const result = await itemService.addItems(request.db, await checkListAccess(request, target.id), items, {
+      ...importRequest,
       merge: true,
       isCopy: true
     })
@@ -271,19 +344,8 @@ export async function registerImportRoutes(
       const key = another ? 'import.severalCurrencies' : 'import.otherCurrency'
       return rejectTarget({ key, params: { currency } }, 'other_currency')
     }
-    if (!('items' in result)) return rejectForm(request, reply, result.status, { page })
-    const { status, listId, version } = result
-    const base = listBasePath(id)
-    return sendRouteOutcome(request, reply, {
-      redirectTo: `${base}/`,
-      flash: {
-        kind: 'success',
-        key: 'flash.importedInto',
-        params: { count: items.length, name },
-        undo: { path: `${base}/anular`, version }
-      },
-      json: { status, lists: [listId], version }
-    })
+    if (!('items' in result)) return rejectOrReplay(reply, result.status, importRequest, page)
+    return sendRouteOutcome(request, reply, toAddedOutcome(target, { ...result, count: items.length }))
   }
 
   /**

@@ -9,7 +9,7 @@ import { showsAisles, sortItemsByAisle, splitByAisle } from '../../lists/aisles/
 import { parseListVersion } from '../../lists/ids.ts'
 import { stemItemName } from '../../lists/items/name-stems.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
-import { type ItemService, type NewItem, toNewItem } from '../../lists/items/service.ts'
+import { type ItemService, type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
@@ -101,16 +101,20 @@ export function registerUsualItemsRoutes(
     (request, reply) => renderPage(request, reply, getSearchText(request.query), NO_ERRORS)
   )
 
+  /** @param items undefined if `typed` cannot be parsed, although an earlier release may have accepted it */
   const addAndRespond = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    items: readonly NewItem[],
-    { key, redirectTo }: { key: string | undefined; redirectTo: string }
+    items: readonly NewItem[] | undefined,
+    { key, typed, redirectTo }: { key: string | undefined; typed?: TypedRequest; redirectTo: string }
   ) => {
     const { db, list } = request
-    if (items.length === 0) return rejectEmptySelection(request, reply)
+    if (items?.length === 0) return rejectEmptySelection(request, reply)
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
-    const result = await itemService.addEnteredItems(db, list, items, { key, merge: true, isUserEntry: true, shop: '' })
+    const result = items
+      ? await itemService.addEnteredItems(db, list, items, { key, typed, merge: true, isUserEntry: true, shop: '' })
+      : typed && (await itemService.replayTypedAddition(db, list, key, typed))
+    if (!result) throw badRequestError('bad_field')
     if (result.status === 'again') {
       // Another user added them first, or the page was out of date.
       return sendRouteOutcome(request, reply, {
@@ -139,9 +143,11 @@ export function registerUsualItemsRoutes(
 
   scope.post(USUAL_ITEMS_PATH, options, (request, reply) => {
     const fields = getFormBody(request)
-    return addAndRespond(request, reply, parseSelectedEntries(fields).map(toNewItem), {
+    const texts = getEntryValues(fields).map(String)
+    return addAndRespond(request, reply, parseSelectedEntries(fields)?.map(toNewItem), {
       // The idempotency key includes the items, because the user may go back to the page and select others.
-      key: formIdempotencyKey(fields, 'usual', ...getEntryValues(fields).map(String)),
+      key: formIdempotencyKey(fields, 'usual', ...texts),
+      typed: { text: texts.join('\n'), variant: 'usual' },
       redirectTo: `${request.list.base}/${fields.offer === undefined ? '' : '?habituais=1'}`
     })
   })
@@ -160,7 +166,8 @@ export function registerUsualItemsRoutes(
 
   scope.post(`${USUAL_ITEMS_PATH}/esquecer`, options, async (request, reply) => {
     const fields = getFormBody(request)
-    const names = parseSelectedEntries(fields).map(({ name }) => name)
+    const names = parseSelectedEntries(fields)?.map(({ name }) => name)
+    if (!names) throw badRequestError('bad_field')
     if (names.length === 0) return rejectEmptySelection(request, reply)
     const { db, list } = request
     const seenAt = parseEpochMs(fields.seen) ?? 0
@@ -180,16 +187,15 @@ export function registerUsualItemsRoutes(
 
 const getEntryValues = ({ entry = [] }: RawFormValues): unknown[] => [entry].flat()
 
-/**
- * Parses the selected checkboxes as items.
- * @throws AppError bad_field for values that the page never sends
- */
-function parseSelectedEntries(fields: RawFormValues): ParsedLine[] {
+/** Parses the selected checkboxes as items. Returns undefined for values that the page never sends. */
+function parseSelectedEntries(fields: RawFormValues): ParsedLine[] | undefined {
   const texts = getEntryValues(fields)
-  if (texts.length > PAGE_SIZE) throw badRequestError('bad_field')
-  return texts.flatMap(text => {
+  if (texts.length > PAGE_SIZE) return undefined
+  const entries: ParsedLine[] = []
+  for (const text of texts) {
     const parsed = typeof text === 'string' ? parseQuickEntryText(text) : undefined
-    if (!parsed?.ok) throw badRequestError('bad_field')
-    return parsed.entries
-  })
+    if (!parsed?.ok) return undefined
+    entries.push(...parsed.entries)
+  }
+  return entries
 }

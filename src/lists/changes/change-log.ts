@@ -18,7 +18,7 @@ export interface ChangeRequest {
   key: string
   /** A digest of the request's parameters, 43 characters. */
   digest: string
-  /** For a typed addition, a digest of its text. See `createTextReplayFinder`. */
+  /** A digest of a typed text or an import as it was sent. See `createTextReplayFinder` and `ImportRequest`. */
   textDigest?: string
   at: number
 }
@@ -70,6 +70,9 @@ type ChangeListener = (change: ListChangeEvent) => void
  */
 const toStoredKey = (operation: string): string =>
   /^[\w-]{1,42}$/.test(operation) ? operation : computeSha256Digest(operation)
+
+/** Derives the stored key of one of a request's further changes. */
+const toPartKey = (storedKey: string, part: string): string => computeSha256Digest(storedKey, part)
 
 /**
  * Creates a change request with a digest of `digestParts`, the request's parameters. Generates an idempotency key if
@@ -302,9 +305,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
           const change = await recordChange(
             db,
             tx,
-            part === undefined
-              ? changeRequest
-              : { ...changeRequest, key: computeSha256Digest(changeRequest.key, part) },
+            part === undefined ? changeRequest : { ...changeRequest, key: toPartKey(changeRequest.key, part) },
             list,
             currentDraft
           )
@@ -330,6 +331,12 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     ): Promise<(RecordedChange & { kind: ListChangeKind; textDigest: string | null }) | undefined> {
       const found = await findByKey(db, accountId, toStoredKey(key))
       return found && { ...toRecordedChange(found), kind: found.kind, textDigest: found.textDigest }
+    },
+
+    /** Returns whether the request with this idempotency key recorded a change for this `part`. See `applyToLists`. */
+    async hasPart(db: Db, accountId: number, key: string, part: string): Promise<boolean> {
+      const matchesKey = and(eq(changes.accountId, accountId), eq(changes.key, toPartKey(toStoredKey(key), part)))
+      return (await db.select({ version: changes.version }).from(changes).where(matchesKey)).length > 0
     },
 
     /** Runs `applyToLists` for a single list, which is locked before `work` runs. */

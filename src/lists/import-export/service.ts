@@ -22,6 +22,7 @@ import { withCanonicalPricePer } from '../prices/unit-change.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
 import { splitIntoChanges } from './change-batches.ts'
+import { createImportReplayOperations, formatAdditionPart } from './replay.ts'
 import type { ImportExportItem, ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
@@ -85,11 +86,14 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
   const { lists, changes, history } = store
 
   return {
+    ...createImportReplayOperations(store),
+
     /**
      * Creates the lists with their items, and returns their ids in `lists`, in the given order. The returned change is
      * the one that created the last list.
      * @param importedLists must not be empty
      * @param localeCurrency the currency of a list that has prices and names none
+     * @param textDigest the digest of the request as it was sent, by which `findReplay` recognises a retry
      */
     async importLists(
       db: DbSession,
@@ -97,9 +101,11 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       importedLists: readonly ListData[],
       key?: string,
       language?: Language,
-      localeCurrency = FALLBACK_CURRENCY
+      localeCurrency = FALLBACK_CURRENCY,
+      textDigest?: string
     ): Promise<ChangeApplied<{ lists: number[] }> | ChangeRejected | ListLimitExceeded> {
       const changeRequest = createChangeRequest(accountId, key, 'import', toDigestInput(importedLists))
+      if (textDigest) changeRequest.textDigest = textDigest
       const completedLists = await withGuessedAisles(importedLists, language)
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
         await assertCanOwnMoreLists(tx, accountId, importedLists.length, changeRequest.at)
@@ -123,7 +129,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
             const listAtAddition = { ...list, version: 2 + index }
             const ids = await listWriter.add(tx, listAtAddition, contents)
             const added = contents.map((after, at) => ({ id: ids[at] as number, before: null, after })).reverse()
-            const part = `items of ${listIds.length}${index > 0 ? ` ${index}` : ''}`
+            const part = formatAdditionPart(listIds.length - 1, index)
             await recordChange(listAtAddition, { kind: 'add', detail: { items: added } }, part)
             allContents.push(...contents.toReversed())
           }

@@ -1,3 +1,4 @@
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -82,6 +83,8 @@ interface AddOptions {
   merge?: boolean
   /** Set if the items come from another list, so their aisles yield to this list's corrections and items. */
   isCopy?: boolean
+  /** For an import, the digest of the request as it was sent. */
+  textDigest?: string
 }
 
 interface AddEnteredOptions extends AddOptions {
@@ -113,6 +116,9 @@ const reportAllDuplicates = (
   { items }: ChangeDetail
 ): ChangeApplied<AddItemsResult> | AllDuplicates =>
   items.length === 0 && change.again ? { status: 'again', again: change.again, change } : change
+
+/** Marks an API client's addition of items, which would otherwise look like an import that release 1.1 stored. */
+const NO_TEXT_DIGEST = computeSha256Digest('no text')
 
 export function createAddItemOperations(store: ListStore) {
   const { changes } = store
@@ -151,7 +157,8 @@ export function createAddItemOperations(store: ListStore) {
       shop: defaultShop,
       insteadOf = [],
       alwaysUsesKey = false,
-      typed
+      typed,
+      textDigest
     }: AddEnteredOptions
   ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection | AllDuplicates> => {
     const uids = added.flatMap(({ uid }) => uid ?? [])
@@ -172,6 +179,7 @@ export function createAddItemOperations(store: ListStore) {
     if (legacyDigest !== undefined) changeRequest.digest = legacyDigest
     if (!added.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
     if (typed) changeRequest.textDigest = computeTextDigest(list, typed)
+    else if (textDigest) changeRequest.textDigest = textDigest
     const contents = added.map(item => toContent({ ...item, shop: item.shop || (defaultShop ?? '') }, changeRequest.at))
     const { language, localeCurrency } = list
     const shops = new Map<number, string>()
@@ -239,7 +247,9 @@ export function createAddItemOperations(store: ListStore) {
   return {
     /** Adds items atomically, as one change. */
     addItems: (db: DbSession, list: ListAccess, added: readonly NewItem[], options: AddOptions = {}) =>
-      add(db, list, added, options) as Promise<ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection>,
+      add(db, list, added, { textDigest: NO_TEXT_DIGEST, ...options }) as Promise<
+        ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
+      >,
 
     /** Adds items like `addItems`, with extra options for text that a user entered. */
     addEnteredItems: add,

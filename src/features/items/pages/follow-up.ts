@@ -37,21 +37,21 @@ export function registerFollowUpButtonRoute(
     const value = rawValue(fields, FOLLOW_UP_BUTTON_TARGET.field)
     const followUp = parseFollowUpButtonValue(value)
     const insteadOf = parseNumericIds(followUp?.ids)
-    const parsed = parseQuickEntryText(followUp?.text ?? '')
-    if (!insteadOf || !parsed.ok) throw badRequestError()
+    if (!insteadOf) throw badRequestError()
+    const key = getRowButtonIdempotencyKey(fields, 'more', value)
+    const typed = { text: followUp?.text ?? '' }
+    const parsed = parseQuickEntryText(typed.text)
+    // An earlier release may have accepted this text.
+    const replay = parsed.ok ? undefined : await itemService.replayTypedAddition(db, list, key, typed)
+    if (!parsed.ok && !replay) throw badRequestError()
     const also = await saveTicksSentWithOtherAction(itemService, request)
-    const items = parsed.entries.map(toNewItem)
-    const result = await itemService.addEnteredItems(db, list, items, {
-      key: getRowButtonIdempotencyKey(fields, 'more', value),
-      merge: true,
-      insteadOf,
-      typed: { text: followUp?.text ?? '' },
-      isUserEntry: insteadOf.length > 0
-    })
+    const items = parsed.ok ? parsed.entries.map(toNewItem) : []
+    const addOptions = { key, merge: true, insteadOf, typed, isUserEntry: insteadOf.length > 0 }
+    const result = replay ?? (await itemService.addEnteredItems(db, list, items, addOptions))
     const redirectTo = buildListUrlWithDraft(list, fields)
     if (!('items' in result || 'again' in result)) return rejectAction(request, reply, result.status, { redirectTo })
     const response = buildAddItemsResponse(request, legacyListJson, result, {
-      items,
+      items: ('items' in result ? result : result.change)?.recorded ?? items,
       isQuick: true,
       unusedWords: [],
       alternatives: []

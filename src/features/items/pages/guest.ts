@@ -104,8 +104,13 @@ export async function registerGuestLinkRoutes(
     if (!('items' in result || 'again' in result)) {
       return { rejection: rejectForm(request, reply, result.status, { page, field: 'entry' }) }
     }
+    const recorded = ('items' in result ? result : result.change)?.recorded
     return {
-      message: describeAddItemsResult(request, result, { items, isQuick: true, unusedWords: parsed.ignored })
+      message: describeAddItemsResult(request, result, {
+        items: recorded ?? items,
+        isQuick: true,
+        unusedWords: parsed.ignored
+      })
     }
   }
 
