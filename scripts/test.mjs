@@ -40,10 +40,10 @@ const ON_DEMAND_PROGRAMS = {
 const mustHaveAll = isAll && Boolean(process.env.CI)
 
 /**
- * The Node.js flags for a quick run. A process that runs for a second or two ends before V8's optimising compiler pays
- * off.
+ * The Node.js flags for a quick run. Its processes end before V8's optimising compiler pays off, and a larger young
+ * generation saves a tenth of their CPU time.
  */
-const QUICK_NODE_FLAGS = ['--no-opt']
+const QUICK_NODE_FLAGS = ['--no-opt', '--max-semi-space-size=64']
 
 /** The file from which .ci/stages.sh takes the failures for its summary. */
 const failuresFile = process.env.CARRINHO_CI_FAILURES
@@ -78,7 +78,9 @@ const selectTestFiles = searchPaths =>
  * The number of test files from one folder that share a process, because loading their common modules takes longer than
  * most files' tests.
  */
-const FILES_PER_PROCESS = 8
+const FILES_PER_PROCESS = 24
+
+const getTopFolder = file => file.split('/')[1]
 
 /** Groups the test files by folder, and writes one temporary entry file per group that imports its files. */
 function groupTestFiles(files) {
@@ -86,11 +88,11 @@ function groupTestFiles(files) {
   const groups = []
   for (const file of files) {
     const last = groups.at(-1)
-    if (last && last.length < FILES_PER_PROCESS && dirname(last[0]) === dirname(file)) last.push(file)
+    if (last && last.length < FILES_PER_PROCESS && getTopFolder(last[0]) === getTopFolder(file)) last.push(file)
     else groups.push([file])
   }
   const paths = groups.map((group, n) => {
-    const path = join(folder, `${n}.mjs`)
+    const path = join(folder, `${String(n).padStart(3, '0')}.mjs`)
     writeFileSync(path, group.map(file => `import '${pathToFileURL(join(root, file))}'\n`).join(''))
     return path
   })

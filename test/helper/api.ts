@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import type { Agent } from 'node:http'
 import type { ItemResponseBody, ListChangesResponseBody } from './api-responses.ts'
+import type { TestDatabase } from './databases.ts'
 import { assertMatchesOpenApi } from './openapi.ts'
 import { sendTestRequest, type TestRequestHeaders, type TestResponse } from './requests.ts'
-import type { TestSite } from './site.ts'
 
 export interface ApiRequestOptions {
   body?: unknown
@@ -67,7 +67,7 @@ export function createApiMethods(client: { url: string }, agent: Agent, token: s
 
 /** Creates an API token like `carrinho token add`, but in this process, because tests create many tokens. */
 export async function createTestApiToken(
-  { database }: Pick<TestSite, 'database'>,
+  { database }: { database: TestDatabase },
   email: string,
   scope: 'read' | 'write' = 'read'
 ): Promise<string> {

@@ -5,13 +5,15 @@ import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { computeSha256Digest } from '../../src/shared/crypto.ts'
 import {
-  type ApiClient,
   assertProblemResponse,
   buildMultipartForm,
+  countTableRows,
+  createTestUser,
   extractVisibleText,
   forEachEngine,
-  setUpSuiteApiSite,
-  type TestBrowser,
+  setUpSuiteSite,
+  type TestApi,
+  type TestClient,
   type TestResponse
 } from '../helper.ts'
 
@@ -24,7 +26,7 @@ const toTextDigest = (file: string, ...parameters: string[]) =>
   computeSha256Digest('import', computeSha256Digest(file), ...parameters)
 
 forEachEngine('retries of a request that is now parsed differently', engine => {
-  const { site, createUser, countRows } = setUpSuiteApiSite(engine)
+  const site = setUpSuiteSite(engine)
 
   /**
    * Gives the changes of the latest account that has any the digest of another parse.
@@ -39,14 +41,14 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
 
   /** Sends a request, and asserts that it records no change. */
   async function retry(send: () => Promise<TestResponse>) {
-    const before = await countRows('changes')
+    const before = await countTableRows(site.database, 'changes')
     const response = await send()
-    assert.equal(await countRows('changes'), before)
+    assert.equal(await countTableRows(site.database, 'changes'), before)
     return response
   }
 
-  const importByApi = (apiClient: ApiClient, raw: string, query = '', key = 'k') =>
-    apiClient.post(`/import${query}`, undefined, {
+  const importByApi = (api: TestApi, raw: string, query = '', key = 'k') =>
+    api.post(`/import${query}`, undefined, {
       raw,
       headers: { 'content-type': 'text/plain', 'idempotency-key': key }
     })
@@ -58,7 +60,7 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     assert.deepEqual(response.json(), first.json())
   }
 
-  function importByPage(client: TestBrowser, fields: Record<string, string>, file = '') {
+  function importByPage(client: TestClient, fields: Record<string, string>, file = '') {
     const { type, body } = buildMultipartForm(
       { csrf_token: client.csrf() ?? '', operation: 'k', do: 'import', ...fields },
       [{ field: 'file', name: file && 'Casa.txt', bytes: Buffer.from(file) }]
@@ -67,7 +69,7 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
   }
 
   /** Follows the redirect, and returns its URL with the message about the import. */
-  async function readPageOutcome(client: TestBrowser, response: TestResponse) {
+  async function readPageOutcome(client: TestClient, response: TestResponse) {
     assert.equal(response.status, 303, extractVisibleText(response.text))
     const location = response.headers.location ?? ''
     const page = await client.get(location, { 'accept-language': 'en' })
@@ -81,43 +83,43 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     const destination = to ? 'into a list' : 'as new lists'
 
     test(`the API replays an import ${destination} with the lists as they were imported`, async t => {
-      const { apiClient } = await createUser(t)
-      const send = () => importByApi(apiClient, `${TWO_LISTS}\n\n# Vazia\n`, query)
+      const { api } = await createTestUser(t, site)
+      const send = () => importByApi(api, `${TWO_LISTS}\n\n# Vazia\n`, query)
       const first = await send()
       const [list] = (first.json() as { lists: { id: string }[] }).lists
-      assert.equal((await apiClient.post(`/lists/${list?.id}/items`, { name: 'Alho' })).status, 201)
+      assert.equal((await api.post(`/lists/${list?.id}/items`, { name: 'Alho' })).status, 201)
       await simulateOtherParser()
       await assertApiReplay(first, send)
     })
 
     test(`the API replays an import ${destination} whose file now gives other lists, or is rejected`, async t => {
-      const { apiClient } = await createUser(t)
-      assertProblemResponse(await importByApi(apiClient, UNREADABLE, query), 400, 'invalid')
-      const first = await importByApi(apiClient, TWO_LISTS, query)
+      const { api } = await createTestUser(t, site)
+      assertProblemResponse(await importByApi(api, UNREADABLE, query), 400, 'invalid')
+      const first = await importByApi(api, TWO_LISTS, query)
       for (const file of [ONE_LIST, UNREADABLE]) {
         await simulateOtherParser(toTextDigest(file, to, '', ''))
-        await assertApiReplay(first, () => importByApi(apiClient, file, query))
+        await assertApiReplay(first, () => importByApi(api, file, query))
       }
     })
 
     test(`the API replays an import ${destination} that an older release stored, whatever the file`, async t => {
-      const { apiClient } = await createUser(t)
-      const first = await importByApi(apiClient, TWO_LISTS, query)
+      const { api } = await createTestUser(t, site)
+      const first = await importByApi(api, TWO_LISTS, query)
       await simulateOtherParser(null)
       for (const file of [TWO_LISTS, ONE_LIST, UNREADABLE])
-        await assertApiReplay(first, () => importByApi(apiClient, file, query))
+        await assertApiReplay(first, () => importByApi(api, file, query))
     })
 
     test(`the API rejects the key of an import ${destination} with another file or other parameters`, async t => {
-      const { apiClient } = await createUser(t)
-      await importByApi(apiClient, ONE_LIST, query)
+      const { api } = await createTestUser(t, site)
+      await importByApi(api, ONE_LIST, query)
       await simulateOtherParser()
       for (const [file, otherQuery] of [
         [TWO_LISTS, query],
         [ONE_LIST, `${query}${to ? '&' : '?'}decimal=comma`],
         [ONE_LIST, to ? '' : '?to=first']
       ] as const)
-        assertProblemResponse(await retry(() => importByApi(apiClient, file, otherQuery)), 422, 'key_reused')
+        assertProblemResponse(await retry(() => importByApi(api, file, otherQuery)), 422, 'key_reused')
     })
 
     test(`the page replays an import ${destination} of a text or a file, and rejects its key for another`, async t => {
@@ -125,7 +127,7 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
         [ONE_LIST, ''],
         ['', TWO_LISTS]
       ] as const) {
-        const { client } = await createUser(t)
+        const client = await createTestUser(t, site)
         const first = await readPageOutcome(client, await importByPage(client, { to, text }, file))
         await simulateOtherParser()
         const response = await retry(() => importByPage(client, { to, text }, file))
@@ -136,7 +138,7 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     })
 
     test(`the page replays an import ${destination} whose text now gives other lists, or is rejected`, async t => {
-      const { client } = await createUser(t)
+      const client = await createTestUser(t, site)
       const first = await readPageOutcome(client, await importByPage(client, { to, text: `${ONE_LIST}\nalho` }))
       for (const text of [TWO_LISTS, UNREADABLE]) {
         for (const textDigest of [toTextDigest(text, to, '', '', '', '', ''), null]) {
@@ -148,29 +150,29 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
   }
 
   test('the API rejects an import with a key that was used for another kind of change', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const withKey = (key: string) => ({ headers: { 'idempotency-key': key } })
-    const list = (await apiClient.post('/lists', { name: 'Casa' }, withKey('list'))).json() as { id: string }
-    await apiClient.post('/lists/first/add', { items: [{ name: 'Sal' }] }, withKey('items'))
-    await apiClient.post('/lists/first/items', { id: randomUUID(), name: 'Mel' }, withKey('with-id'))
-    await importByApi(apiClient, ONE_LIST, `?to=${list.id}`, 'other-list')
+    const list = (await api.post('/lists', { name: 'Casa' }, withKey('list'))).json() as { id: string }
+    await api.post('/lists/first/add', { items: [{ name: 'Sal' }] }, withKey('items'))
+    await api.post('/lists/first/items', { id: randomUUID(), name: 'Mel' }, withKey('with-id'))
+    await importByApi(api, ONE_LIST, `?to=${list.id}`, 'other-list')
     await simulateOtherParser(null)
-    await apiClient.post('/lists/first/items', { name: 'Alho' }, withKey('item'))
-    await apiClient.post('/lists/first/add', { text: 'Pão' }, withKey('text'))
+    await api.post('/lists/first/items', { name: 'Alho' }, withKey('item'))
+    await api.post('/lists/first/add', { text: 'Pão' }, withKey('text'))
     for (const key of ['list', 'items', 'with-id', 'other-list', 'item', 'text']) {
       for (const query of ['', '?to=first'])
-        assertProblemResponse(await retry(() => importByApi(apiClient, ONE_LIST, query, key)), 422, 'key_reused')
+        assertProblemResponse(await retry(() => importByApi(api, ONE_LIST, query, key)), 422, 'key_reused')
     }
   })
 
   test('a retry that is parsed as before has the same unread lines, and a preview is never a replay', async t => {
-    const { apiClient } = await createUser(t)
+    const { api } = await createTestUser(t, site)
     const file = 'Artigo;Quantidade\nsal;1\n;2'
-    const first = await importByApi(apiClient, file)
+    const first = await importByApi(api, file)
     assert.equal((first.json() as { unread: unknown[] }).unread.length, 1)
-    await assertApiReplay(first, () => importByApi(apiClient, file))
+    await assertApiReplay(first, () => importByApi(api, file))
     await simulateOtherParser(null)
-    assert.equal((await retry(() => importByApi(apiClient, file, '?preview=true'))).status, 200)
+    assert.equal((await retry(() => importByApi(api, file, '?preview=true'))).status, 200)
   })
 
   const REJECTED_LINE = 'a'.repeat(300)
@@ -191,7 +193,7 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     }
   ]) {
     test(`${title} is replayed if its text is now parsed differently, or rejected`, async t => {
-      const { client } = await createUser(t)
+      const client = await createTestUser(t, site)
       const send = (text: string) => client.postJson(path, { operation: 'k', ...toFields(text) })
       const getVersion = (response: TestResponse) => (response.json() as { version: number }).version
       assert.equal((await send(REJECTED_LINE)).status, 400)

@@ -5,14 +5,14 @@ import { getPurchaseRecencyScore, suggestionQueries } from '../../src/lists/sugg
 import { createSuggestionService } from '../../src/lists/suggestions/service.ts'
 import { databaseUnavailableError } from '../../src/shared/errors.ts'
 import { StatementTimeout } from '../../src/store/pool/errors.ts'
-import { forEachEngine, setUpTwoDbStoresFixture } from '../helper.ts'
+import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 const now = Date.UTC(2026, 10, 27)
 const purchase = (name: string) => ({ name, shop: '', unit: '', thousandths: 1000 })
 const buildPurchases = (length: number) => Array.from({ length }, (_, n) => purchase(`Artigo ${n}`))
 
 forEachEngine('the queue of suggestion updates', engine => {
-  const site = setUpTwoDbStoresFixture(engine)
+  const site = setUpSuiteSite(engine, { server: 'none' })
   let lastAccount = 0
 
   /** Creates a service with some of its queries replaced. */
