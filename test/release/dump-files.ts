@@ -1,4 +1,5 @@
 // The stored dumps: for each release and engine a database, and a JSON file with what that release returned for it.
+// All are compressed with gzip.
 
 import assert from 'node:assert/strict'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
@@ -54,12 +55,29 @@ export function setFakeTestClock(t: TestContext, nowMs: number): TestEnvVariable
 
 const getFolder = (commit: string) => join(import.meta.dirname, 'dumps', commit)
 const getDumpPath = (commit: string, engine: TestDatabaseEngine) =>
-  join(getFolder(commit), engine === 'sqlite' ? 'sqlite.db.gz' : `${engine}.sql`)
+  join(getFolder(commit), engine === 'sqlite' ? 'sqlite.db.gz' : `${engine}.sql.gz`)
 export const getReleaseDumpManifestPath = (commit: string, engine: TestDatabaseEngine): string =>
-  join(getFolder(commit), `${engine}.json`)
+  join(getFolder(commit), `${engine}.json.gz`)
 const getEmbeddedPath = ({ env }: TestDatabase) => join(String(env.DATA_DIR), 'carrinho.db')
 
-/** Dumps a database. SQLite may have a write-ahead log, so it is copied with `vacuum into`. */
+const readCompressed = async (path: string) => gunzipSync(await readFile(path))
+const writeCompressed = (path: string, content: Buffer | string) => writeWithFolder(path, gzipSync(content))
+
+export const readCompressedJson = async <Value>(path: string): Promise<Value> =>
+  JSON.parse(String(await readCompressed(path)))
+export const writeCompressedJson = (path: string, value: unknown): Promise<void> =>
+  writeCompressed(path, `${JSON.stringify(value, undefined, 2)}\n`)
+
+/** SQLite may have a write-ahead log, so it is copied with `vacuum into`. */
+export async function writeSqliteDump(t: TestCleanupScope, database: TestDatabase, path: string): Promise<void> {
+  const copy = join(await createTempFolder(t), 'dump')
+  await database.query('vacuum into ?', [copy])
+  await writeCompressed(path, await readFile(copy))
+}
+
+export const restoreSqliteDump = async (database: TestDatabase, path: string): Promise<void> =>
+  writeWithFolder(getEmbeddedPath(database), await readCompressed(path))
+
 export async function writeReleaseDump(
   t: TestCleanupScope,
   commit: string,
@@ -67,12 +85,10 @@ export async function writeReleaseDump(
   manifest: ReleaseDumpManifest
 ): Promise<void> {
   const { engine } = database
-  const copy = join(await createTempFolder(t), 'dump')
-  await mkdir(getFolder(commit), { recursive: true })
   if (engine === 'sqlite') {
-    await database.query('vacuum into ?', [copy])
-    await writeFile(getDumpPath(commit, engine), gzipSync(await readFile(copy)))
+    await writeSqliteDump(t, database, getDumpPath(commit, engine))
   } else {
+    const copy = join(await createTempFolder(t), 'dump')
     const url = new URL(String(database.url))
     const command =
       engine === 'mariadb'
@@ -81,9 +97,9 @@ export async function writeReleaseDump(
     runCommandWithFileStdio(command, { ...process.env, MYSQL_PWD: url.password }, { stdout: copy })
     // Older clients reject these lines, which only restrict what the client may execute.
     const sql = (await readFile(copy, 'utf8')).replace(/^(\\(un)?restrict |\/\*M?!999999).*\n/gm, '')
-    await writeFile(getDumpPath(commit, engine), sql)
+    await writeCompressed(getDumpPath(commit, engine), sql)
   }
-  await writeFile(getReleaseDumpManifestPath(commit, engine), `${JSON.stringify(manifest, undefined, 2)}\n`)
+  await writeCompressedJson(getReleaseDumpManifestPath(commit, engine), manifest)
 }
 
 /** Restores a dump into a new database and a new folder of pictures, without migrating. */
@@ -92,11 +108,11 @@ export async function restoreReleaseDump(
   commit: string,
   engine: TestDatabaseEngine
 ): Promise<{ database: TestDatabase; filesDir: string; manifest: ReleaseDumpManifest }> {
-  const manifest: ReleaseDumpManifest = JSON.parse(await readFile(getReleaseDumpManifestPath(commit, engine), 'utf8'))
+  const manifest = await readCompressedJson<ReleaseDumpManifest>(getReleaseDumpManifestPath(commit, engine))
   const database = await createTestDatabase(t, engine, { migrate: false })
   const dump = getDumpPath(commit, engine)
   if (engine === 'sqlite') {
-    await writeWithFolder(getEmbeddedPath(database), gunzipSync(await readFile(dump)))
+    await restoreSqliteDump(database, dump)
   } else {
     assert.ok(database.url)
     const url = new URL(database.url)
@@ -104,7 +120,9 @@ export async function restoreReleaseDump(
       engine === 'mariadb'
         ? ['mariadb', ...buildMariadbClientArgs(url), url.pathname.slice(1)]
         : ['psql', '--no-psqlrc', '--set=ON_ERROR_STOP=1', url.href]
-    runCommandWithFileStdio(command, { ...process.env, MYSQL_PWD: url.password }, { stdin: dump })
+    const sqlPath = join(await createTempFolder(t), 'dump.sql')
+    await writeFile(sqlPath, await readCompressed(dump))
+    runCommandWithFileStdio(command, { ...process.env, MYSQL_PWD: url.password }, { stdin: sqlPath })
   }
   const filesDir = await createTempFolder(t)
   for (const [path, base64] of Object.entries(manifest.files)) {
