@@ -6,10 +6,10 @@ import type { TestAccountDetails, TestClient } from '../helper.ts'
 
 /**
  * The folder with pages and scripts of earlier releases as their servers sent them, in one subfolder per commit. The
- * list page has the items "Leite" and "Pão". To add a release, check it out, start it, save `/carrinho/` and the files
- * of `dist/static` that it references, and replace account-specific values with `~…~` placeholders.
+ * list page has the items "Leite" and "Pão". Account-specific values are `~…~` placeholders.
+ * test/release/create-recordings.ts adds a release.
  */
-const OLD_PAGES_DIR = join(import.meta.dirname, 'old-pages')
+export const OLD_PAGES_DIR = join(import.meta.dirname, 'old-pages')
 
 interface OldItem {
   id: number
@@ -29,12 +29,14 @@ export async function openPageFromEarlierRelease(
   const scripts = readdirSync(folder).filter(name => name.endsWith('.js'))
   await client.get('/carrinho/')
   const account = / data-user="(\d+)"/.exec(client.page)?.[1] ?? ''
+  const list = / list="(\d+)"/.exec(client.page)?.[1] ?? ''
   const items = (await client.items()) as unknown as OldItem[]
   const findId = (tipo: string) => String(items.find(item => item.tipo === tipo)?.id)
   const html = readFileSync(join(folder, file), 'utf8')
     .replaceAll('~token~', client.csrf() ?? '')
     .replaceAll('~key~', randomUUID())
     .replaceAll('~account~', account)
+    .replaceAll('~list~', list)
     .replaceAll('~version~', String(items.find(({ tipo }) => tipo === 'Pão')?.version))
     .replace(/~(Leite|Pão)~/g, (_, tipo: string) => findId(tipo))
     // The page needs none of its other assets.

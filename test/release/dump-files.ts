@@ -44,13 +44,16 @@ export interface ReleaseDumpManifest {
 /** The time that the clock is set to while dumps are written and opened, because sessions, links and history expire. */
 export const RELEASE_DUMP_CLOCK_EPOCH_MS = Date.UTC(2025, 0, 15, 10)
 
+/** Returns the variables that set the clock of a server or command. */
+export const buildShiftedClockEnv = (nowMs: number): TestEnvVariables => ({
+  NODE_OPTIONS: `--import=${new URL('shifted-clock.mjs', import.meta.url)}`,
+  CARRINHO_TEST_NOW: String(nowMs)
+})
+
 /** Sets the clock of the test, and returns the variables that set the clock of a server or command. */
 export function setFakeTestClock(t: TestContext, nowMs: number): TestEnvVariables {
   t.mock.timers.enable({ apis: ['Date'], now: nowMs })
-  return {
-    NODE_OPTIONS: `--import=${new URL('shifted-clock.mjs', import.meta.url)}`,
-    CARRINHO_TEST_NOW: String(nowMs)
-  }
+  return buildShiftedClockEnv(nowMs)
 }
 
 const getFolder = (commit: string) => join(import.meta.dirname, 'dumps', commit)

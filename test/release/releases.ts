@@ -25,3 +25,14 @@ export const EARLIER_RELEASES: EarlierRelease[] = [
   RELEASE_1_0,
   { commit: '338326b', hasApi: true, hasSharing: true, hasHouseholdData: true }
 ]
+
+export interface RecordedRelease {
+  version: string
+  commit: string
+}
+
+/** The releases whose requests every later release must accept. After adding one, run create-recordings.ts. */
+export const RECORDED_RELEASES: RecordedRelease[] = [
+  { version: '1.0', commit: RELEASE_1_0.commit },
+  { version: '1.1', commit: '06ecdf7f' }
+]

@@ -1,0 +1,116 @@
+// `npm test -- test/release/create-recordings.ts` builds each release that has no recording from the git history, and
+// records its forms, API, outbox, pages and commands. Existing recordings are never rewritten.
+
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { type TestContext, test } from 'node:test'
+import { recordOutbox, recordPages } from '../browser/record-browser.ts'
+import { acceptInvitationViaForm, createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
+import {
+  createTestDatabase,
+  generateTestJpeg,
+  installEarlierRelease,
+  runCliInChildProcess,
+  startTestServerProcess,
+  TEST_SESSION_SECRET,
+  TestBrowser
+} from '../helper.ts'
+import { readCommandSyntax } from './commands.ts'
+import { RELEASE_DUMP_CLOCK_EPOCH_MS, setFakeTestClock, writeCompressedJson, writeSqliteDump } from './dump-files.ts'
+import { recordApi } from './record-api.ts'
+import { recordForms } from './record-forms.ts'
+import { readStoredData, summarizeResponse } from './recorded-values.ts'
+import { createRecorder, type RecordingContext } from './recorder.ts'
+import {
+  getRecordingPath,
+  RECORDING_TIME_MS,
+  sendRecordedRequest,
+  startServerOnRecordedDump
+} from './recording-files.ts'
+import { RECORDED_RELEASES } from './releases.ts'
+import { callApiInReleaseTest } from './sample-data.ts'
+
+/** Writes the dump `before`. It has all random values that requests refer to: sessions, tokens and links. */
+async function createInitialDump(t: TestContext, version: string, cli: string): Promise<RecordingContext> {
+  const database = await createTestDatabase(t, 'sqlite')
+  const clock = setFakeTestClock(t, RELEASE_DUMP_CLOCK_EPOCH_MS)
+  const env = { ...database.env, ...clock, SESSION_SECRET: TEST_SESSION_SECRET }
+  const server = await startTestServerProcess(t, env, { cli })
+  const signUp = async (name: string, email: string) => {
+    const client = new TestBrowser(t, server)
+    const account = await client.signup({ name, email, password: `palavra-passe de ${name}` })
+    const { stdout } = await runCliInChildProcess(['token', 'add', email, '--scope', 'write'], env, '', cli)
+    await client.get('/carrinho/')
+    return { ...account, client, token: stdout.trim() }
+  }
+  const ana = await signUp('Ana Sousa', 'ana@example.org')
+  const rui = await signUp('Rui Simões', 'rui@example.org')
+  const eva = await signUp('Eva Lopes', 'eva@example.org')
+  const ivo = await signUp('Ivo Matos', 'ivo@example.org')
+  const call = async (method: string, path: string, body?: object) => {
+    const response = await callApiInReleaseTest(server, ana.token, method, path, body)
+    assert.ok(response.status < 300, `${path}: ${response.text}`)
+    return (response.json() as { id: string }).id
+  }
+  const add = (list: string, name: string, shop = '') => call('POST', `/lists/${list}/items`, { name, shop })
+  // A ticked and deleted item becomes a suggestion.
+  const rice = `/lists/first/items/${await add('first', 'Arroz')}`
+  await call('PATCH', rice, { done: true })
+  await call('DELETE', rice)
+  for (const name of ['Sal', 'Pão', 'Leite']) await add('first', name, 'Mercado')
+  await call('POST', `/lists/first/items/${await add('first', 'Ovos', 'Mercado')}/pictures`, await generateTestJpeg())
+  await call('PUT', '/shops', { shops: ['Mercado', 'Praça'] })
+  await call('PUT', '/shops/items?shop=Mercado', { items: ['Sal', 'Leite', 'Pão', 'Ovos'] })
+  const lists = {
+    first: await call('GET', '/lists/first'),
+    party: await call('POST', '/lists', { name: 'Festa' }),
+    template: await call('POST', '/lists', { name: 'Básicos', isTemplate: true })
+  }
+  await add(lists.party, 'Velas')
+  await add(lists.template, 'Azeite')
+  await shareFirstListViaForms(ana.client, rui.client)
+  const inviteTo = (list: string) => createInvitationLinkViaForm(ana.client, {}, `/listas/${list}`)
+  await acceptInvitationViaForm(rui.client, await inviteTo(lists.template))
+  await inviteTo(lists.party)
+  const links = {
+    invitation: await createInvitationLinkViaForm(ana.client),
+    guest: await createInvitationLinkViaForm(ana.client, { guest: '1' })
+  }
+  assert.equal(await server.stop(), 0)
+  await writeSqliteDump(t, database, getRecordingPath(version, 'before.db.gz'))
+  const anonymous = new TestBrowser(t, server)
+  const photo = await generateTestJpeg({ width: 48, height: 36 })
+  return { hasFeaturesOf11: version !== '1.0', users: { ana, rui, eva, ivo }, anonymous, lists, links, photo }
+}
+
+for (const { version, commit } of RECORDED_RELEASES) {
+  const commandsPath = getRecordingPath(version, 'commands.json')
+  test(`release ${version} is recorded`, { skip: existsSync(commandsPath) && 'its recording exists' }, async t => {
+    const cli = await installEarlierRelease(commit)
+    const context = await createInitialDump(t, version, cli)
+    const start = () => startServerOnRecordedDump(t, version, 'before', { cli, nowMs: RECORDING_TIME_MS })
+    const clients = [...Object.values(context.users).map(({ client }) => client), context.anonymous]
+
+    const site = await start()
+    await writeCompressedJson(getRecordingPath(version, 'outbox.json.gz'), await recordOutbox(t, site, context))
+    await writeSqliteDump(t, site.database, getRecordingPath(version, 'outbox.db.gz'))
+    await recordPages(t, site.server, commit)
+
+    // The forms are last, because they change the cookies.
+    for (const [kind, recordRequests] of Object.entries({ api: recordApi, forms: recordForms })) {
+      const { database, server } = await start()
+      for (const client of clients) client.moveTo(server)
+      const recorder = createRecorder(database)
+      await recordRequests(recorder, context)
+      await writeSqliteDump(t, database, getRecordingPath(version, `${kind}.db.gz`))
+      const data = await readStoredData(database)
+      for (const exchange of recorder.retried) {
+        exchange.retry = summarizeResponse(await sendRecordedRequest(server, exchange.request))
+        assert.deepEqual(await readStoredData(database), data, `a retry of ${exchange.request.path} is applied again`)
+      }
+      await writeCompressedJson(getRecordingPath(version, `${kind}.json.gz`), recorder.exchanges)
+    }
+    await writeFile(commandsPath, `${JSON.stringify(await readCommandSyntax(cli), undefined, 2)}\n`)
+  })
+}

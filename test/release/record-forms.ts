@@ -1,0 +1,158 @@
+// Submits every kind of form that a release's pages offer, as a browser without scripts builds it. Every optional field
+// gets a value that shows in the stored data, so that a release which ignores the field fails.
+
+import assert from 'node:assert/strict'
+import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
+import { buildMultipartForm, type TestBrowser, type TestUploadFile } from '../helper.ts'
+import type { Recorder, RecordingContext } from './recorder.ts'
+
+interface SubmitOptions {
+  /** The value of the button to press. By default it is the first that posts to the action. */
+  choose?: string
+  files?: TestUploadFile[]
+  status?: number
+}
+
+export async function recordForms({ record }: Recorder, context: RecordingContext): Promise<void> {
+  const { hasFeaturesOf11, users, anonymous, lists, links, photo } = context
+  const [ana, rui, eva, ivo] = [users.ana.client, users.rui.client, users.eva.client, users.ivo.client]
+  const since11 = (values: Record<string, string>) => (hasFeaturesOf11 ? values : {})
+
+  /** Loads `page`, unless it is undefined, and submits its form that posts to `action`. */
+  async function submit(
+    client: TestBrowser,
+    page: string | undefined,
+    action: string | RegExp,
+    values: Record<string, string | string[]> = {},
+    { choose, files, status }: SubmitOptions = {}
+  ) {
+    if (page) await client.get(page)
+    // The scraper ignores `select`, so each one needs a value.
+    const html = client.page.replaceAll('<select', '<input')
+    const [match] = scrapeHtmlForms(html).flatMap(form =>
+      form.buttons
+        .filter(button => (typeof action === 'string' ? button.action === action : action.test(button.action)))
+        .filter(button => choose === undefined || button.value === choose)
+        .filter(() => Object.keys(values).every(name => form.has(name)))
+        .map(button => form.buildSubmission(values, button))
+    )
+    assert.ok(match, `${page} has no form for ${action} ${choose} ${Object.keys(values)}`)
+    const pairs = Object.entries(match.form).flatMap(([name, value]) =>
+      [value].flat().map((text): [string, string] => [name, text.replaceAll('\n', '\r\n')])
+    )
+    const { type, body } = files
+      ? buildMultipartForm(Object.fromEntries(pairs), files)
+      : { type: 'application/x-www-form-urlencoded', body: String(new URLSearchParams(pairs)) }
+    const headers = { accept: 'text/html', 'content-type': type }
+    const isRetried = 'operation' in match.form && status === undefined
+    return record(client, 'POST', match.path, { headers, body, isRetried, status })
+  }
+  const findId = async (name: string) => String((await ana.items()).find(({ tipo }) => tipo === name)?.id)
+  const list = '/carrinho/'
+  const party = `/listas/${lists.party}`
+
+  const cheese = { product_type: 'Queijo', quantity: '1,5', unit: 'kg', local: 'Praça', note: 'curado' }
+  await submit(ana, '/carrinho/novo', list, { ...cheese, ...since11({ aisle: 'pets', price: '8,90' }) })
+  // This item is already on the list, so nothing changes.
+  await submit(ana, '/carrinho/novo', list, { product_type: 'Pão', local: 'Mercado' })
+  await submit(ana, list, list, { entry: '2 kg laranjas @Lidl\n3 iogurtes (naturais)\npilhas' })
+  await submit(ana, `${list}?loja=Lidl`, list, { entry: '4 limões' })
+  await submit(ana, list, list, { entry: 'pilhas' })
+  await submit(ana, list, '/carrinho/mais')
+  if (hasFeaturesOf11) await submit(ana, list, list, { entry: '2 chocolates 1,25 €' })
+
+  const [cheeseId, milkId, saltId, eggsId] = await Promise.all(['Queijo', 'Leite', 'Sal', 'Ovos'].map(findId))
+  const item = `/carrinho/artigo/${cheeseId}`
+  const edited = { product_type: 'Queijo da Serra', quantity: '500', unit: 'g', local: 'Feira', note: 'amanteigado' }
+  await submit(ana, item, item, { ...edited, ...since11({ aisle: 'baby', price: '2,10' }) })
+  // Rui edits on an outdated page, and resolves the conflict.
+  const sharedItem = `/listas/${lists.first}/artigo/${cheeseId}`
+  await rui.get(sharedItem)
+  await submit(ana, item, item, { ...cheese, ...since11({ aisle: 'pets', price: '9', price_per: '2' }) })
+  await submit(rui, undefined, sharedItem, { note: 'da Beira' }, { status: 409 })
+  await submit(rui, undefined, sharedItem, { pick_note: 'theirs', product_type: 'Queijo da Beira' })
+  await submit(ana, item, '/carrinho/quantidade')
+  await submit(ana, `${item}/fotografias`, `${item}/fotografias`, {}, { files: [{ bytes: photo }] })
+  await submit(ana, `/carrinho/artigo/${eggsId}/fotografias`, `/carrinho/artigo/${eggsId}/fotografias/apagar`)
+  await submit(ana, list, '/carrinho/marcar', { done: [`${milkId}`, `${saltId}`] })
+  await submit(ana, list, '/carrinho/marcar', { done: `${milkId}` })
+  await submit(ana, list, '/carrinho/limpar')
+  await submit(ana, list, '/carrinho/anular')
+  await submit(ana, `/carrinho/artigo/${saltId}`, '/carrinho/apagar')
+  await submit(ana, '/carrinho/historico', /historico.*anular$/)
+  await submit(ana, '/carrinho/habituais', '/carrinho/habituais', { entry: 'Arroz' })
+  await submit(ana, '/carrinho/mover', '/carrinho/mover', { id: `${saltId}`, to: lists.party }, { choose: 'mover' })
+  await submit(ana, '/carrinho/mover', '/carrinho/mover', { id: `${eggsId}`, to: lists.party }, { choose: 'copiar' })
+
+  await submit(ana, '/listas/', '/listas/', { name: 'Férias' })
+  const options = `${party}/opcoes`
+  await submit(ana, options, `${party}/nome`, { name: 'Festa de anos' })
+  await submit(ana, options, '/listas/encher')
+  await submit(ana, `${party}/historico/5`, `${party}/historico/5/repor`)
+  if (hasFeaturesOf11) {
+    await submit(ana, options, `${party}/corredores`)
+    await submit(ana, options, `${party}/corredores`)
+    await submit(ana, '/carrinho/opcoes', '/carrinho/moeda', { currency: 'GBP' })
+  }
+  await submit(ana, options, `${party}/modelo`)
+  await submit(ana, options, `${party}/modelo`)
+  await submit(ana, options, `${party}/guardar`)
+  await submit(ana, options, `${party}/repor`)
+  await submit(ana, options, `${party}/apagar-lista`)
+  await submit(ana, '/listas/', `${party}/recuperar`)
+
+  await submit(ana, '/lojas', '/lojas/mover', {}, { choose: 'Mercado' })
+  await submit(ana, '/lojas?loja=Mercado', '/lojas/mover', {}, { choose: 'Leite' })
+  await submit(ana, '/lojas?loja=Mercado', '/lojas/esquecer', {}, { choose: 'Sal' })
+  await submit(ana, '/lojas?loja=Mercado', '/lojas/esquecer', {}, { choose: 'Mercado' })
+  await submit(ana, '/lojas', '/lojas/aprender')
+
+  await submit(anonymous, links.guest, links.guest, { entry: '2 gelados' })
+  await submit(anonymous, links.guest, links.guest, { done: `${eggsId}` })
+  const sharing = '/carrinho/partilhar'
+  await submit(ana, sharing, sharing, { role: 'reader', days: '30', many: '1' })
+  await submit(ana, sharing, sharing, { role: 'reader', days: '7', guest: '1' })
+  await submit(eva, links.invitation, links.invitation)
+  if (hasFeaturesOf11) {
+    await submit(ana, `${party}/partilhar`, `${party}/partilhar/convidar`, {}, { choose: 'reader' })
+    await submit(ana, `${party}/partilhar`, `${party}/partilhar/convidar`, {}, { choose: 'writer' })
+    await submit(eva, '/listas/', '/convites/aceitar')
+    await submit(ana, `${party}/partilhar`, `${party}/partilhar/retirar`)
+  }
+  await submit(ana, `${party}/partilhar`, `${party}/partilhar/revogar`)
+  // Access is lost on another list, so that the earlier requests can still be retried.
+  const members = `/listas/${lists.template}/partilhar`
+  await submit(ana, members, `${members}/papel`, {}, { choose: 'reader' })
+  await submit(rui, members, `${members}/sair`)
+
+  const importing = '/listas/importar'
+  const upload = (text: string, name: string) => [{ bytes: Buffer.from(text), name, type: 'text/csv', field: 'file' }]
+  await submit(ana, importing, importing, { text: '2 kg batatas\n3 cebolas' }, { choose: 'look', files: [] })
+  await submit(ana, undefined, importing, { name: 'Sopa' }, { choose: 'import', files: [] })
+  const exported = (await ana.get(`${party}/ficheiro.csv`)).text
+  await submit(ana, importing, importing, {}, { choose: 'look', files: upload(exported, 'festa.csv') })
+  await submit(ana, undefined, importing, since11({ to: lists.template }), { choose: 'import', files: [] })
+
+  const { email, password } = users.ivo
+  await submit(ivo, '/conta/tokens', '/conta/tokens/revogar')
+  await submit(ana, '/conta/tokens', '/conta/tokens', {
+    name: 'Cozinha',
+    scope: 'write',
+    days: '30',
+    password: users.ana.password
+  })
+  await submit(anonymous, '/login', '/idioma', {}, { choose: 'en' })
+  await submit(anonymous, '/login?next=/conta', '/login', { email, password, ...since11({ shared: '1' }) })
+  await submit(ivo, '/conta', '/conta/sessoes', { password })
+  await submit(ivo, '/conta', '/conta/identidade', { name: 'Ivo Reis', email: 'ivo.reis@example.org', password })
+  const newPassword = 'outra frase comprida'
+  await submit(ivo, '/conta', '/conta/password', {
+    password,
+    new_password: newPassword,
+    new_password_again: newPassword
+  })
+  anonymous.cookies.clear()
+  await submit(anonymous, '/login', '/login', { email: 'ivo.reis@example.org', password: newPassword })
+  anonymous.cookies.clear()
+  await submit(anonymous, '/signup', '/signup', { name: 'Luís', email: 'luis@example.org', password: newPassword })
+}

@@ -1,0 +1,82 @@
+// Reduces responses and stored rows to what a release promises. The recordings hold the real values: wording,
+// guesses and random values are masked when they are compared.
+
+import assert from 'node:assert/strict'
+import type { TestDatabase, TestResponse } from '../helper.ts'
+import { RELEASE_DUMP_CLOCK_EPOCH_MS } from './dump-files.ts'
+import { omitNewlyAddedProperties } from './sample-data.ts'
+
+export type StoredData = Record<string, Record<string, unknown>[]>
+export type ResponseSummary = ReturnType<typeof summarizeResponse>
+
+const QUERIES = {
+  clientes: 'select id_cliente, nome, email from clientes order by 1',
+  sessions: 'select customer_id from sessions order by 1',
+  tokens: 'select account_id, name, scope, expires_at, revoked_at from tokens order by 1, 2',
+  lists: 'select * from lists order by id',
+  compras: 'select * from compras order by id_compras',
+  changes: 'select list_id, version, account_id, kind, item_id, undone_by from changes order by 1, 2',
+  list_members: 'select list_id, account_id, role from list_members order by 1, 2',
+  invitations:
+    'select list_id, role, is_guest, is_reusable, expires_at, used_at, revoked_at from invitations order by 1, created_at',
+  direct_invitations: 'select list_id, account_id, role, status from direct_invitations order by 1, 2',
+  shop_orders: 'select account_id, shop, ordered, learns from shop_orders order by 1, 2'
+}
+
+export async function readStoredData(database: TestDatabase): Promise<StoredData> {
+  const stored: StoredData = {}
+  const tables = (await database.query('select name from sqlite_master')).map(({ name }) => name)
+  for (const [table, sql] of Object.entries(QUERIES)) {
+    if (tables.includes(table)) stored[table] = (await database.query(sql)).map(row => ({ ...row }))
+  }
+  return stored
+}
+
+export function summarizeResponse({ status, headers, text }: TestResponse) {
+  const type = headers['content-type']?.split(';')[0]
+  const cookies = (headers['set-cookie'] ?? []).filter(line => /^carrinho_(session|lang\w*)=/.test(line))
+  return {
+    status,
+    type,
+    location: headers.location?.replace(/[?#].*/, ''),
+    replayed: headers['idempotency-replayed'],
+    link: type === 'application/json' ? headers.link : undefined,
+    etag: type === 'application/json' ? headers.etag : undefined,
+    headers: Object.fromEntries(
+      Object.keys(headers)
+        .filter(name => /^(x-served-by|x-request-id|x-database-node|server-timing|ratelimit-|www-auth)/.test(name))
+        .map(name => [name, true])
+    ),
+    cookies: Object.fromEntries(
+      cookies.map(line => [line.split('=')[0], /; (max-age|expires)=/i.test(line) ? 'persistent' : 'transient'])
+    ),
+    json: type?.endsWith('json') ? (JSON.parse(text) as unknown) : undefined
+  }
+}
+
+/** The recordings choose these aisles, for items that no guess would put there. Any other aisle is a guess. */
+const CHOSEN_AISLES = ['baby', 'pets']
+/** Members that hold wording, guesses or random values. */
+const TYPE_ONLY_KEYS = ['title', 'detail', 'message', 'why', 'completions', 'requestId']
+const DAY_MS = 86_400_000
+
+function maskValue(key: string, value: unknown): unknown {
+  if (key === 'aisle') return CHOSEN_AISLES.includes(String(value)) ? value : 'GUESS'
+  if (TYPE_ONLY_KEYS.includes(key)) return typeof value
+  if (typeof value === 'number' && key.endsWith('_at'))
+    return `day ${Math.floor((value - RELEASE_DUMP_CLOCK_EPOCH_MS) / DAY_MS)}`
+  if (typeof value !== 'string') return value
+  return value
+    .replace(/^(\d{4}-\d\d-\d\d)T.*Z$/, '$1')
+    .replace(/^http:\/\/[^/]+/, '')
+    .replace(/^(\/convite|\/p)\/[\w-]+$/, '$1/TOKEN')
+    .replace(/[0-9a-f]{64}/g, 'HASH')
+}
+
+const mask = (value: unknown): unknown => JSON.parse(JSON.stringify(value, maskValue))
+
+/** Asserts that `current` has the recorded members and values. It may have more members. */
+export function assertMatchesRecording(current: unknown, recorded: unknown): void {
+  const expected = mask(recorded)
+  assert.deepEqual(omitNewlyAddedProperties(expected, mask(current)), expected)
+}
