@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { createSignedInClient, setUpSuiteSite } from '../helper.ts'
+import { createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
+import { RECORDED_RELEASES } from '../release/releases.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   expectItemsOnServer,
@@ -72,6 +73,41 @@ describe('a tab left open across an upgrade', BROWSER_SUITE_OPTIONS, () => {
       await page.locator('#f-product_type').fill('Leite magro')
       await page.locator('#f-quantity').fill('7')
       await page.locator('button.wide').click()
+      await expectItemsOnServer(client, ['7 Leite magro', '✓ 5 Pão'])
+    })
+  }
+
+  for (const { version, commit } of RECORDED_RELEASES) {
+    for (const [behaviour, taps, expected] of [
+      [
+        'ticks, changes quantities and adds items',
+        `tap('Leite', '[name="artigo"]'); press('.panel [value="1"]'); tap('Pão', 'input')
+        document.querySelector('#f-entry').value = '2 kg peras'
+        press('#quick .send')`,
+        ['6 Leite', '5 Pão', '2 peras']
+      ],
+      ['clears ticked items', `press('.clear')`, ['5 Leite']],
+      ['removes an item', `tap('Leite', '[name="artigo"]'); press('.panel .bad')`, ['✓ 5 Pão']]
+    ] as const) {
+      test(`a page of release ${version} ${behaviour}, and then loads the current page`, async t => {
+        const { client, page } = await open(t, commit)
+        await setNoReloadMarker(page)
+        await page.evaluate(`{
+          const rows = [...document.querySelectorAll('#items li')]
+          const tap = (name, what) => rows.find(row => row.textContent.includes(name)).querySelector(what).click()
+          const press = what => document.querySelector(what).click()
+          ${taps}
+        }`)
+        await expectItemsOnServer(client, [...expected])
+        await eventually(async () => assert.ok(!(await hasNoReloadMarker(page)), 'the page was not reloaded'))
+      })
+    }
+
+    test(`a page of release ${version} edits an item`, async t => {
+      const { client, page } = await open(t, commit, 'item.html')
+      await page.locator('#f-product_type').fill('Leite magro')
+      await page.locator('#f-quantity').fill('7')
+      await page.locator('#f-quantity').press('Enter')
       await expectItemsOnServer(client, ['7 Leite magro', '✓ 5 Pão'])
     })
   }
