@@ -27,11 +27,11 @@ const getPromisedPart = ({ stored }: RecordedExchange, response: ResponseSummary
   stored ? response : { ...response, json: undefined }
 
 /**
- * A known incompatibility. Release 1.0 gave invitations and guest links a random secret, and replaced it on a retry.
+ * A known incompatibility. Release 1.0 gave links and API tokens a random secret, and replaced it on a retry.
  * Later releases derive the secret from the key and never replace it, so they reject such a retry as a reused key.
  */
 const hasRandomSecret = (version: string, { request }: RecordedExchange) =>
-  version === '1.0' && /\/(partilhar|invitations|guest-links)$/.test(request.path)
+  version === '1.0' && /\/(partilhar|tokens|invitations|guest-links)$/.test(request.path)
 
 for (const { version } of RECORDED_RELEASES) {
   for (const [kind, subject] of [

@@ -95,7 +95,8 @@ export function createTokenService(
       const insertToken = async (tx: Db): Promise<{ token: string; id: string } | 'full' | 'used'> => {
         await lockAccountRow(tx, accountId)
         const validTokens = await tokens.listValid(tx, accountId, now, MAX_TOKENS_PER_ACCOUNT)
-        const existing = validTokens.find(candidate => candidate.id === id)
+        // Release 1.0 used the idempotency key itself as the id.
+        const existing = validTokens.find(candidate => candidate.id === id || candidate.id === operation)
         if (existing) {
           if (existing.lastUsedAt !== null || existing.createdAt <= now - REPLAY_WINDOW_MS) return 'used'
           for (const token of deriveTokens(existing.createdAt))
