@@ -4,7 +4,8 @@ import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { TestContext } from 'node:test'
-import { createSignedInBrowser, eventually, type TestSite } from '../helper.ts'
+import { launchChromium } from '../helper/chromium.ts'
+import { createSignedInClient, eventually, type TestSite } from '../helper.ts'
 import { RELEASE_DUMP_CLOCK_EPOCH_MS } from '../release/dump-files.ts'
 import { readStoredData } from '../release/recorded-values.ts'
 import type { RecordingContext } from '../release/recorder.ts'
@@ -13,7 +14,6 @@ import {
   clickItemAction,
   clickRemoveItem,
   expectOutboxDrained,
-  launchChromium,
   locateItemCheckbox,
   openIsolatedPage,
   openRowEditor
@@ -97,7 +97,7 @@ export async function recordOutbox(
 
 /** Saves the list page, an item's page and their scripts, with placeholders for the values of the account. */
 export async function recordPages(t: TestContext, server: { url: string }, commit: string): Promise<void> {
-  const client = await createSignedInBrowser(t, server)
+  const client = await createSignedInClient(t, server)
   for (const tipo of ['Pão', 'Leite']) await client.addItem({ tipo })
   const ids = Object.fromEntries((await client.items()).map(({ tipo, id }) => [tipo, id]))
   await client.postJson('/carrinho/marcar', { done: [ids.Pão], open: [] })

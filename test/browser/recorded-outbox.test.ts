@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Browser } from 'playwright-core'
-import { TestBrowser } from '../helper.ts'
+import { launchChromium } from '../helper/chromium.ts'
+import { TestClient } from '../helper.ts'
 import { readCompressedJson } from '../release/dump-files.ts'
 import { assertMatchesRecording, readStoredData } from '../release/recorded-values.ts'
 import {
@@ -12,7 +13,7 @@ import {
   startServerOnRecordedDump
 } from '../release/recording-files.ts'
 import { RECORDED_RELEASES } from '../release/releases.ts'
-import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, launchChromium, openIsolatedPage } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, openIsolatedPage } from './browser.ts'
 import { readOutboxEntries } from './outbox.ts'
 
 /** Creates the database as releases 1.0 and 1.1 do, with these entries. */
@@ -40,7 +41,7 @@ describe('an outbox that an earlier release has filled', BROWSER_SUITE_OPTIONS, 
   async function assertOutboxIsSent(t: TestContext, version: string, dump: string) {
     const recording = await readCompressedJson<RecordedOutbox>(getRecordingPath(version, 'outbox.json.gz'))
     const { database, server } = await startServerOnRecordedDump(t, version, dump)
-    const client = new TestBrowser(t, server)
+    const client = new TestClient(t, server)
     for (const [name, value] of Object.entries(recording.cookies)) client.cookies.set(name, value)
     const page = await openIsolatedPage(t, { browser, server }, { as: client })
     await page.addInitScript(buildPageClockScript(REPLAY_TIME_MS))

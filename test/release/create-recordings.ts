@@ -6,15 +6,17 @@ import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { type TestContext, test } from 'node:test'
 import { recordOutbox, recordPages } from '../browser/record-browser.ts'
-import { acceptInvitationViaForm, createInvitationLinkViaForm, shareFirstListViaForms } from '../helper/invitations.ts'
 import {
+  acceptInvitationViaForm,
+  createInvitationLinkViaForm,
   createTestDatabase,
   generateTestJpeg,
   installEarlierRelease,
   runCliInChildProcess,
+  shareFirstListViaForms,
   startTestServerProcess,
   TEST_SESSION_SECRET,
-  TestBrowser
+  TestClient
 } from '../helper.ts'
 import { readCommandSyntax } from './commands.ts'
 import { RELEASE_DUMP_CLOCK_EPOCH_MS, setFakeTestClock, writeCompressedJson, writeSqliteDump } from './dump-files.ts'
@@ -38,7 +40,7 @@ async function createInitialDump(t: TestContext, version: string, cli: string): 
   const env = { ...database.env, ...clock, SESSION_SECRET: TEST_SESSION_SECRET }
   const server = await startTestServerProcess(t, env, { cli })
   const signUp = async (name: string, email: string) => {
-    const client = new TestBrowser(t, server)
+    const client = new TestClient(t, server)
     const account = await client.signup({ name, email, password: `palavra-passe de ${name}` })
     const { stdout } = await runCliInChildProcess(['token', 'add', email, '--scope', 'write'], env, '', cli)
     await client.get('/carrinho/')
@@ -79,7 +81,7 @@ async function createInitialDump(t: TestContext, version: string, cli: string): 
   }
   assert.equal(await server.stop(), 0)
   await writeSqliteDump(t, database, getRecordingPath(version, 'before.db.gz'))
-  const anonymous = new TestBrowser(t, server)
+  const anonymous = new TestClient(t, server)
   const photo = await generateTestJpeg({ width: 48, height: 36 })
   return { hasFeaturesOf11: version !== '1.0', users: { ana, rui, eva, ivo }, anonymous, lists, links, photo }
 }

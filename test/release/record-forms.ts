@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
-import { buildMultipartForm, type TestBrowser, type TestUploadFile } from '../helper.ts'
+import { buildMultipartForm, type TestClient, type TestUploadFile } from '../helper.ts'
 import type { Recorder, RecordingContext } from './recorder.ts'
 
 interface SubmitOptions {
@@ -20,7 +20,7 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
 
   /** Loads `page`, unless it is undefined, and submits its form that posts to `action`. */
   async function submit(
-    client: TestBrowser,
+    client: TestClient,
     page: string | undefined,
     action: string | RegExp,
     values: Record<string, string | string[]> = {},

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { extractVisibleText, type TestBrowser, type TestDatabase, type TestResponse } from '../helper.ts'
+import { extractVisibleText, type TestClient, type TestDatabase, type TestResponse } from '../helper.ts'
 import { readStoredData, summarizeResponse } from './recorded-values.ts'
 import type { RecordedExchange, RecordedRequest } from './recording-files.ts'
 
@@ -8,8 +8,8 @@ export interface RecordingContext {
   /** False for release 1.0, which lacks aisles, prices, direct invitations and typed lines in the API. */
   hasFeaturesOf11: boolean
   /** Ana owns all lists. Rui is a writer of her first list and her template. Eva and Ivo are members of none. */
-  users: Record<'ana' | 'rui' | 'eva' | 'ivo', { client: TestBrowser; token: string; email: string; password: string }>
-  anonymous: TestBrowser
+  users: Record<'ana' | 'rui' | 'eva' | 'ivo', { client: TestClient; token: string; email: string; password: string }>
+  anonymous: TestClient
   /** The ids of Ana's lists. */
   lists: Record<'first' | 'party' | 'template', string>
   /** The paths of an unused invitation and of a guest link to Ana's first list. */
@@ -31,7 +31,7 @@ export function createRecorder(database: TestDatabase) {
   const exchanges: RecordedExchange[] = []
   const retried: RecordedExchange[] = []
 
-  async function record(client: TestBrowser, method: string, path: string, options: RequestOptions) {
+  async function record(client: TestClient, method: string, path: string, options: RequestOptions) {
     const cookie = [...client.cookies].map(pair => pair.join('=')).join('; ')
     const body = Buffer.from(options.body ?? '')
     const response: TestResponse = await client.send(method, path, { headers: options.headers, body })
