@@ -72,4 +72,6 @@ install_dependencies() {
 # run_tests PATH…: runs every test in these files and folders, on all engines. A missing server is an error.
 run_tests() { npm run test:all -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 
-run_quick_tests() { npm test -- "--test-timeout=$TEST_FILE_TIMEOUT_MS"; }
+run_quick_tests() { npm test -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
+
+run_fixed_simulation_seeds() { npm run simulate -- --seed 50025 --runs 15; }

@@ -26,6 +26,8 @@ const isOnlyServers = options.includes('--servers')
 const isQuick = isFast || !(isAll || isOnlyServers || paths.length > 0)
 /** Folders that only `test:all` runs. Slow tests belong in one of them. */
 const SLOW_FOLDERS = ['test/browser', 'test/cluster', 'test/deploy', 'test/limits', 'test/release']
+/** A quick run includes this folder only if it is named, as in `npm test -- --fast test/http`. */
+const EXTENDED_FOLDER = 'test/http/extended'
 /** The one browser test that runs despite SLOW_FOLDERS, so that every run opens the pages in a browser. */
 const BROWSER_SMOKE_TEST = 'test/browser/first-visit.test.ts'
 const QUICK_SERVERS = ['mariadb', 'postgres', 'haproxy', 'chromium']
@@ -39,11 +41,8 @@ const ON_DEMAND_PROGRAMS = {
 }
 const mustHaveAll = isAll && Boolean(process.env.CI)
 
-/**
- * The Node.js flags for a quick run. Its processes end before V8's optimising compiler pays off, and a larger young
- * generation saves a tenth of their CPU time.
- */
-const QUICK_NODE_FLAGS = ['--no-opt', '--max-semi-space-size=64']
+/** The Node.js flags for a quick run. Its processes end before V8's optimising compiler pays off. */
+const QUICK_NODE_FLAGS = ['--no-opt']
 
 /** The file from which .ci/stages.sh takes the failures for its summary. */
 const failuresFile = process.env.CARRINHO_CI_FAILURES
@@ -73,6 +72,7 @@ const selectTestFiles = searchPaths =>
     .flatMap(path => findTestFiles(path))
     .map(path => relative(root, path))
     .filter(path => !isQuick || !isSlowFile(path))
+    .filter(path => !isQuick || paths.length > 0 || !path.startsWith(`${EXTENDED_FOLDER}/`))
 
 /**
  * The number of test files from one folder that share a process, because loading their common modules takes longer than
@@ -190,6 +190,8 @@ async function main() {
     if (isQuick && memory) env.TMPDIR = memory
     const { paths: filesToRun, remove } = isQuick ? groupTestFiles(files) : { paths: files, remove() {} }
     const code = await runTests(filesToRun, env).finally(remove)
+    if (isQuick && paths.length === 0)
+      console.error(`Left to test:all: ${[EXTENDED_FOLDER, ...SLOW_FOLDERS].join(', ')}`)
     reportMissing(missing)
     return code
   } finally {

@@ -43,7 +43,7 @@ const asWritten = (lists: ListData[], format: ExportFormat): ListData[] =>
         items: fileList.items.map(fileItem => ({ ...fileItem, unit: inflectUnit(fileItem.thousandths, fileItem.unit) }))
       }))
 
-/** Fills in the fields that a file may omit. test/http/item-fields.test.ts takes each of those through the formats. */
+/** Fills in the fields that a file may omit. test/http/extended/item-fields.test.ts takes each of those through the formats. */
 const withAllFields = (lists: ListData[]): ListData[] =>
   lists.map(({ items, ...fileList }) => ({
     ...fileList,
