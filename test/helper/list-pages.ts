@@ -36,7 +36,7 @@ export async function createListViaForm(
   return Number(id)
 }
 
-export const queryTestBrowserAccountId = (site: TestSite, client: { account: { email: string } }) =>
+export const queryTestClientAccountId = (site: TestSite, client: { account: { email: string } }) =>
   queryTestAccountIdByEmail(site.database, client.account.email)
 
 /** Returns the names of a list's items, read from the database. */
@@ -46,7 +46,7 @@ export const queryItemNames = async (
   list: number
 ) => {
   const rows = await site.database.query(
-    `select tipo from compras where id_cliente = ${await queryTestBrowserAccountId(site, client)} and list_id = ${list} order by tipo`
+    `select tipo from compras where id_cliente = ${await queryTestClientAccountId(site, client)} and list_id = ${list} order by tipo`
   )
   return rows.map(({ tipo }) => String(tipo))
 }

@@ -74,7 +74,7 @@ export const fetchSecondListId = async (client: TestClient) =>
     .at(-1) ?? ''
 
 /** Signs up a user and adds these items, each with quantity 2. Returns the client. */
-export async function createSignedInBrowserWithItems(t: TestCleanupScope, { server }: TestSite, ...names: string[]) {
+export async function createSignedInClientWithItems(t: TestCleanupScope, { server }: TestSite, ...names: string[]) {
   const client = await createSignedInClient(t, server)
   for (const tipo of names) await client.addItem({ tipo, quantidade: 2 })
   return client

@@ -8,12 +8,13 @@ import {
   assertProblemResponse,
   buildMultipartForm,
   countTableRows,
+  createInvitationLinkViaForm,
   createTestUser,
   extractVisibleText,
   forEachEngine,
   setUpSuiteSite,
   type TestApi,
-  type TestClient,
+  TestClient,
   type TestResponse
 } from '../helper.ts'
 
@@ -173,6 +174,21 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     await assertApiReplay(first, () => importByApi(api, file))
     await simulateOtherParser(null)
     assert.equal((await retry(() => importByApi(api, file, '?preview=true'))).status, 200)
+  })
+
+  test('a guest’s retry is confirmed with what the first request added', async t => {
+    const link = await createInvitationLinkViaForm(await createTestUser(t, site), { guest: '1' })
+    const guest = new TestClient(t, site.server)
+    await guest.get(link)
+    const send = () => guest.post(link, { operation: 'k', entry: 'quinoa' })
+    const readPage = async () => extractVisibleText((await guest.get(link)).text)
+    assert.equal((await send()).status, 303)
+    assert.match(await readPage(), /quinoa/)
+    await site.database.query(
+      `update changes set digest = '${'x'.repeat(43)}', detail = replace(detail, 'quinoa', 'bulgur') where detail like '%quinoa%'`
+    )
+    assert.equal((await retry(send)).status, 303)
+    assert.match(await readPage(), /bulgur/)
   })
 
   const REJECTED_LINE = 'a'.repeat(300)

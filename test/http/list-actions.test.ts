@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   buildTickedItemsFormFields,
-  createSignedInBrowserWithItems,
+  createSignedInClientWithItems,
   fetchListPageItemByName,
   fetchListPageItems,
   fetchSecondListId,
@@ -19,7 +19,7 @@ import {
 
 forEachEngine('row actions of a list', engine => {
   const site = setUpSuiteSite(engine)
-  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInBrowserWithItems(t, site, ...names)
+  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInClientWithItems(t, site, ...names)
 
   test('a retried tick is applied once, even after a later untick', async t => {
     const client = await signInWithItems(t, 'Leite')

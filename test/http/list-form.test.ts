@@ -4,7 +4,7 @@ import type { SimulatedBrowser, SimulatedFormSubmission } from '../../lab/worklo
 import { type PreparedWorkloadWrite, ScrapedItemPage } from '../../lab/workload/list-page.ts'
 import {
   buildTickedItemsFormFields,
-  createSignedInBrowserWithItems,
+  createSignedInClientWithItems,
   fetchListPageItemByName,
   fetchListPageItems,
   fetchSecondListId,
@@ -23,7 +23,7 @@ import {
 
 describe('the list form without JavaScript', () => {
   const site = setUpSuiteSite('sqlite')
-  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInBrowserWithItems(t, site, ...names)
+  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInClientWithItems(t, site, ...names)
 
   test('the adjust, tick and delete buttons preserve the entry text without adding it', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')

@@ -5,7 +5,7 @@ import {
   fetchItemIds,
   fetchListsOverviewJson,
   queryItemNames,
-  queryTestBrowserAccountId,
+  queryTestClientAccountId,
   submitForm
 } from '../helper/list-pages.ts'
 import {
@@ -151,7 +151,7 @@ forEachEngine('lists', engine => {
   test('an account can have at most 200 lists', async t => {
     const client = await createSignedInClient(t, site.server)
     await client.addItem()
-    const owner = await queryTestBrowserAccountId(site, client)
+    const owner = await queryTestClientAccountId(site, client)
     const rows = Array.from({ length: 199 }, (_, n) => `(${owner}, 'lista ${n}', 1, 1)`)
     await site.database.query(`insert into lists (owner_id, name, version, created_at) values ${rows.join(', ')}`)
     const response = await submitForm(client, '/listas/', { name: 'Mais uma' })

@@ -5,7 +5,7 @@ import {
   fetchItemIds,
   fetchListsOverviewJson,
   queryItemNames,
-  queryTestBrowserAccountId,
+  queryTestClientAccountId,
   submitForm
 } from '../helper/list-pages.ts'
 import {
@@ -104,7 +104,7 @@ forEachEngine('moving, copying and filling items', engine => {
     async t => {
       const client = await createSignedInClient(t, site.server)
       const party = await createListViaForm(client, 'Festa')
-      const owner = await queryTestBrowserAccountId(site, client)
+      const owner = await queryTestClientAccountId(site, client)
       const rows = Array.from({ length: 10_000 }, (_, n) => `(${owner}, 'artigo ${n}', 2, 'Lidl')`)
       await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
       const send = (action: string) => {

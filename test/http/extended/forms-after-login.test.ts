@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../../src/i18n/index.ts'
 import {
   buildTickedItemsFormFields,
-  createSignedInBrowserWithItems,
+  createSignedInClientWithItems,
   fetchListPageItemByName,
   fetchSecondListId,
   type ListPageJsonItem,
@@ -20,7 +20,7 @@ import {
 
 describe('list forms submitted without JavaScript and without a session', () => {
   const site = setUpSuiteSite('sqlite')
-  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInBrowserWithItems(t, site, ...names)
+  const signInWithItems = (t: TestCleanupScope, ...names: string[]) => createSignedInClientWithItems(t, site, ...names)
 
   test('redirect to the login page with their own list and the entered text in next', async t => {
     const client = await signInWithItems(t)
@@ -131,7 +131,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
       const form = await prepareUnsavedTicks(client, '/carrinho/?loja=Lidl')
       const { next } = await postWithoutSession(client, '/carrinho/marcar', form)
       assert.match(next, /loja=Lidl/)
-      const otherUser = await createSignedInBrowserWithItems(scope, site, 'Chá')
+      const otherUser = await createSignedInClientWithItems(scope, site, 'Chá')
       const { account } = otherUser
       otherUser.cookies.delete('carrinho_session')
       const otherUserResponse = await logIn(otherUser, account, next)
