@@ -117,7 +117,7 @@ forEachEngine(
           /"error":"too_large"/
         ],
         [{ path: apiPath, headers: apiHeaders(api, 'application/json') }, /"code":"too_large"/],
-        [{ path: `${api}/${id}/pictures`, headers: apiHeaders(api, 'image/jpeg') }, /"code":"too_large"/]
+        [{ path: `${apiPath}/${id}/pictures`, headers: apiHeaders(api, 'image/jpeg') }, /"code":"too_large"/]
       ]
     }
 
