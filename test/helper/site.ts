@@ -24,7 +24,7 @@ export interface SiteOptions {
   pictures?: true
   /** Sends mail to `mailbox`. */
   mail?: true
-  /** Starts `browser`. */
+  /** Starts `browser`. The server then runs in its own process by default, also under `npm test`. */
   chromium?: true
   /** Signs up `users`, whom the suite's tests share. */
   household?: true
@@ -65,7 +65,8 @@ export function setUpSuiteSite<const Options extends SiteOptions = object>(
   engine: TestDatabaseEngine,
   options?: Options
 ): TestSiteWith<Options> {
-  const { env, server, pictures, mail, chromium, household }: SiteOptions = options ?? {}
+  const { env, pictures, mail, chromium, household }: SiteOptions = options ?? {}
+  const server = options?.server ?? (chromium && 'own-process')
   const scope = createSuiteCleanupScope()
   const site = { scope } as TestSiteWith<{ pictures: true; mail: true; chromium: true; household: true }>
   const optionalEnv: TestEnvVariables = {}

@@ -15,11 +15,10 @@ export type TestUser = SignedInClient & { id: number }
 /** Signs up a new account, and gives its client an API token. */
 export async function createTestUser(
   t: TestCleanupScope,
-  site: { database: TestDatabase; server: { url: string } },
-  scope: 'read' | 'write' = 'write'
+  site: { database: TestDatabase; server: { url: string } }
 ): Promise<TestUser> {
   const client = await createSignedInClient(t, site.server)
-  client.api.token = await createTestApiToken(site, client.account.email, scope)
+  client.api.token = await createTestApiToken(site, client.account.email, 'write')
   return Object.assign(client, { id: await queryTestAccountIdByEmail(site.database, client.account.email) })
 }
 

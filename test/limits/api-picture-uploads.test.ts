@@ -10,7 +10,6 @@ import sharp from 'sharp'
 import {
   assertProblemResponse,
   createSignedInClient,
-  createTempPictureFolder,
   createTestApiToken,
   createTestUser,
   fetchOpenApiDocument,
@@ -51,8 +50,8 @@ async function awaitStatus(upload: http.ClientRequest): Promise<number | undefin
 forEachEngine(
   'invalid picture uploads to the API',
   engine => {
-    const folder = createTempPictureFolder()
-    const site = setUpSuiteSite(engine, { env: { FILES_DIR: folder, FILES_MS: '60000' } })
+    const site = setUpSuiteSite(engine, { pictures: true })
+    const folder = site.filesDir
     const latin1Body = (text: string) => async () => Buffer.from(text, 'latin1')
     const hugeImage = () => sharp({ create: { width: 9000, height: 6000, channels: 3, background: '#888' } })
     const oversized = async () =>
@@ -208,13 +207,7 @@ forEachEngine(
   'a slow picture upload',
   engine => {
     const limitMs = Number(scaledTimeout(2000))
-    const site = setUpSuiteSite(engine, {
-      env: {
-        FILES_DIR: createTempPictureFolder(),
-        FILES_MS: '60000',
-        DB_REQUEST_MS: String(limitMs)
-      }
-    })
+    const site = setUpSuiteSite(engine, { pictures: true, env: { DB_REQUEST_MS: String(limitMs) } })
 
     test('succeeds even if it takes longer than DB_REQUEST_MS', async t => {
       const { account } = await createSignedInClient(t, site.server)

@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto'
 import net from 'node:net'
 import { test } from 'node:test'
 import {
-  createTempPictureFolder,
   createTestUser,
   extractVisibleText,
   forEachEngine,
@@ -91,12 +90,7 @@ const apiHeaders = ({ token }: TestApi, type: string) => ({
 forEachEngine(
   'a body that is too large',
   engine => {
-    const site = setUpSuiteSite(engine, {
-      env: {
-        FILES_DIR: createTempPictureFolder(),
-        FILES_MS: '60000'
-      }
-    })
+    const site = setUpSuiteSite(engine, { pictures: true })
 
     /** Returns a request for each kind of route that accepts a body, with the expected error message. */
     async function buildRequests(t: TestCleanupScope): Promise<[RawRequest, RegExp][]> {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  countTableRows,
   createListViaApi,
   createTestUser,
   deleteAccountViaForm,
@@ -27,8 +28,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     }
   })
 
-  const countRows = async (from: string) =>
-    Number((await site.database.query(`select count(*) as n from ${from}`))[0]?.n)
+  const countRows = (from: string) => countTableRows(site.database, from)
 
   test('reads, exports, transfers and deletes a history of 270 MB', async t => {
     const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import sharp from 'sharp'
 import {
-  createTempPictureFolder,
   createTestUser,
   extractVisibleText,
   findPictureLinksInHtml,
@@ -28,12 +27,7 @@ const padToFileSize = (file: Buffer) => Buffer.concat([file, Buffer.alloc(FILE_B
 forEachEngine(
   'photographs of 50 megapixels and 25 MB',
   engine => {
-    const site = setUpSuiteSite(engine, {
-      env: {
-        FILES_DIR: createTempPictureFolder(),
-        FILES_MS: '60000'
-      }
-    })
+    const site = setUpSuiteSite(engine, { pictures: true })
 
     test('are accepted concurrently through the form and the API, and stored upright and scaled down', async t => {
       const progressive = padToFileSize(

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   assertProblemResponse,
-  createTempPictureFolder,
   createTestUser,
   forEachEngine,
   generateTestJpeg,
@@ -61,12 +60,7 @@ const nonMatchingHeaders = (tag: string): string[] => {
 forEachEngine(
   'ETags',
   engine => {
-    const site = setUpSuiteSite(engine, {
-      env: {
-        FILES_DIR: createTempPictureFolder(),
-        FILES_MS: '60000'
-      }
-    })
+    const site = setUpSuiteSite(engine, { pictures: true })
 
     const createItemWithPicture = async (t: TestCleanupScope) => {
       const client = await createTestUser(t, site)

@@ -5,7 +5,6 @@ import sharp from 'sharp'
 import {
   assertProblemResponse,
   countTableRows,
-  createTempPictureFolder,
   createTestApiToken,
   createTestUser,
   generateTestJpeg,
@@ -29,13 +28,7 @@ import {
 } from '../../helper.ts'
 
 describe('API: pictures', () => {
-  const folder = createTempPictureFolder()
-  const site = setUpSuiteSite('sqlite', {
-    env: {
-      FILES_DIR: folder,
-      FILES_MS: '60000'
-    }
-  })
+  const site = setUpSuiteSite('sqlite', { pictures: true })
 
   const createUserWithItem = async (t: TestCleanupScope, owner?: TestUser) => {
     const user = owner ?? (await createTestUser(t, site))
