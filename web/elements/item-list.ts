@@ -20,7 +20,7 @@ import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
 import { ItemActionsPanel } from './item-panel.ts'
 import { findEnclosingRowElement, findNextOpenCheckbox, findRowQuantityButton, restoreRowFocus } from './item-rows.ts'
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
-import { ListUserActionHandler } from './list-actions.ts'
+import { isAmidBacklog, ListUserActionHandler } from './list-actions.ts'
 import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refresh.ts'
 import {
   applyOutboxEntriesToListDom,
@@ -44,6 +44,8 @@ const MAX_RETRY_MS = 5_000
 const LIVE_PAUSE_MS = 100
 /** The delay before a page that came from a lagging database node is fetched again. */
 const STALE_RETRY_MS = 1_000
+/** How long a refresh waits for the next entry of a backlog, so that the list is not fetched once for each entry. */
+const BACKLOG_PAUSE_MS = 2_000
 
 /**
  * The custom element of a shopping list: the server's HTML with the pending outbox entries applied to it. Rows stay in
@@ -66,6 +68,8 @@ export class ItemListElement extends HTMLElement {
   private requestedAt = pageRequestedAt
   /** The keys of this list's pending entries, as last seen. The list refreshes when one is no longer pending. */
   private pendingKeys = new Set<string>()
+  /** Until when refreshes are postponed, by `performance.now()`. */
+  private backlogPauseEndsAt = 0
   /** The delay before the next attempt, while refreshing fails. */
   private retryMs?: number
   /** The outbox has changed since the rows were last rebuilt. */
@@ -129,6 +133,7 @@ export class ItemListElement extends HTMLElement {
 
   /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
   async refresh(highlightNew = false): Promise<void> {
+    if (performance.now() < this.backlogPauseEndsAt) return this.refreshWhenQuiet()
     if (this.isOffline && this.needsRedraw && !this.panel.holdsRows) await this.redraw()
     const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
     this.refreshing = this.fetchPage()
@@ -363,6 +368,8 @@ export class ItemListElement extends HTMLElement {
     // A receipt only approximates the server's page, and no live update follows one that changed nothing.
     const hasSettled =
       !unapplied.every(isPendingOutboxEntry) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
+    const settled = this.ownEntries.find(({ key }) => this.pendingKeys.has(key) && !pendingKeys.has(key))
+    if (settled) this.backlogPauseEndsAt = isAmidBacklog(settled) ? performance.now() + BACKLOG_PAUSE_MS : 0
     this.needsRedraw ||= hasSettled || unapplied.length > 0
     if (hasSettled || (unapplied.length > 0 && this.isOffline)) this.refreshWhenQuiet()
     this.pendingKeys = pendingKeys

@@ -88,11 +88,9 @@ class UnseenChanges extends HTMLElement {
     }
   }
 
-  /** Marks an item's rows and times how long they are in sight. Returns the arrow towards them. */
-  private updateRows(id: string): string {
-    const rows = findItemRowElements(document, id)
-    for (const row of rows) row.classList.add('unread')
-    const arrows = rows.map(getArrowTowards)
+  /** Times how long an item's rows are in sight. Returns the arrow towards them. */
+  private watchRows(id: string): string {
+    const arrows = findItemRowElements(document, id).map(getArrowTowards)
     const isInSight = arrows.includes('')
     if (document.hidden || !isInSight) this.stopTimer(id)
     else if (!this.timers.has(id)) {
@@ -103,13 +101,17 @@ class UnseenChanges extends HTMLElement {
   }
 
   private update(): void {
-    for (const id of Array.from(this.changes.keys()))
-      if (findItemRowCheckbox(findItemRowElements(document, id)[0])?.checked !== false) this.removeMark(id)
+    // All rows are marked before any is measured, or the browser would lay out the page once for each.
+    for (const id of Array.from(this.changes.keys())) {
+      const rows = findItemRowElements(document, id)
+      if (findItemRowCheckbox(rows[0])?.checked !== false) this.removeMark(id)
+      else for (const row of rows) row.classList.add('unread')
+    }
     if (this.changes.size === 0) {
       this.button.remove()
       return
     }
-    const arrow = Array.from(this.changes.keys(), id => this.updateRows(id)).find(Boolean) ?? ''
+    const arrow = Array.from(this.changes.keys(), id => this.watchRows(id)).find(Boolean) ?? ''
     const sentences = describeRemoteChanges(Array.from(this.changes.values()))
     setElementTextIfChanged(this.button, `${sentences.join(' · ')} ${arrow}`.trim())
     this.style.top = `${getHeaderBottom()}px`

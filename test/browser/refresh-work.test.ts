@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import { setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, expectAllSavedMessage } from './browser.ts'
+import { goOffline, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
+import { expectUnsentChangeCount, submitQuickEntry } from './outbox.ts'
+
+describe('refreshing a list', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  async function addWhileOffline(t: TestContext, lines: string[]) {
+    const opened = await openFamilyList(t, site, ['sal'])
+    await goOffline(opened.page)
+    for (const line of lines) await submitQuickEntry(opened.page, line)
+    await expectUnsentChangeCount(opened.page, lines.length)
+    return opened
+  }
+
+  test('a backlog of additions does not fetch the list after each one', async t => {
+    const lines = WEEKLY_LIST.slice(0, 12)
+    const { page } = await addWhileOffline(t, lines)
+    let fetchCount = 0
+    page.on('response', response => {
+      if (response.request().headers().accept === 'text/html') fetchCount += 1
+    })
+    await page.context().setOffline(false)
+    await expectAllSavedMessage(page)
+    await page.waitForFunction("!document.querySelector('#list .unsent, #list .latest')")
+    assert.equal(await page.locator('#list li').count(), lines.length + 1)
+    assert.ok(fetchCount < lines.length / 2, `the list was fetched ${fetchCount} times`)
+  })
+
+  test('a partner’s change appears while a backlog makes no progress', async t => {
+    const { page, rui } = await addWhileOffline(t, ['arroz', 'leite'])
+    await page.route('**/*', route => (route.request().postData()?.includes('leite') ? null : route.continue()))
+    await page.context().setOffline(false)
+    await expectUnsentChangeCount(page, 1)
+    await rui.add('natas')
+    await locateRow(page, 'natas').waitFor()
+    await expectUnsentChangeCount(page, 1)
+  })
+
+  test('marking a partner’s additions does not lay out the page for each row', async t => {
+    const { page, rui } = await openFamilyList(t, site, ['sal'], { blocksEventStream: true })
+    const devtools = await page.context().newCDPSession(page)
+    await devtools.send('Performance.enable')
+    const countLayouts = async () => {
+      const { metrics } = await devtools.send('Performance.getMetrics')
+      return Number(metrics.find(({ name }) => name === 'LayoutCount')?.value)
+    }
+    const before = await countLayouts()
+    await rui.add(WEEKLY_LIST.join('\n'))
+    await refreshListNow(page)
+    await page.locator('#list li.unread').last().waitFor()
+    const layouts = (await countLayouts()) - before
+    assert.ok(layouts < WEEKLY_LIST.length / 2, `the page was laid out ${layouts} times`)
+  })
+})
