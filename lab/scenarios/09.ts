@@ -221,11 +221,14 @@ export const scenario: LabScenario = {
 
     await Promise.all([assets.end(), pictures.end()])
     checkNoFileLost(context, 'pictures of items', await pictures.check())
-    const failedAssets = assets.operations.filter(operation => operation.outcome !== 'ok').length
+    const failedAssets = assets.operations.filter(operation => operation.outcome !== 'ok')
     context.check(
       'whatever the storage does, a page’s style sheet is served: web servers have it in memory',
-      assets.operations.length > 0 && failedAssets === 0,
-      `${failedAssets} of ${assets.operations.length} requests failed`
+      assets.operations.length > 0 && failedAssets.length === 0,
+      [
+        `${failedAssets.length} of ${assets.operations.length} requests failed`,
+        ...failedAssets.slice(0, 5).map(operation => describeFailure(context, operation))
+      ].join('; ')
     )
     context.checkLatency(
       `whatever the storage does, nobody waits ${LIST_LATENCY_TARGET_MS / 1000} s for a page’s style sheet`,
@@ -238,6 +241,12 @@ export const scenario: LabScenario = {
     for (const { name, writes } of rows)
       context.addMeasurement({ name: `${name}: longest gap of a writer`, unit: 'ms', values: writes })
   }
+}
+
+function describeFailure(context: ScenarioContext, { at, ms, error, outcome }: FileOperationRecord): string {
+  const startMs = at - context.startedAt
+  const fault = context.faults.find(({ atMs, untilMs }) => atMs <= startMs + ms && startMs <= untilMs)
+  return `${error ?? outcome} after ${ms} ms, at ${(startMs / 1000).toFixed(1)} s (${fault?.name ?? 'no fault'})`
 }
 
 /** Returns the release that each web server runs, taken from its process's working directory. */
