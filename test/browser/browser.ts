@@ -34,7 +34,7 @@ export const BROWSER_SUITE_OPTIONS = { skip: skipWithoutChromium() ?? false, con
 interface OpenPageOptions extends BrowserContextOptions {
   /** The client whose cookies the browser starts with. */
   as?: TestClient
-  /** Ignores network errors in the console, for tests that cut the connection to the server. */
+  /** Ignores network errors and a proxy's 502, for tests that cut the connection to the server. */
   allowsNetworkErrors?: boolean
   /** The URLs of assets that may be missing, for tests with a server of another release. */
   allowsMissingAssets?: RegExp
@@ -94,6 +94,7 @@ export async function openIsolatedPage(
     if (!isAllowedOrigin) problems.push(`request to another host: ${request.url()}`)
   })
   context.on('response', response => {
+    if (response.status() === 502 && allowsNetworkErrors) return
     if (response.status() === 404 && allowsMissingAssets?.test(response.url())) return
     if (response.status() >= 400 && !['document', 'fetch', 'eventsource'].includes(response.request().resourceType())) {
       problems.push(`${response.status()}: ${response.url()}`)
@@ -416,7 +417,8 @@ export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<voi
     })()`)
       assert.equal(count, 0)
     },
-    timeoutMs === undefined ? {} : { timeoutMs }
+    // Each check reads all entries and blocks the outbox meanwhile, which slows a long backlog.
+    timeoutMs === undefined ? {} : { timeoutMs, intervalMs: 1_000 }
   )
 
 /** Waits until the server has exactly these items, in any order, written as `5 Leite` or `✓ 5 Pão`. */

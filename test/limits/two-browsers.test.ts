@@ -21,8 +21,9 @@ import {
 
 /** The number of actions that each browser performs in a run, in rapid succession. */
 const ACTIONS_PER_BROWSER = 200
-const RUNS = 20
 const PARALLEL_RUNS = 4
+/** The runs differ only in their seeds. `.ci/experiments` sets a higher number. */
+const RUNS = Number(process.env.CARRINHO_TEST_BROWSER_RUNS ?? PARALLEL_RUNS)
 
 /**
  * Returns a page script that performs random actions with the page's own buttons. Added items' names start with
