@@ -54,6 +54,8 @@ forEachEngine(
 
       frozen.process.kill('SIGCONT')
       await late
+      // Until the database responds again, the server may return 504, so that a load balancer tries its peer.
+      await eventually(async () => assert.equal((await fetch(`${frozen.url}/health/database`)).status, 200))
       // The request may have timed out by now, in which case the page resubmits the form.
       assert.equal((await addSalt()).status, 303)
       const items = (await otherClient.items()).map(({ tipo, quantidade }) => `${quantidade} ${tipo}`)
