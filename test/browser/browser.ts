@@ -34,7 +34,7 @@ export const BROWSER_SUITE_OPTIONS = { skip: skipWithoutChromium() ?? false, con
 interface OpenPageOptions extends BrowserContextOptions {
   /** The client whose cookies the browser starts with. */
   as?: TestClient
-  /** Ignores network errors and a proxy's 502, for tests that cut the connection to the server. */
+  /** Ignores network errors in the console, for tests that cut the connection to the server. */
   allowsNetworkErrors?: boolean
   /** The URLs of assets that may be missing, for tests with a server of another release. */
   allowsMissingAssets?: RegExp
@@ -94,7 +94,6 @@ export async function openIsolatedPage(
     if (!isAllowedOrigin) problems.push(`request to another host: ${request.url()}`)
   })
   context.on('response', response => {
-    if (response.status() === 502 && allowsNetworkErrors) return
     if (response.status() === 404 && allowsMissingAssets?.test(response.url())) return
     if (response.status() >= 400 && !['document', 'fetch', 'eventsource'].includes(response.request().resourceType())) {
       problems.push(`${response.status()}: ${response.url()}`)

@@ -56,11 +56,15 @@ export async function openFamilyList(
   return { page, ana, rui }
 }
 
-/** Goes offline after loading the lazy scripts, which a service worker would have cached. */
-export async function goOffline(page: Page): Promise<void> {
+/** Loads the lazy scripts, which a service worker would have cached, before a test disconnects the page. */
+export async function loadLazyScripts(page: Page): Promise<void> {
   await locateQuickEntryField(page).press('Shift')
   await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
   await page.waitForFunction("performance.getEntriesByType('resource').some(({ name }) => name.includes('/morph.'))")
+}
+
+export async function goOffline(page: Page): Promise<void> {
+  await loadLazyScripts(page)
   await page.context().setOffline(true)
 }
 

@@ -3,6 +3,7 @@ import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, openIsolatedPage } from '../browser/browser.ts'
+import { loadLazyScripts } from '../browser/family.ts'
 import { launchChromium } from '../helper/chromium.ts'
 import type { TestServer } from '../helper/test-server.ts'
 import {
@@ -21,9 +22,8 @@ import {
 
 /** The number of actions that each browser performs in a run, in rapid succession. */
 const ACTIONS_PER_BROWSER = 200
+const RUNS = 20
 const PARALLEL_RUNS = 4
-/** The runs differ only in their seeds. `.ci/experiments` sets a higher number. */
-const RUNS = Number(process.env.CARRINHO_TEST_BROWSER_RUNS ?? PARALLEL_RUNS)
 
 /**
  * Returns a page script that performs random actions with the page's own buttons. Added items' names start with
@@ -107,6 +107,7 @@ describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skip
       const page = await openIsolatedPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
       const acknowledged: number[] = []
       await page.goto(path)
+      await loadLazyScripts(page)
       page.on('response', async response => {
         if (response.request().method() !== 'POST' || !response.ok()) return
         // An undo's response has its own version in `change`, beside the version that it reverted.
