@@ -7,26 +7,18 @@ import {
   createSignedInClient as signUpClient,
   type TestAccountDetails
 } from '../helper.ts'
+import { findAxeViolations, findOverflowingElements, findSmallTapTargets, setBrowserFontSize } from './accessibility.ts'
+import { logInInBrowser, signUpInBrowser } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { goOffline, openFamilyList, refreshListNow, SHORT_LIST } from './family.ts'
 import {
   addItemViaForm,
-  BROWSER_SUITE_OPTIONS,
-  expectNeedLookMessage,
-  findAxeViolations,
-  findOverflowingElements,
-  findSmallTapTargets,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryField,
-  logInInBrowser,
-  openIsolatedPage,
-  openRowEditor,
-  setBrowserFontSize,
-  signUpAndOpenListPage,
-  signUpInBrowser,
-  translateToPortuguese
-} from './browser.ts'
-import { goOffline, openFamilyList, refreshListNow, SHORT_LIST } from './family.ts'
-import { expectUnsentChangeCount } from './outbox.ts'
+  openRowEditor
+} from './list-page.ts'
+import { expectNeedLookMessage, expectUnsentChangeCount } from './outbox.ts'
 
 const longWord = 'Rindfleischetikettierungsüberwachungsaufgabenübertragungsgesetz'.repeat(2).slice(0, 140)
 

@@ -2,15 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  findCoveredElements,
-  locateItemCheckbox,
-  locateQuantityButton,
-  locateQuickEntryField,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+import { findCoveredElements } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import {
   expectText,
   locateRow,
@@ -21,6 +14,7 @@ import {
   scrollToCentre,
   WEEKLY_LIST
 } from './family.ts'
+import { locateItemCheckbox, locateQuantityButton, locateQuickEntryField } from './list-page.ts'
 
 const expectUnderHeading = (page: Page, aisle: string, name: string): Promise<void> =>
   page.locator(`h3[data-aisle="${aisle}"] + ul`).getByText(name, { exact: true }).waitFor()

@@ -2,14 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectListRows,
-  expectSuggestionOnServer,
-  locateQuickEntryButton,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { expectListRows, expectSuggestionOnServer, locateQuickEntryButton } from './list-page.ts'
 
 /**
  * Imitates a browser's page translation: changes `lang`, and wraps each translatable text node in `<font>` elements.

@@ -14,15 +14,13 @@ import {
   startTestServerProcess
 } from '../helper.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   findAxeViolations,
   findOverflowingElements,
   findSmallTapTargets,
-  openIsolatedPage,
   recordLiveRegionTexts,
-  setBrowserFontSize,
-  translateToPortuguese
-} from './browser.ts'
+  setBrowserFontSize
+} from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 const verdict = (page: Page) => page.locator('#ledger .verdict')
 const readFigure = async (page: Page, name: string) =>

@@ -3,13 +3,8 @@ import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { createListViaForm } from '../helper/list-pages.ts'
 import { createSignedInClient, setUpSuiteSite, shareFirstListViaForms } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  findAxeViolations,
-  findOverflowingElements,
-  findSmallTapTargets,
-  openIsolatedPage
-} from './browser.ts'
+import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage } from './browser.ts'
 
 async function assertAccessible(page: Page): Promise<void> {
   await page.setViewportSize({ width: 320, height: 568 })

@@ -1,19 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectAllSavedMessage,
-  expectItemsOnServer,
-  expectListRows,
-  locateItemCheckbox,
-  recordLiveRegionTexts,
-  refreshListInPage,
-  translateToPortuguese
-} from './browser.ts'
+import { recordLiveRegionTexts } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { expectItemsOnServer, expectListRows, locateItemCheckbox, refreshListInPage } from './list-page.ts'
 import {
   clickButton,
   dropAllRequests,
+  expectAllSavedMessage,
   expectUnsentChangeCount,
   locateNoticeByText,
   openListBehindTestProxy,

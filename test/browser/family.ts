@@ -4,7 +4,8 @@ import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { createSignedInClient, eventually, shareFirstListViaForms } from '../helper.ts'
-import { locateQuickEntryField, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
+import { openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
+import { locateQuickEntryField } from './list-page.ts'
 
 export const SHORT_LIST = ['arroz', 'café', 'leite', 'bananas', 'pão', 'champô']
 

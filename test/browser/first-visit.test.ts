@@ -6,13 +6,11 @@ import { createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
   hasNoReloadMarker,
-  locateItemCheckbox,
-  locateQuickEntryButton,
-  locateQuickEntryField,
   openIsolatedPage,
   setNoReloadMarker,
   translateToPortuguese
 } from './browser.ts'
+import { locateItemCheckbox, locateQuickEntryButton, locateQuickEntryField } from './list-page.ts'
 
 const STYLES = /\/static\/main\.\w+\.css$/
 const MORPH = /\/static\/morph\.\w+\.js$/

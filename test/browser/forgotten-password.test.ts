@@ -3,13 +3,8 @@ import { before, describe, test } from 'node:test'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { createTestSmtpServer, makeMailRetriesDue, type TestSmtpServer } from '../helper/mailbox.ts'
 import { createSuiteCleanupScope, eventually, setUpSuiteSite, TestClient, type TestEnvVariables } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  findAxeViolations,
-  findOverflowingElements,
-  findSmallTapTargets,
-  openIsolatedPage
-} from './browser.ts'
+import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage } from './browser.ts'
 
 const NEW_PASSWORD = 'uma frase nova e comprida'
 

@@ -2,16 +2,11 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  clickRemoveItem,
-  expectItemsOnServer,
-  expectOutboxDrained,
-  locateItemCheckbox,
-  translateToPortuguese
-} from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { clickRemoveItem, expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
 import {
   clickButton,
+  expectOutboxDrained,
   expectUnsentChangeCount,
   locateNoticeByText,
   openListBehindTestProxy,

@@ -2,20 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { createInvitationLinkViaForm, createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectAllSavedMessage,
-  expectFocus,
-  expectItemsOnServer,
-  expectNeedLookMessage,
-  findCoveredElements,
-  locateItemCheckbox,
-  openIsolatedPage,
-  recordLiveRegionTexts,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
-import { expectUnsentChangeCount, locateNoticeByText } from './outbox.ts'
+import { expectFocus, findCoveredElements, recordLiveRegionTexts } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
+import { expectAllSavedMessage, expectNeedLookMessage, expectUnsentChangeCount, locateNoticeByText } from './outbox.ts'
 
 describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

@@ -2,18 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  clickItemAction,
-  expectAllSavedMessage,
-  expectFocus,
-  expectItemsOnServer,
-  expectNeedLookMessage,
-  expectOutboxDrained,
-  locateItemCheckbox,
-  recordLiveRegionTexts,
-  translateToPortuguese
-} from './browser.ts'
+import { expectFocus, recordLiveRegionTexts } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import {
   expectText,
   goOffline,
@@ -25,7 +15,16 @@ import {
   scrollToCentre,
   WEEKLY_LIST
 } from './family.ts'
-import { clickButton, expectUnsentChangeCount, submitQuickEntry, waitUntilTappable } from './outbox.ts'
+import { clickItemAction, expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
+import {
+  clickButton,
+  expectAllSavedMessage,
+  expectNeedLookMessage,
+  expectOutboxDrained,
+  expectUnsentChangeCount,
+  submitQuickEntry,
+  waitUntilTappable
+} from './outbox.ts'
 
 const KEEP_TWO = translateToPortuguese('offer.keepRest', { amount: '2' })
 

@@ -1,14 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectListRows,
-  locateQuantityField,
-  locateQuickEntryField,
-  openAddItemForm,
-  signUpAndOpenListPage
-} from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
+import { expectListRows, locateQuantityField, locateQuickEntryField, openAddItemForm } from './list-page.ts'
 
 describe('IME composition', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

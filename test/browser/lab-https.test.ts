@@ -11,14 +11,8 @@ import {
   skipWithoutHaproxy,
   startTestServerProcess
 } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  locateItemCheckbox,
-  locateQuickEntryButton,
-  locateQuickEntryField,
-  openIsolatedPage,
-  translateToPortuguese
-} from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { locateItemCheckbox, locateQuickEntryButton, locateQuickEntryField } from './list-page.ts'
 
 describe("HTTPS through the lab's load balancer", {
   skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false)

@@ -2,34 +2,31 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator } from 'playwright-core'
 import { eventually, generateAccountDetails, setUpSuiteSite } from '../helper.ts'
+import { expectFocus, findCoveredElements, findOverflowingElements, setBrowserFontSize } from './accessibility.ts'
+import { logInInBrowser, logOutInBrowser, signUpInBrowser } from './account-forms.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  hasNoReloadMarker,
+  openIsolatedPage,
+  setNoReloadMarker,
+  signUpAndOpenListPage,
+  translateToPortuguese
+} from './browser.ts'
 import {
   addItemViaForm,
   addItemViaQuickEntry,
-  BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
-  expectFocus,
   expectListRows,
-  findCoveredElements,
-  findOverflowingElements,
-  hasNoReloadMarker,
   locateAddButton,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuantityField,
   locateQuickEntryButton,
   locateQuickEntryField,
-  logInInBrowser,
-  logOutInBrowser,
   openAddItemForm,
-  openIsolatedPage,
   readAddItemForm,
-  refreshListInPage,
-  setBrowserFontSize,
-  setNoReloadMarker,
-  signUpAndOpenListPage,
-  signUpInBrowser,
-  translateToPortuguese
-} from './browser.ts'
+  refreshListInPage
+} from './list-page.ts'
 
 type Box = Record<'left' | 'right' | 'top' | 'bottom' | 'width' | 'height', number>
 

@@ -3,14 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createSignedInClient, eventually, setUpSuiteSite, shareFirstListViaForms, type TestClient } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectFocus,
-  locateItemCheckbox,
-  openIsolatedPage,
-  recordLiveRegionTexts,
-  translateToPortuguese
-} from './browser.ts'
+import { expectFocus, recordLiveRegionTexts } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { locateItemCheckbox } from './list-page.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }
 

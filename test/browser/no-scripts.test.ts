@@ -9,29 +9,20 @@ import {
   setUpSuiteSite,
   TestClient
 } from '../helper.ts'
+import { expectFocus, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
+import { logInInBrowser, logOutInBrowser, signUpInBrowser, submitLoginForm, submitSignupForm } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import {
   addItemViaForm,
-  BROWSER_SUITE_OPTIONS,
   clickItemAction,
   clickRemoveItem,
-  expectFocus,
   expectListRows,
-  findOverflowingElements,
-  findSmallTapTargets,
   locateItemCheckbox,
   locateQuantityField,
   locateQuickEntryButton,
   locateQuickEntryField,
-  logInInBrowser,
-  logOutInBrowser,
-  openIsolatedPage,
-  readAddItemForm,
-  signUpAndOpenListPage,
-  signUpInBrowser,
-  submitLoginForm,
-  submitSignupForm,
-  translateToPortuguese
-} from './browser.ts'
+  readAddItemForm
+} from './list-page.ts'
 
 describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

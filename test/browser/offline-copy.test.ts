@@ -2,19 +2,18 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickItemAction,
   clickRemoveItem,
   expectItemsOnServer,
   expectListRows,
-  expectOutboxDrained,
-  locateItemCheckbox,
-  translateToPortuguese
-} from './browser.ts'
+  locateItemCheckbox
+} from './list-page.ts'
 import {
   clickButton,
   dropAllRequests,
+  expectOutboxDrained,
   expectUnsentChangeCount,
   openCachedPage,
   openListBehindTestProxy,

@@ -8,25 +8,28 @@ import {
   shareFirstListViaForms,
   startFaultInjectingTcpProxy
 } from '../helper.ts'
+import { findCoveredElements } from './accessibility.ts'
+import { logInInBrowser, logOutInBrowser } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickItemAction,
   clickRemoveItem,
-  expectAllSavedMessage,
   expectItemsOnServer,
   expectListRows,
-  expectNeedLookMessage,
-  expectOutboxDrained,
-  findCoveredElements,
   locateItemCheckbox,
   locateQuickEntryField,
-  logInInBrowser,
-  logOutInBrowser,
-  openRowEditor,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
-import { expectListCached, expectUnsentChangeCount, openCachedPage, SAMPLE_ITEMS, submitQuickEntry } from './outbox.ts'
+  openRowEditor
+} from './list-page.ts'
+import {
+  expectAllSavedMessage,
+  expectListCached,
+  expectNeedLookMessage,
+  expectOutboxDrained,
+  expectUnsentChangeCount,
+  openCachedPage,
+  SAMPLE_ITEMS,
+  submitQuickEntry
+} from './outbox.ts'
 
 describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

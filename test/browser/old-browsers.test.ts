@@ -5,24 +5,26 @@ import { describe, type TestContext, test } from 'node:test'
 import { type Node, parse, tokenizer } from 'acorn'
 import type { Page } from 'playwright-core'
 import { REPO_ROOT, setUpSuiteSite, startFaultInjectingTcpProxy } from '../helper.ts'
+import { expectFocus } from './accessibility.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  hasNoReloadMarker,
+  openIsolatedPage,
+  setNoReloadMarker,
+  signUpAndOpenListPage,
+  translateToPortuguese
+} from './browser.ts'
 import {
   addItemViaQuickEntry,
-  BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
-  expectFocus,
   expectItemsOnServer,
   expectListRows,
-  hasNoReloadMarker,
   locateQuantityField,
   locateQuickEntryButton,
   locateQuickEntryField,
   openAddItemForm,
-  openIsolatedPage,
-  setNoReloadMarker,
-  signUpAndOpenListPage,
-  toQuickEntryLine,
-  translateToPortuguese
-} from './browser.ts'
+  toQuickEntryLine
+} from './list-page.ts'
 import {
   APIS_MISSING_IN_OLD_BROWSERS,
   findUnsupportedCss,

@@ -5,14 +5,12 @@ import { createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
 import { RECORDED_RELEASES } from '../release/releases.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  expectItemsOnServer,
   hasNoReloadMarker,
-  locateQuantityButton,
-  locateQuickEntryField,
   openIsolatedPage,
   setNoReloadMarker,
   signUpAndOpenListPage
 } from './browser.ts'
+import { expectItemsOnServer, locateQuantityButton, locateQuickEntryField } from './list-page.ts'
 import { openPageFromEarlierRelease } from './old-pages.ts'
 
 const row = (page: Page, type: string) => page.locator('#items li:not(.gone)', { hasText: type })

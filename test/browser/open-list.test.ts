@@ -4,14 +4,12 @@ import { describe, type TestContext, test } from 'node:test'
 import { createSignedInClient, setFirstListRoleViaForm, setUpSuiteSite, shareFirstListViaForms } from '../helper.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  expectListRows,
-  locateItemCheckbox,
-  locateQuickEntryField,
   openIsolatedPage,
   openListAndAwaitEventStream,
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
+import { expectListRows, locateItemCheckbox, locateQuickEntryField } from './list-page.ts'
 import {
   clickButton,
   getPageAccountId,

@@ -11,16 +11,10 @@ import {
   setUpSuiteSite,
   type TestEnvVariables
 } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  findAxeViolations,
-  findOverflowingElements,
-  findSmallTapTargets,
-  locateQuickEntryField,
-  logOutInBrowser,
-  openIsolatedPage,
-  translateToPortuguese
-} from './browser.ts'
+import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
+import { logOutInBrowser } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { locateQuickEntryField } from './list-page.ts'
 
 const name = 'Escola'
 

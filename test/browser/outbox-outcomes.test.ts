@@ -12,25 +12,22 @@ import {
   shareFirstListViaForms,
   startTestServerProcess
 } from '../helper.ts'
+import { findAxeViolations, recordLiveRegionTexts } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
-  expectAllSavedMessage,
   expectItemsOnServer,
   expectListRows,
-  expectNeedLookMessage,
-  expectOutboxDrained,
-  findAxeViolations,
   locateItemCheckbox,
   locateQuickEntryField,
-  openRowEditor,
-  recordLiveRegionTexts,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+  openRowEditor
+} from './list-page.ts'
 import {
   clickButton,
   dropAllRequests,
+  expectAllSavedMessage,
+  expectNeedLookMessage,
+  expectOutboxDrained,
   expectUnsentChangeCount,
   getPageAccountId,
   locateNoticeByText,

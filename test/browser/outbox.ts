@@ -5,12 +5,8 @@ import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { type InterceptingHttpProxy, startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { eventually } from '../helper.ts'
-import {
-  locateQuickEntryButton,
-  locateQuickEntryField,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+import { signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { locateQuickEntryButton, locateQuickEntryField } from './list-page.ts'
 
 export const SAMPLE_ITEMS = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 
@@ -112,3 +108,37 @@ export const readOutboxEntries = (page: Page): Promise<{ name: string }[]> =>
 
 export const getPageAccountId = async (page: Page): Promise<string> =>
   String(await page.locator('body').getAttribute('data-user'))
+
+/** Waits until the page reports that every change that had to wait was saved. */
+export const expectAllSavedMessage = (page: Page): Promise<void> =>
+  page.locator('outbox-state').getByText(translateToPortuguese('list.js.allSaved')).waitFor()
+
+/** Waits until the page reports that the pending changes were sent, and that this many need the user's attention. */
+export const expectNeedLookMessage = (page: Page, count: number): Promise<void> =>
+  page
+    .locator('outbox-state')
+    .getByText(translateToPortuguese('list.js.needLook', { count }), { exact: true })
+    .waitFor()
+
+/** Waits until every outbox entry in IndexedDB has received a response from the server. */
+export const expectOutboxDrained = (page: Page, timeoutMs?: number): Promise<void> =>
+  eventually(
+    async () => {
+      const count = await page.evaluate(`(async () => {
+      // Opening a database that does not exist would create it.
+      if (!(await indexedDB.databases()).some(({ name }) => name === 'carrinho')) return 0
+      const ask = request => new Promise((resolve, reject) => {
+        request.onsuccess = () => resolve(request.result)
+        request.onerror = () => reject(request.error)
+      })
+      const database = await ask(indexedDB.open('carrinho'))
+      const entries = await ask(database.transaction('entries').objectStore('entries').getAll())
+      database.close()
+      // Rejected entries stay until the user has read the notice.
+      return entries.filter(({ refusal }) => refusal === undefined).length
+    })()`)
+      assert.equal(count, 0)
+    },
+    // Each check reads all entries and blocks the outbox meanwhile, which slows a long backlog.
+    timeoutMs === undefined ? {} : { timeoutMs, intervalMs: 1_000 }
+  )

@@ -4,14 +4,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page, Route } from 'playwright-core'
 import { eventually, generateTestJpeg, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectFocus,
-  expectItemsOnServer,
-  locateQuickEntryField,
-  openRowEditor,
-  signUpAndOpenListPage
-} from './browser.ts'
+import { expectFocus } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
+import { expectItemsOnServer, locateQuickEntryField, openRowEditor } from './list-page.ts'
 
 /** Types a line and presses Enter. Returns its request, which waits until the test continues it. */
 async function submitAndHold(page: Page, text: string): Promise<Route> {

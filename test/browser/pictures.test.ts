@@ -10,20 +10,11 @@ import {
   PHONE_PHOTO_DIMENSIONS,
   setUpSuiteSite
 } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectAllSavedMessage,
-  expectFocus,
-  expectLoginWithPendingChanges,
-  expectOutboxDrained,
-  findAxeViolations,
-  findOverflowingElements,
-  findSmallTapTargets,
-  locateQuantityButton,
-  openIsolatedPage,
-  submitLoginForm,
-  translateToPortuguese
-} from './browser.ts'
+import { expectFocus, findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
+import { expectLoginWithPendingChanges, submitLoginForm } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { locateQuantityButton } from './list-page.ts'
+import { expectAllSavedMessage, expectOutboxDrained } from './outbox.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true }
 const fileInput = (page: Page) => page.locator('input[type="file"]')

@@ -2,24 +2,22 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
+import { findAxeViolations, findOverflowingElements } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { goOffline, locateRow, openFamilyList } from './family.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickItemAction,
   clickRemoveItem,
-  expectAllSavedMessage,
-  findAxeViolations,
-  findOverflowingElements,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryButton,
   locateQuickEntryField,
-  openRowEditor,
-  translateToPortuguese
-} from './browser.ts'
-import { goOffline, locateRow, openFamilyList } from './family.ts'
+  openRowEditor
+} from './list-page.ts'
 import {
   clickButton,
   dropAllRequests,
+  expectAllSavedMessage,
   expectListCached,
   openCachedPage,
   openListBehindTestProxy,

@@ -2,21 +2,18 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { type StubbedProxyResponse, startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { eventually, generateTestJpeg, setUpSuiteSite } from '../helper.ts'
+import { BROWSER_SUITE_OPTIONS, hasNoReloadMarker, setNoReloadMarker, translateToPortuguese } from './browser.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickItemAction,
-  expectAllSavedMessage,
   expectItemsOnServer,
-  expectOutboxDrained,
-  hasNoReloadMarker,
   locateItemCheckbox,
   locateQuantityButton,
-  refreshListInPage,
-  setNoReloadMarker,
-  translateToPortuguese
-} from './browser.ts'
+  refreshListInPage
+} from './list-page.ts'
 import {
   clickButton,
+  expectAllSavedMessage,
+  expectOutboxDrained,
   expectUnsentChangeCount,
   locateNoticeByText,
   openCachedPage,

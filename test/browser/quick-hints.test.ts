@@ -2,14 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectListRows,
-  expectSuggestionOnServer,
-  locateQuickEntryField,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { expectListRows, expectSuggestionOnServer, locateQuickEntryField } from './list-page.ts'
 
 describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

@@ -10,17 +10,11 @@ import { RELEASE_DUMP_CLOCK_EPOCH_MS } from '../release/dump-files.ts'
 import { readStoredData } from '../release/recorded-values.ts'
 import type { RecordingContext } from '../release/recorder.ts'
 import { buildPageClockScript, type RecordedOutbox } from '../release/recording-files.ts'
-import {
-  clickItemAction,
-  clickRemoveItem,
-  expectOutboxDrained,
-  locateItemCheckbox,
-  openIsolatedPage,
-  openRowEditor
-} from './browser.ts'
+import { openIsolatedPage } from './browser.ts'
 import { goOffline } from './family.ts'
+import { clickItemAction, clickRemoveItem, locateItemCheckbox, openRowEditor } from './list-page.ts'
 import { OLD_PAGES_DIR } from './old-pages.ts'
-import { submitQuickEntry, waitUntilTappable } from './outbox.ts'
+import { expectOutboxDrained, submitQuickEntry, waitUntilTappable } from './outbox.ts'
 
 const SCRIPT_PATH = /\/static\/[\w.-]+\.js\b/g
 

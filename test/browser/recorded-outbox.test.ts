@@ -13,8 +13,8 @@ import {
   startServerOnRecordedDump
 } from '../release/recording-files.ts'
 import { RECORDED_RELEASES } from '../release/releases.ts'
-import { BROWSER_SUITE_OPTIONS, expectOutboxDrained, openIsolatedPage } from './browser.ts'
-import { readOutboxEntries } from './outbox.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage } from './browser.ts'
+import { expectOutboxDrained, readOutboxEntries } from './outbox.ts'
 
 /** Creates the database as releases 1.0 and 1.1 do, with these entries. */
 const buildStoreEntriesScript = (entries: object[]) => `new Promise((resolve, reject) => {

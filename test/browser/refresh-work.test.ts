@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setUpSuiteSite } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, expectAllSavedMessage } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS } from './browser.ts'
 import { goOffline, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
-import { expectUnsentChangeCount, submitQuickEntry } from './outbox.ts'
+import { expectAllSavedMessage, expectUnsentChangeCount, submitQuickEntry } from './outbox.ts'
 
 describe('refreshing a list', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

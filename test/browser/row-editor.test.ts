@@ -2,20 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Route } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectAllSavedMessage,
-  expectFocus,
-  expectItemsOnServer,
-  expectNeedLookMessage,
-  expectOutboxDrained,
-  hasNoReloadMarker,
-  locateQuantityButton,
-  openRowEditor,
-  refreshListInPage,
-  setNoReloadMarker,
-  translateToPortuguese
-} from './browser.ts'
+import { expectFocus } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, hasNoReloadMarker, setNoReloadMarker, translateToPortuguese } from './browser.ts'
 import {
   expectText,
   goOffline,
@@ -27,7 +15,15 @@ import {
   scrollToCentre,
   WEEKLY_LIST
 } from './family.ts'
-import { clickButton, expectUnsentChangeCount, submitQuickEntry } from './outbox.ts'
+import { expectItemsOnServer, locateQuantityButton, openRowEditor, refreshListInPage } from './list-page.ts'
+import {
+  clickButton,
+  expectAllSavedMessage,
+  expectNeedLookMessage,
+  expectOutboxDrained,
+  expectUnsentChangeCount,
+  submitQuickEntry
+} from './outbox.ts'
 
 const locateField = (editor: Locator, name: string) => editor.locator(`[name="${name}"]`)
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { createInvitationLinkViaForm, eventually, setUpSuiteSite } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, expectItemsOnServer, locateItemCheckbox, signUpAndOpenListPage } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
+import { expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
 import { dropAllRequests, openCachedPage, openListBehindTestProxy } from './outbox.ts'
 
 const NEXT_SCRIPT = '/static/app.NEXTNEXT.js'

@@ -3,25 +3,27 @@ import { describe, test } from 'node:test'
 import type { Page, Route } from 'playwright-core'
 import { createSignedInClient, eventually, setUpSuiteSite, type TestClient } from '../helper.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clearBrowserCookies,
-  clickItemAction,
-  clickRemoveItem,
-  expectAllSavedMessage,
-  expectItemsOnServer,
-  expectListRows,
   expectLoginWithPendingChanges,
-  expectNeedLookMessage,
-  expectOutboxDrained,
-  locateItemCheckbox,
-  locateQuickEntryButton,
-  locateQuickEntryField,
   logOutInBrowser,
+  submitLoginForm
+} from './account-forms.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
   openListAndAwaitEventStream,
   signUpAndOpenListPage,
-  submitLoginForm,
   translateToPortuguese
 } from './browser.ts'
+import {
+  clickItemAction,
+  clickRemoveItem,
+  expectItemsOnServer,
+  expectListRows,
+  locateItemCheckbox,
+  locateQuickEntryButton,
+  locateQuickEntryField
+} from './list-page.ts'
+import { expectAllSavedMessage, expectNeedLookMessage, expectOutboxDrained } from './outbox.ts'
 
 const items = ['Sal', 'Pão', 'Leite', 'Ovos'].map(tipo => ({ tipo }))
 const untouched = ['5 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado']

@@ -2,17 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite, type TestAccountDetails } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  clearBrowserCookies,
-  expectAllSavedMessage,
-  expectItemsOnServer,
-  locateItemCheckbox,
-  submitLoginForm,
-  translateToPortuguese
-} from './browser.ts'
+import { clearBrowserCookies, submitLoginForm } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
 import {
   dropAllRequests,
+  expectAllSavedMessage,
   expectUnsentChangeCount,
   locateNoticeByText,
   openListBehindTestProxy,

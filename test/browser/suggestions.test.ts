@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { createSignedInClient, eventually, generateAccountDetails, setUpSuiteSite } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, expectFocus, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { expectFocus } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 describe('suggestions with JavaScript', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

@@ -2,21 +2,19 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
 import { eventually, setUpSuiteSite, sleepMs, startFaultInjectingTcpProxy } from '../helper.ts'
+import { expectFocus } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickItemAction,
   clickRemoveItem,
-  expectFocus,
   expectItemsOnServer,
   expectListRows,
-  expectOutboxDrained,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryField,
-  refreshListInPage,
-  signUpAndOpenListPage,
-  translateToPortuguese
-} from './browser.ts'
+  refreshListInPage
+} from './list-page.ts'
+import { expectOutboxDrained } from './outbox.ts'
 
 describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

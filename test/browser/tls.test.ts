@@ -11,7 +11,8 @@ import {
   startTestHaproxy,
   startTestServerProcess
 } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, clickLogOut, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { clickLogOut } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

@@ -9,20 +9,15 @@ import {
   type TestClient
 } from '../helper.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   clickLogOut,
-  expectAllSavedMessage,
-  expectListRows,
   expectLoginWithPendingChanges,
-  expectOutboxDrained,
-  expectSuggestionOnServer,
-  locateItemCheckbox,
   logInInBrowser,
   logOutInBrowser,
-  signUpAndOpenListPage,
-  submitLoginForm,
-  translateToPortuguese
-} from './browser.ts'
+  submitLoginForm
+} from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { expectListRows, expectSuggestionOnServer, locateItemCheckbox } from './list-page.ts'
+import { expectAllSavedMessage, expectOutboxDrained } from './outbox.ts'
 
 type SignedInClient = TestClient & { account: TestAccountDetails }
 

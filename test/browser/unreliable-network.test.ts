@@ -1,20 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setUpSuiteSite, startFaultInjectingTcpProxy } from '../helper.ts'
+import { expectLoginWithPendingChanges, submitLoginForm } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import {
   addItemViaQuickEntry,
-  BROWSER_SUITE_OPTIONS,
   clickRemoveItem,
-  expectAllSavedMessage,
   expectListRows,
-  expectLoginWithPendingChanges,
   locateQuickEntryButton,
   locateQuickEntryField,
-  signUpAndOpenListPage,
-  submitLoginForm,
-  toQuickEntryLine,
-  translateToPortuguese
-} from './browser.ts'
+  toQuickEntryLine
+} from './list-page.ts'
+import { expectAllSavedMessage } from './outbox.ts'
 
 describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })

@@ -12,17 +12,15 @@ import {
   startTestHaproxy,
   startTestServerProcess
 } from '../helper.ts'
+import { submitSignupForm } from './account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
   expectListRows,
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryButton,
-  locateQuickEntryField,
-  openIsolatedPage,
-  submitSignupForm,
-  translateToPortuguese
-} from './browser.ts'
+  locateQuickEntryField
+} from './list-page.ts'
 
 /** Set `CARRINHO_STILLS=docs/week` to retake the screenshots of docs/list.md. */
 const SCREENSHOT_DIR = process.env.CARRINHO_STILLS

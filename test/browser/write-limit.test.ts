@@ -4,14 +4,9 @@ import type { Browser, Page } from 'playwright-core'
 import { launchChromium } from '../helper/chromium.ts'
 import { startInProcessServerWithNewDb } from '../helper/in-process.ts'
 import { createSignedInClient, createSuiteCleanupScope, eventually, generateTestJpeg, TIMEOUTS } from '../helper.ts'
-import {
-  BROWSER_SUITE_OPTIONS,
-  expectItemsOnServer,
-  expectOutboxDrained,
-  openIsolatedPage,
-  translateToPortuguese
-} from './browser.ts'
-import { expectUnsentChangeCount, getPageAccountId, writeOutboxEntries } from './outbox.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { expectItemsOnServer } from './list-page.ts'
+import { expectOutboxDrained, expectUnsentChangeCount, getPageAccountId, writeOutboxEntries } from './outbox.ts'
 
 // One test at a time: the server runs in this process, on the fake clock.
 describe('the write limit in a browser', { ...BROWSER_SUITE_OPTIONS, concurrency: 1 }, () => {

@@ -4,16 +4,16 @@ import { readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
+import { logInInBrowser, signUpInBrowser } from '../browser/account-forms.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from '../browser/browser.ts'
+import { locateItemCheckbox } from '../browser/list-page.ts'
 import {
-  BROWSER_SUITE_OPTIONS,
+  expectListCached,
   expectOutboxDrained,
-  locateItemCheckbox,
-  logInInBrowser,
-  openIsolatedPage,
-  openListAndAwaitEventStream,
-  signUpInBrowser
-} from '../browser/browser.ts'
-import { expectListCached, expectUnsentChangeCount, openCachedPage, submitQuickEntry } from '../browser/outbox.ts'
+  expectUnsentChangeCount,
+  openCachedPage,
+  submitQuickEntry
+} from '../browser/outbox.ts'
 import { launchChromium } from '../helper/chromium.ts'
 import {
   addPictureViaForm,

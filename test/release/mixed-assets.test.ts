@@ -1,14 +1,8 @@
 // While two releases serve side by side, a page of one can get its scripts and styles from the other.
 
 import { before, describe, type TestContext, test } from 'node:test'
-import {
-  BROWSER_SUITE_OPTIONS,
-  clickItemAction,
-  expectItemsOnServer,
-  locateItemCheckbox,
-  openIsolatedPage,
-  openListAndAwaitEventStream
-} from '../browser/browser.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from '../browser/browser.ts'
+import { clickItemAction, expectItemsOnServer, locateItemCheckbox } from '../browser/list-page.ts'
 import { submitQuickEntry } from '../browser/outbox.ts'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import {

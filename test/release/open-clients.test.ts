@@ -7,18 +7,15 @@ import type { Browser, Page } from 'playwright-core'
 import { RELEASE_VERSION } from '../../src/shared/release.ts'
 import {
   BROWSER_SUITE_OPTIONS,
-  clickItemAction,
-  clickRemoveItem,
-  expectItemsOnServer,
-  expectOutboxDrained,
   hasNoReloadMarker,
-  locateItemCheckbox,
   openIsolatedPage,
   openListAndAwaitEventStream,
   setNoReloadMarker
 } from '../browser/browser.ts'
+import { clickItemAction, clickRemoveItem, expectItemsOnServer, locateItemCheckbox } from '../browser/list-page.ts'
 import {
   dropAllRequests,
+  expectOutboxDrained,
   openCachedPage,
   openListBehindTestProxy,
   submitQuickEntry,

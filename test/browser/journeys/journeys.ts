@@ -11,7 +11,7 @@ import {
   setUpSuiteSite,
   TestClient
 } from '../../helper.ts'
-import { expectItemsOnServer } from '../browser.ts'
+import { expectItemsOnServer } from '../list-page.ts'
 import { dropAllRequests } from '../outbox.ts'
 import { WebDriverShopper } from './shopper.ts'
 import { type BrowserEngine, skipWithoutEngine, startWebDriverSession } from './webdriver.ts'
