@@ -33,6 +33,7 @@ import {
   validateItemNameAndShop
 } from './line.ts'
 import { findHeadings, mayBeProduct } from './outline.ts'
+import type { LineRemark, OutlineLine } from './remarks.ts'
 import { type QuickEntryHeading, RECIPE_HEADING_LEVEL } from './shops.ts'
 
 /** The maximum number of characters in a quick-entry line. Parsing takes up to quadratic time in the length. */
@@ -50,6 +51,8 @@ export interface QuickEntryParseOptions {
   shops?: readonly string[]
   /** @see LineParseOptions */
   readsPrices?: boolean
+  /** @see LineParseOptions */
+  expectedCurrency?: string | undefined
 }
 
 export type QuickEntryParseResult =
@@ -65,6 +68,9 @@ export type QuickEntryParseResult =
       texts: string[]
       /** The other interpretation of a single line: as several items, or as one. */
       alternatives: ParsedLine[]
+      outline: OutlineLine[]
+      /** The readings that are not certain. */
+      doubts: LineRemark[]
     }
   | { ok: false; errors: QuickEntryLineError[] }
 
@@ -113,7 +119,12 @@ function splitInputLines(text: string, maxLines: number, ignored: string[]): Inp
  */
 export function parseQuickEntryText(
   text: string,
-  { maxLines = MAX_QUICK_ENTRY_LINES, shops: shopNames = [], readsPrices = true }: QuickEntryParseOptions = {}
+  {
+    maxLines = MAX_QUICK_ENTRY_LINES,
+    shops: shopNames = [],
+    readsPrices = true,
+    expectedCurrency
+  }: QuickEntryParseOptions = {}
 ): QuickEntryParseResult {
   const knownShops = new Map(shopNames.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
   const ignored: string[] = []
@@ -147,9 +158,10 @@ export function parseQuickEntryText(
   const isBulleted =
     itemLines.length > 1 && itemLines.every(({ content }) => stripMarkersAndNumbering(content, isNumbered).hasTick)
 
-  const lineOptions = { knownShops, isNumbered, readsPrices }
+  const lineOptions = { knownShops, isNumbered, readsPrices, expectedCurrency }
   const entries: ParsedLine[] = []
   const texts: string[] = []
+  const doubts: LineRemark[] = []
   let alternatives: ParsedLine[] = []
   const errors: QuickEntryLineError[] = []
   /** The latest heading that is not an aisle's. */
@@ -194,7 +206,11 @@ export function parseQuickEntryText(
     const aisle = pickOnlyAisle(currentHeading?.aisles ?? [])
     const stripped = stripMarkersAndNumbering(content, isNumbered)
     const cells = splitPastedRowIntoCells(untrimmed, stripped.text, table)
-    const toParsedLine = ({ text: _text, ...value }: ParsedQuickEntryItem & { note?: string }): ParsedLine => ({
+    const toParsedLine = ({
+      text: _text,
+      doubt: _doubt,
+      ...value
+    }: ParsedQuickEntryItem & { note?: string }): ParsedLine => ({
       note: '',
       ...value,
       done: (value.done || stripped.done) && !isBulleted,
@@ -218,6 +234,7 @@ export function parseQuickEntryText(
       const asSeveral = items.length > 1 ? items : []
       const [chosen, alternative] =
         isCertain || parsed.error ? [items, asSeveral.length > 0 && mayBeOne ? asOne : []] : [asOne, asSeveral]
+      for (const { doubt } of chosen) if (doubt) doubts.push({ line, text: content, why: doubt })
       texts.push(...chosen.map(({ text }) => text))
       if (shopHeading && shop !== '' && chosen.some(value => value.shop === '')) shopHeading.isUsed = true
       if (currentHeading && aisle) currentHeading.isUsed = !mayBeProduct(currentHeading)
@@ -237,7 +254,18 @@ export function parseQuickEntryText(
   if (entries.length > maxLines)
     errors.push({ line: 1, ...createFieldErrorResult('quick.tooManyLines', { max: maxLines }) })
   if (entries.length === 0 && errors.length === 0) errors.push({ line: 1, ...createFieldErrorResult('field.required') })
+  const outline = openedHeadings.map(
+    ({ line, text, shop, aisles }): OutlineLine => ({ line, text, kind: shop ? 'shop' : aisles ? 'aisle' : 'title' })
+  )
   return errors.length > 0
     ? { ok: false, errors }
-    : { ok: true, entries, texts, alternatives, ignored: [...new Set(ignored)].filter(hasVisibleCharacters) }
+    : {
+        ok: true,
+        entries,
+        texts,
+        alternatives,
+        outline,
+        doubts,
+        ignored: [...new Set(ignored)].filter(hasVisibleCharacters)
+      }
 }

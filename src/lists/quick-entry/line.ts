@@ -1,4 +1,4 @@
-import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
+import { createFieldErrorResult, type FieldError, type FieldValidationResult } from '../../shared/field-error.ts'
 import {
   foldCaseAndAccents,
   hasControlCharacters,
@@ -53,7 +53,11 @@ export interface ParsedLine {
 }
 
 /** An item parsed from a line. `text` is the line without shop and list markers, or empty if the name was quoted. */
-export type ParsedQuickEntryItem = Omit<ParsedLine, 'note' | 'line'> & { text: string }
+export type ParsedQuickEntryItem = Omit<ParsedLine, 'note' | 'line'> & {
+  text: string
+  note?: string
+  doubt?: FieldError
+}
 
 export interface LineParseOptions {
   knownShops?: KnownShopNameMap
@@ -64,6 +68,10 @@ export interface LineParseOptions {
    * recipe's notation such as `2-3 cebolas` are names.
    */
   readsPrices?: boolean
+  /** Set for a line of an export or a sent list, which must give the item that its release wrote. */
+  isOwnFormat?: boolean
+  /** The currency of the list, or else of the user's locale. It decides between the meanings of `$`. */
+  expectedCurrency?: string | undefined
 }
 
 /** Returns a private-use character that does not occur in the text. */

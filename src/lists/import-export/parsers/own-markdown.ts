@@ -55,7 +55,7 @@ export function parseOwnMarkdown(text: string): ParsedFile | ParseFailure | unde
   const collectItem = (list: ListData, shop: string, line: string): boolean => {
     const { text: itemText, marks } = splitOffItemMarks(line)
     // Before lists had prices, `vale 5€` was written without quotes.
-    const { value } = parseItemLine(itemText, { readsPrices: list.currency !== undefined })
+    const { value } = parseItemLine(itemText, { isOwnFormat: true, readsPrices: list.currency !== undefined })
     if (!value || value.explicit.shop || parseQuickEntryHeading(itemText)) return false
     collectFileItem(collector, list, { ...value, ...marks, shop, note: readNote() }, { text: line })
     return true
