@@ -42,6 +42,18 @@ export function resolveCurrency(signOrCode: string, expected: string): string {
   return meanings.includes(expected) ? expected : (meanings[0] as string)
 }
 
+/**
+ * The currencies whose prices `Intl` or shops write without decimals. They are listed, because `Intl`'s data differs
+ * between browsers.
+ */
+const CURRENCIES_WITHOUT_DECIMALS = new Set(
+  `ADP AFN ALL AMD AOA ARS BIF BYR CLP COP CRC CVE DJF ESP GNF GYD HUF IDR IQD IRR ISK ITL JPY KMF KPW KRW LAK LBP LUF MGA
+  MGF MMK MNT MRO NGN PKR PYG RSD RWF SLL SOS STD SYP TMM TRL TWD TZS UGX UYI UYU UZS VND VUV XAF XOF XPF YER ZMK
+  ZWD`.split(/\s+/)
+)
+
+export const isWrittenWithoutDecimals = (code: string): boolean => CURRENCIES_WITHOUT_DECIMALS.has(code)
+
 /** The `Intl` locale of each language. Plain `pt` would be that of Brazil. */
 export const LOCALES = { pt: 'pt-PT', en: 'en', es: 'es' } as const
 

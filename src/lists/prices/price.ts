@@ -68,11 +68,12 @@ const AMBIGUOUS_NUMBER = /^\d+[.,]\d{3}$/
 /**
  * Parses a number such as `1,29`, `1.29`, `.5` or `1.234,56` into cents. Rejects a negative number, more than two
  * decimals, and more than MAX_PRICE.
+ * @param readsThousands whether `1.990` is 1990, as in a currency that is written without decimals
  */
-export function parsePriceNumber(text: string): FieldValidationResult<number> {
+export function parsePriceNumber(text: string, readsThousands = false): FieldValidationResult<number> {
   const number = text.replace(/\s/g, ' ')
   const plain = /\d/.test(number) ? PLAIN_NUMBER.exec(number) : null
-  const grouped = AMBIGUOUS_NUMBER.test(number) ? null : GROUPED_NUMBER.exec(number)
+  const grouped = !readsThousands && AMBIGUOUS_NUMBER.test(number) ? null : GROUPED_NUMBER.exec(number)
   const [units, decimals] = plain ? [plain[1], plain[2]] : [grouped?.[1]?.replace(/\D/g, ''), grouped?.[3]]
   const cents = units === undefined ? undefined : Number(units + (decimals ?? '').padEnd(2, '0'))
   return cents !== undefined && cents <= MAX_PRICE * CENTS_PER_UNIT

@@ -2,7 +2,7 @@
 
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { CURRENCY_SIGNS } from '../prices/currency.ts'
+import { CURRENCY_SIGNS, isWrittenWithoutDecimals, resolveCurrency } from '../prices/currency.ts'
 import { MAX_PRICE, parsePriceNumber } from '../prices/price.ts'
 import { type PriceBasis, parsePriceBasis } from './price-basis.ts'
 import type { KnownShopNameMap } from './shops.ts'
@@ -72,7 +72,7 @@ interface PriceMatch {
   currency: string
 }
 
-function findPrices(text: string): PriceMatch[] {
+function findPrices(text: string, expectedCurrency = ''): PriceMatch[] {
   const prices: PriceMatch[] = []
   PRICE.lastIndex = 0
   for (let match = /\d/.test(text) && PRICE.exec(text); match; match = PRICE.exec(text)) {
@@ -88,7 +88,10 @@ function findPrices(text: string): PriceMatch[] {
         cents:
           minus || innerMinus
             ? createFieldErrorResult('field.price', { max: MAX_PRICE })
-            : parsePriceNumber(cents ? `${number},${cents}` : number),
+            : parsePriceNumber(
+                cents ? `${number},${cents}` : number,
+                isWrittenWithoutDecimals(resolveCurrency(currency, expectedCurrency))
+              ),
         currency
       })
   }
@@ -112,13 +115,15 @@ function joinAroundPrice(before: string, after: string): string {
 /**
  * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
  * or the amount describes the item, as in `vale de 5€`.
+ * @param expectedCurrency the list's currency, or else the locale's
  */
 export function extractPrice(
   text: string,
-  knownShops: KnownShopNameMap = new Map()
+  knownShops: KnownShopNameMap = new Map(),
+  expectedCurrency = ''
 ): FieldValidationResult<{ price: WrittenPrice; rest: string } | undefined> {
   const skippedLength = PREFIX_WITHOUT_PRICE.exec(text)?.[0].length ?? 0
-  const prices = findPrices(text).filter(
+  const prices = findPrices(text, expectedCurrency).filter(
     ({ start, end }) =>
       start >= skippedLength && !knownShops.has(foldCaseAndAccents(text.slice(text.lastIndexOf('@', start) + 1, end)))
   )
@@ -154,14 +159,18 @@ const CURRENCY_IN_HEADER = new RegExp(`^(?:${SIGN}|${COMMON_CODES.join('|')}) ?`
  * Parses a table cell that holds only a price. Returns undefined for any other cell.
  * @param suffix what a price column's header adds to its numbers, such as `€/kg`; with it, a cell needs no currency
  */
-export function parsePriceCell(cell: string, suffix?: string): FieldValidationResult<WrittenPrice> | undefined {
+export function parsePriceCell(
+  cell: string,
+  suffix?: string,
+  expectedCurrency = ''
+): FieldValidationResult<WrittenPrice> | undefined {
   const basisText = suffix?.replace(CURRENCY_IN_HEADER, '').replace(/^(?=\p{L})/u, ' ') ?? ''
   // The last candidate adds a sign only so that a bare number parses.
   const candidates =
     suffix === undefined ? [cell] : [cell + basisText, cell, `${cell} ${suffix}`, `${cell} €${basisText}`]
   for (const [index, text] of candidates.entries()) {
     // The name makes a rare currency's code count, as it does not at the start of a line.
-    const { value, error } = extractPrice(`_ ${text}`)
+    const { value, error } = extractPrice(`_ ${text}`, undefined, expectedCurrency)
     if (error) return { error }
     if (value?.rest === '_') return { value: index < 3 ? value.price : { ...value.price, currency: '' } }
   }
