@@ -9,14 +9,29 @@ export const FALLBACK_CURRENCY = 'EUR'
 const CURRENCIES_BY_SIGN: Readonly<Record<string, string>> = {
   '€': 'EUR',
   '£': 'GBP EGP GIP',
-  $: 'USD CAD AUD NZD SGD HKD MXN ARS CLP COP CUP DOP UYU BRL CVE MOP JMD TTD NAD',
+  $: 'USD CAD AUD NZD SGD HKD MXN ARS CLP COP CUP DOP UYU BRL CVE MOP JMD TTD NAD TWD',
   US$: 'USD',
   CA$: 'CAD',
   AU$: 'AUD',
+  A$: 'AUD',
+  HK$: 'HKD',
+  NT$: 'TWD',
+  EC$: 'XCD',
+  RD$: 'DOP',
+  C$: 'CAD NIO',
   NZ$: 'NZD',
   MX$: 'MXN',
   R$: 'BRL',
   '¥': 'JPY CNY',
+  '￥': 'JPY CNY',
+  'JP¥': 'JPY',
+  'CN¥': 'CNY',
+  '฿': 'THB',
+  '₫': 'VND',
+  '₽': 'RUB',
+  FCFA: 'XAF XOF',
+  'F CFA': 'XOF XAF',
+  CFPF: 'XPF',
   '₹': 'INR',
   '₩': 'KRW',
   '₪': 'ILS',
@@ -30,29 +45,56 @@ const CURRENCIES_BY_SIGN: Readonly<Record<string, string>> = {
   Kč: 'CZK'
 }
 
+/** The same for signs that may be part of a name, as in `leite 2 S/ lactose`. */
+const CURRENCIES_BY_WORDLIKE_SIGN: Readonly<Record<string, string>> = {
+  'S/': 'PEN',
+  'S/.': 'PEN',
+  Bs: 'BOB VES',
+  'Bs.': 'BOB VES',
+  'Bs.S': 'VES',
+  Gs: 'PYG',
+  'Gs.': 'PYG',
+  'Cg.': 'XCG',
+  Kz: 'AOA',
+  MTn: 'MZN',
+  kr: 'SEK NOK DKK ISK',
+  'kr.': 'DKK ISK',
+  Rp: 'IDR'
+}
+export const WORDLIKE_SIGNS: readonly string[] = Object.keys(CURRENCIES_BY_WORDLIKE_SIGN)
+
 /** The signs that mark a price, longest first. */
 export const CURRENCY_SIGNS: readonly string[] = Object.keys(CURRENCIES_BY_SIGN).sort((a, b) => b.length - a.length)
 
-/**
- * Returns the ISO 4217 code that a sign or code means.
- * @param expected the list's currency, or else the locale's; it decides between the meanings of `$`
- */
-export function resolveCurrency(signOrCode: string, expected: string): string {
-  const meanings = (CURRENCIES_BY_SIGN[signOrCode] ?? signOrCode).split(' ')
-  return meanings.includes(expected) ? expected : (meanings[0] as string)
+/** The codes that mark any number as a price. Other codes may be words: `1 CUP`, `2 PEN`, `GEL 2.49`. */
+export const COMMON_CODES = `EUR USD GBP BRL CHF CAD AUD NZD MXN ARS CLP COP UYU AOA MZN CVE JPY CNY INR
+  SEK NOK DKK PLN CZK HUF ZAR PYG KRW VND IDR ISK PKR XAF XOF`.split(/\s+/)
+
+const isoCodes = new Map<string, boolean>()
+/** Returns whether `Intl` has a name for a code. Old browsers cannot list the currencies. */
+export function isIsoCode(code: string): boolean {
+  if (!/^[A-Z]{3}$/.test(code)) return false
+  const isKnown =
+    isoCodes.get(code) ??
+    !new Intl.NumberFormat('en', { style: 'currency', currency: code, currencyDisplay: 'name' })
+      .format(2)
+      .match(new RegExp(`^(?:2\\.00 )?${code}(?:\\s?2\\.00)?$`))
+  isoCodes.set(code, isKnown)
+  return isKnown
 }
 
 /**
- * The currencies whose prices `Intl` or shops write without decimals. They are listed, because `Intl`'s data differs
- * between browsers.
+ * Returns the ISO 4217 code that a sign or code means. An empty one means the expected currency.
+ * @param expected the list's currency, or else the locale's; it decides between the meanings of `$`
  */
-const CURRENCIES_WITHOUT_DECIMALS = new Set(
-  `ADP AFN ALL AMD AOA ARS BIF BYR CLP COP CRC CVE DJF ESP GNF GYD HUF IDR IQD IRR ISK ITL JPY KMF KPW KRW LAK LBP LUF MGA
-  MGF MMK MNT MRO NGN PKR PYG RSD RWF SLL SOS STD SYP TMM TRL TWD TZS UGX UYI UYU UZS VND VUV XAF XOF XPF YER ZMK
-  ZWD`.split(/\s+/)
-)
-
-export const isWrittenWithoutDecimals = (code: string): boolean => CURRENCIES_WITHOUT_DECIMALS.has(code)
+export function resolveCurrency(signOrCode: string, expected: string): string {
+  const meanings = (
+    CURRENCIES_BY_SIGN[signOrCode] ??
+    CURRENCIES_BY_WORDLIKE_SIGN[signOrCode] ??
+    (signOrCode || expected)
+  ).split(' ')
+  return meanings.includes(expected) ? expected : (meanings[0] as string)
+}
 
 /** The `Intl` locale of each language. Plain `pt` would be that of Brazil. */
 export const LOCALES = { pt: 'pt-PT', en: 'en', es: 'es' } as const

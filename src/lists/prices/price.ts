@@ -57,23 +57,38 @@ export const centsToJson = (cents: number | null): number | null =>
 export const formatPriceNumber = (cents: number, language: 'pt' | 'en' | 'es'): string =>
   language === 'en' ? centsToDecimal(cents) : centsToDecimal(cents).replace('.', ',')
 
-const PLAIN_NUMBER = /^(\d*)(?:[.,](\d{0,2}))?$/
 /**
- * Matches a number with thousands separators. A lone point or comma before three digits is not one, because `1.299`
- * could also be a price with three decimals.
+ * The currencies whose prices `Intl` or shops write without decimals. They are listed, because `Intl`'s data differs
+ * between browsers.
  */
-const GROUPED_NUMBER = /^([1-9]\d{0,2}([ '’.,])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,](\d{1,2}))?$/
+const CURRENCIES_WITHOUT_DECIMALS = new Set(
+  `ADP AFN ALL AMD AOA ARS BIF BYR CLP COP CRC CVE DJF ESP GNF GYD HUF IDR IQD IRR ISK ITL JPY KMF KPW KRW LAK LBP LUF MGA
+  MGF MMK MNT MRO NGN PKR PYG RSD RWF SLL SOS STD SYP TMM TRL TWD TZS UGX UYI UYU UZS VND VUV XAF XOF XPF YER ZMK
+  ZWD`.split(/\s+/)
+)
+
+export const isWrittenWithoutDecimals = (code: string): boolean => CURRENCIES_WITHOUT_DECIMALS.has(code)
+
+const CURRENCIES_WITH_THREE_DECIMALS = new Set(['BHD', 'JOD', 'KWD', 'LYD', 'OMR', 'TND'])
+
+/** In Spain, an apostrophe is also a decimal separator: `1'45`. */
+const PLAIN_NUMBER = /^(\d*)(?:[.,'’´](\d{0,2}))?$/
+/** Matches a number with thousands separators. */
+const GROUPED_NUMBER = /^([1-9]\d{0,2}([ '’.,])\d{3}(?:\2\d{3})*)(?:(?!\2)[.,'’´](\d{1,2}))?$/
+/** `1.299` could also be a price with three decimals. */
 const AMBIGUOUS_NUMBER = /^\d+[.,]\d{3}$/
 
 /**
  * Parses a number such as `1,29`, `1.29`, `.5` or `1.234,56` into cents. Rejects a negative number, more than two
  * decimals, and more than MAX_PRICE.
- * @param readsThousands whether `1.990` is 1990, as in a currency that is written without decimals
+ * @param currency an ISO 4217 code, which decides what `1.990` means
  */
-export function parsePriceNumber(text: string, readsThousands = false): FieldValidationResult<number> {
-  const number = text.replace(/\s/g, ' ')
+export function parsePriceNumber(text: string, currency = ''): FieldValidationResult<number> {
+  const spaced = text.replace(/\s/g, ' ')
+  const number = CURRENCIES_WITH_THREE_DECIMALS.has(currency) ? spaced.replace(/([.,]\d\d)0$/, '$1') : spaced
   const plain = /\d/.test(number) ? PLAIN_NUMBER.exec(number) : null
-  const grouped = !readsThousands && AMBIGUOUS_NUMBER.test(number) ? null : GROUPED_NUMBER.exec(number)
+  const grouped =
+    !isWrittenWithoutDecimals(currency) && AMBIGUOUS_NUMBER.test(number) ? null : GROUPED_NUMBER.exec(number)
   const [units, decimals] = plain ? [plain[1], plain[2]] : [grouped?.[1]?.replace(/\D/g, ''), grouped?.[3]]
   const cents = units === undefined ? undefined : Number(units + (decimals ?? '').padEnd(2, '0'))
   return cents !== undefined && cents <= MAX_PRICE * CENTS_PER_UNIT
@@ -81,14 +96,19 @@ export function parsePriceNumber(text: string, readsThousands = false): FieldVal
     : createFieldErrorResult('field.price', { max: MAX_PRICE })
 }
 
-/** Parses a price from a form or JSON value into cents. An empty value is no price. */
-export function parsePriceField(raw: unknown): FieldValidationResult<number | null> {
+/**
+ * Parses a price from a form or JSON value into cents. An empty value is no price.
+ * @param currency the list's currency, if it is known
+ */
+export function parsePriceField(raw: unknown, currency = ''): FieldValidationResult<number | null> {
   if (raw === undefined || raw === null) return { value: null }
   if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
   const text = typeof raw === 'number' ? String(raw) : raw
   if (typeof text !== 'string' || isTextTooLongToClean(text, MAX_PRICE_LENGTH))
     return createFieldErrorResult('field.price', { max: MAX_PRICE })
   const entered = stripInvisible(text).trim()
-  // Users may type the sign that the list shows beside its prices.
-  return entered === '' ? { value: null } : parsePriceNumber(entered.replace(/^R?\p{Sc}\s*|\s*\p{Sc}$/u, ''))
+  if (entered === '') return { value: null }
+  // Users may type the sign or code that the list shows beside its prices.
+  const number = entered.replace(currency, '').replace(/^[A-Z]{0,2}\p{Sc}|[A-Z]{0,2}\p{Sc}$/u, '')
+  return parsePriceNumber(number.trim(), typeof raw === 'number' ? '' : currency)
 }

@@ -6,7 +6,7 @@ import { looksLikePrice, parseAmountOnlyText } from './amount.ts'
 import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { findColumnKindByHeader, type PastedColumnKind, parsePriceHeader } from './column-headers.ts'
 import { type ParsedQuickEntryItem, parseItemLine, toPriceFields, validateItemNameAndShop } from './line.ts'
-import { parsePriceCell } from './prices.ts'
+import { extractPrice, type WrittenPrice } from './prices.ts'
 import type { QuantityWithUnit } from './units.ts'
 import { PACKAGING_UNIT_WORDS, UNITS_ONLY_BEFORE_NAME } from './words.ts'
 
@@ -172,4 +172,24 @@ export function parsePastedTableRow(
 function withUnit(amount: QuantityWithUnit | undefined, word: string): QuantityWithUnit | undefined {
   const unit = parseUnitField(word).value
   return amount && unit !== undefined ? { thousandths: amount.thousandths, unit } : undefined
+}
+
+const CURRENCY_IN_HEADER = /^(?:[A-Z]*\p{Sc}|[A-Z]{3}) ?/u
+
+/**
+ * Parses a table cell that holds only a price. Returns undefined for any other cell.
+ * @param suffix what a price column's header adds to its numbers, such as `€/kg`; with it, a cell needs no currency
+ */
+function parsePriceCell(cell: string, suffix?: string): FieldValidationResult<WrittenPrice> | undefined {
+  const basisText = suffix?.replace(CURRENCY_IN_HEADER, '').replace(/^(?=\p{L})/u, ' ') ?? ''
+  // The last candidate adds a sign only so that a bare number parses.
+  const candidates =
+    suffix === undefined ? [cell] : [cell + basisText, cell, `${cell} ${suffix}`, `${cell} €${basisText}`]
+  for (const [index, text] of candidates.entries()) {
+    // The name makes a rare currency's code count, as it does not at the start of a line.
+    const { value, error } = extractPrice(`_ ${text}`)
+    if (error) return { error }
+    if (value?.rest === '_') return { value: index < 3 ? value.price : { ...value.price, currency: '' } }
+  }
+  return undefined
 }

@@ -9,25 +9,29 @@ import {
   QUANTITY_SCALE
 } from '../items/quantity.ts'
 import { convertQuantity, isKnownUnit, isMeasureUnit, isWeightOrVolume, type QuantityWithUnit } from './units.ts'
+import { PRICE_WORDS } from './words/prices.ts'
+import { toPattern } from './words/word-lists.ts'
 import { createLatinRegex } from './words.ts'
 
 /** What a line says that its price buys. A missing unit is the item's own. */
 export type PriceBasis = 'each' | 'total' | { number: string; unit: string | undefined }
 
 const END = '(?=$|[ ,;)\\]])'
+const UNIT = String.raw`((?:fl |c\. )?\p{L}+)\.?`
 const AMOUNT = createLatinRegex(
-  String.raw`^(?:( ?/ ?| (?:per|por|for|cada) )| (?:an?|as|ao|al|os?|el|l[ao]s?|the) | (?=\p{L}+(?:$|[,;)]| @)))` +
-    String.raw`(?:(${QUANTITY_REGEX_SOURCE})(?: ?(\p{L}+)\.?)?|(\p{L}+)\.?)${END}`
+  String.raw`^(?:( ?/ ?| ${toPattern(PRICE_WORDS.per)} )| ${toPattern(PRICE_WORDS.article)} | (?=\p{L}+(?:$|[,;)]| @)))` +
+    `(?:(${QUANTITY_REGEX_SOURCE})(?: ?${UNIT})?|${UNIT})${END}`
 )
-const EACH = new RegExp(`^(?: ?/ ?| )(?:cada(?: (?:uma?|un[oa]))?|each|ea\\.?|apiece|c/u)${END}`, 'i')
-const TOTAL = new RegExp(`^ (?:(?:no|en|in) total|total(?=$|[,;)]| @))${END}`, 'i')
-const PIECE_WORD = /^(?:u|uni|pc|pcs|piece|item|peca|pieza)$/
-const DOZEN_WORD = /\b(?:duzias?|docenas?|dozen|doz|dz)\b/
+const EACH = new RegExp(`^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i')
+const TOTAL = new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
+const DOZEN_WORD = new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
 
 /** Parses what follows a price: `/kg`, `/100 g`, `per lb`, `o quilo`, `cada`, `in total`. */
 export function parsePriceBasis(text: string): { basis?: PriceBasis; rest: string } {
   const [amount = '', per, number = '1', counted, unit = counted] = AMOUNT.exec(text) ?? []
-  const hasUnit = unit !== undefined && (isKnownUnit(unit) || DOZEN_WORD.test(foldCaseAndAccents(unit)))
+  const hasUnit =
+    unit !== undefined &&
+    (isKnownUnit(unit) || PRICE_WORDS.piece.has(unit) || DOZEN_WORD.test(foldCaseAndAccents(unit)))
   const [each] = EACH.exec(text) ?? []
   const [total] = TOTAL.exec(text) ?? []
   if (total) return { basis: 'total', rest: text.slice(total.length) }
@@ -53,7 +57,7 @@ export function findPricePer(
   if (basis === undefined)
     return unit === '' && DOZEN_WORD.test(foldCaseAndAccents(text)) ? Math.min(thousandths, dozen) : QUANTITY_SCALE
   const word = basis === 'each' ? '' : foldCaseAndAccents(basis.unit ?? unit)
-  const basisUnit = PIECE_WORD.test(word) ? '' : (findStandardUnit(word) ?? word)
+  const basisUnit = PRICE_WORDS.piece.has(word) ? '' : (findStandardUnit(word) ?? word)
   const count = basis === 'each' ? QUANTITY_SCALE : parseThousandthsWithUnitHint(basis.number, basisUnit)
   if (count === undefined) return undefined
   // `2 l leite 0,89€ cada` are two litres, but the size of a piece in `500 g` or `1,5 l` is unknown.

@@ -40,6 +40,20 @@ describe('prices in tables', () => {
     assert.equal(read('Item,Price\nsalt,$2', { expectedCurrency: 'MXN' }), '200 ! MXN')
   })
 
+  test('have the notations of typed prices', () => {
+    assertReads([
+      ['Item;Price\nsalt;89p\nrice;£1.20', '89; 120 ! GBP'],
+      ["Producto;Precio\nsal;1'45\nmiel;50 céntimos", '145; 50'],
+      ['Producto;Precio\nsal;S/ 1.29\nmiel;S/ -', '129; - ! PEN'],
+      ['Item;Price\nrice;¥1,280', '128000 ! JPY'],
+      ['Producto;Precio (COP)\nsal;12.500\nmiel;$1.000', '1250000; 100000 ! COP'],
+      ['Producto;Precio;Moneda\nsal;1.990;CLP\nTV;1.000.000;CLP', '199000; 100000000 ! CLP'],
+      ['Item;Qtd;Preço\nleite;2 l;0,89 € cada\nmassa;500 g;1 €/un\novos;6;3 €/dúzia', '89; 100/500; 300/12 ! EUR']
+    ])
+    assert.equal(read('Producto;Precio\npan;$1.990\nsal;1.000', { expectedCurrency: 'CLP' }), '199000; 100000 ! CLP')
+    assert.equal(read('[{"name":"rice","price":"¥1,280"}]'), '128000 ! JPY')
+  })
+
   test('lose the errors of binary fractions, but no real decimal', () =>
     assertReads([
       ['Item,Price\na,11.490000000000002\nb,2.6999999999999997\nc,0.9999999999999999\nd,1.2900', '1149; 270; 100; 129'],

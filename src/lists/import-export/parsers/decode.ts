@@ -13,7 +13,7 @@ export async function decodeImportFileToText(bytes: Uint8Array): Promise<{ text:
   if (bytes.length === 0) return failure('file.empty')
   const kind = detectBinaryType(bytes)
   if (kind === 'workbook') {
-    // Imported on demand, because the spreadsheet library is slow to load.
+    // Imported on demand, because the spreadsheet libraries are slow to load.
     const { convertWorkbookToText } = await import('./workbook.ts')
     return convertWorkbookToText(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))
   }

@@ -4,7 +4,6 @@ import { getRowQuantityInThousandths, parseUnitField, QUANTITY_SCALE, toThousand
 import { getDefaultPricePer } from '../../prices/price.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { toPriceFields } from '../../quick-entry/line.ts'
-import { parsePriceCell } from '../../quick-entry/prices.ts'
 import type { ListData } from '../types.ts'
 import { parseNameAsLine } from './amount-cells.ts'
 import { parseBoughtCell } from './bought-column.ts'
@@ -19,6 +18,7 @@ import {
   parseJsonCurrency,
   pickJsonMembers
 } from './json-members.ts'
+import { parsePriceCell } from './price-cells.ts'
 import { isTotalLine } from './text-asides.ts'
 
 /** Parses the items of imported JSON: strings, objects, and arrays that start with a name. */
@@ -153,8 +153,6 @@ function parseAmount(
   return { thousandths: QUANTITY_SCALE, unit: '' }
 }
 
-const MAX_PRICE_TEXT_LENGTH = 60
-
 /**
  * Parses an item's price, or else its total. As in the API, a price buys one of the unit; but that of grams or
  * millilitres buys the item's quantity, unless the item has `pricePer`.
@@ -171,7 +169,7 @@ function parsePrice(
   // Programs write sums such as 3.3000000000000003.
   const text = typeof number === 'number' ? String(Number(number.toPrecision(12))) : jsonValueToText(number).trim()
   if (text === '') return per
-  const written = text.length > MAX_PRICE_TEXT_LENGTH ? undefined : parsePriceCell(text, '')?.value
+  const written = parsePriceCell(text)
   const isTotal = members.price === undefined || defaultPer !== QUANTITY_SCALE
   const basis = written?.basis ?? (isTotal ? 'total' : undefined)
   const fields =
