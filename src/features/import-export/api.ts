@@ -26,17 +26,11 @@ import {
   toItemsForExistingList,
   withGuessedAisles
 } from '../../lists/import-export/service.ts'
-import type {
-  DecimalSeparator,
-  ImportLineWarning,
-  ImportParseOptions,
-  ListData,
-  ParsedFile
-} from '../../lists/import-export/types.ts'
-import type { ExportFormat } from '../../lists/import-export/writers/write.ts'
-import { toListExportJson } from '../../lists/import-export/writers/write.ts'
+import type { DecimalSeparator, ImportParseOptions, ListData, ParsedFile } from '../../lists/import-export/types.ts'
+import { type ExportFormat, toListExportJson } from '../../lists/import-export/writers/write.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
+import type { LineRemark } from '../../lists/quick-entry/remarks.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
@@ -266,7 +260,7 @@ function computeRequestDigest({ body, query }: UploadRequest): string {
 
 function toRemarksJson(request: FastifyRequest, { unread, doubts }: ParsedFile) {
   const t = getTranslatorForLanguage(getApiLanguage(request))
-  const toJson = ({ line, text, why }: ImportLineWarning) => ({
+  const toJson = ({ line, text, why }: LineRemark) => ({
     line: line ?? null,
     text,
     detail: t(why.key, why.params)

@@ -50,6 +50,11 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.role.note': 'Nota',
   'import.role.list': 'Nombre de la lista',
   'import.role.nothing': 'Se deja fuera',
+  'doubt.js.label': 'Este título no es una de tus tiendas, así que va a la nota de sus artículos.',
+  'doubt.js.mayBeHeading': 'Se ha leído como un artículo, pero puede ser un título.',
+  'doubt.js.severalItems': 'Se ha leído como un solo artículo. Si son varios, escribe uno por línea.',
+  'import.layout': 'No está claro qué contiene cada columna de esta tabla. Revisa los artículos.',
+  'import.total': 'Se ha leído como un artículo, pero puede ser un total.',
   'import.header': 'Se ha leído como los títulos de las columnas, y no como un artículo.',
   'import.heading': 'Se ha leído como un título, y va a la nota de los artículos de debajo.',
   'import.quote':

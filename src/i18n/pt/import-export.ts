@@ -47,6 +47,11 @@ export const importExportTexts = {
   'import.role.note': 'Nota',
   'import.role.list': 'Nome da lista',
   'import.role.nothing': 'Fica de fora',
+  'doubt.js.label': 'Este título não é uma das suas lojas, por isso vai para a nota dos artigos.',
+  'doubt.js.mayBeHeading': 'Foi lido como um artigo, mas pode ser um título.',
+  'doubt.js.severalItems': 'Foi lido como um só artigo. Se forem vários, escreva um por linha.',
+  'import.layout': 'Não é claro o que contém cada coluna desta tabela. Verifique os artigos.',
+  'import.total': 'Foi lido como um artigo, mas pode ser um total.',
   'import.header': 'Foi lida como os títulos das colunas, e não como um artigo.',
   'import.heading': 'Foi lida como um título, e vai para a nota dos artigos por baixo.',
   'import.quote':

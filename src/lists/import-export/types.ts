@@ -1,5 +1,6 @@
 import type { FieldError } from '../../shared/field-error.ts'
 import type { SubmittedItemFields } from '../items/fields.ts'
+import type { LineRemark } from '../quick-entry/remarks.ts'
 
 /** Format-independent types for importing and exporting lists. */
 
@@ -16,18 +17,6 @@ export interface ListData {
   items: ImportExportItem[]
   /** The ISO 4217 code of the items' prices. Absent if the file names none, so that such a file's digest has none. */
   currency?: string
-}
-
-/** A line of an imported file that the user should review, because it was skipped or is ambiguous. */
-export interface ImportLineWarning {
-  /**
-   * The line number as an editor or spreadsheet shows it. Undefined for a remark on the whole file, or for a format
-   * without lines.
-   */
-  line?: number
-  /** The line's text, truncated. */
-  text: string
-  why: FieldError
 }
 
 /** The decimal separator to assume for an ambiguous number, if the file's other rows do not show it. */
@@ -58,15 +47,15 @@ export interface ImportParseOptions {
   /** The account's known shops. A heading that matches one is that shop, even if it also names an aisle. */
   shops?: readonly string[]
   /** The currency of the target list, or else of the user's locale. It decides between the meanings of `$`. */
-  expectedCurrency?: string
+  expectedCurrency?: string | undefined
 }
 
 export interface ParsedFile {
   lists: ListData[]
   /** Lines that were skipped entirely. */
-  unread: ImportLineWarning[]
+  unread: LineRemark[]
   /** Ambiguous lines, which were imported with one of several possible meanings. */
-  doubts: ImportLineWarning[]
+  doubts: LineRemark[]
   /** The decimal separator that was assumed. Set only if the other one would give different quantities. */
   decimal?: DecimalSeparator
 }

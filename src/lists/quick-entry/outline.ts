@@ -1,90 +1,119 @@
-/** Finds the headings of a text. What a heading means can depend on the lines around it. */
+/** Classifies the lines of a text. What a line is can depend on the lines around it. */
 
-import { foldCaseAndAccents } from '../../shared/text.ts'
-import { findAisleByHeading } from '../aisles/headings.ts'
-import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
+import { stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import {
-  formatExplicitShopHeading,
-  type KnownShopNameMap,
-  parseQuickEntryHeading,
-  type QuickEntryHeading
-} from './shops.ts'
+  classifyHeading,
+  isListTitle,
+  isNameHeader,
+  isOnlyPlace,
+  parseHeadingMarks,
+  type ShopPredicate,
+  toTitle,
+  toUnmarkedHeading
+} from './headings.ts'
+import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry } from './line-roles.ts'
+import type { OwnLayout } from './own-layouts.ts'
+import { classifyRecipeLines } from './recipe-outline.ts'
+import type { TextLine } from './text-lines.ts'
+import { isTotalLine } from './totals.ts'
+import { classifyUnmarkedAisles } from './unmarked-headings.ts'
 
-/** Matches the folded names of aisles that are also kinds of shop. */
-const KIND_OF_SHOP = /ria\b|\b(?:talho|acougue|garrafeira|hortifruti|bakery|butcher|fishmonger|greengrocer|deli)s?\b/
+export { findShopsOfSharedText } from './own-layouts.ts'
 
-/**
- * Returns the shops of a text that `formatListAsText` wrote, in which `# Padaria` is no aisle. Such a text has
- * exactly this layout; but if all its headings are like `# Dairy`, it is more likely someone's list by aisle.
- */
-export function findShopsOfSharedText(text: string): string[] {
-  const groups = text.trim().split(/\r?\n\r?\n/)
-  const shops = groups.flatMap(group => /^# (.+)/.exec(group)?.[1] ?? [])
-  const hasLayout = groups.every((group, index) => {
-    const [first = '', ...lines] = group.split('\n')
-    const hasHeading = /^# |^@.*:$/.test(first) && lines.length > 0
-    return (
-      (hasHeading || (index === 0 && first.startsWith('- '))) &&
-      lines.every(line => /^(?:- (?!\[ \])| {2}>)/.test(line))
-    )
-  })
-  const isShop = (name: string) =>
-    KIND_OF_SHOP.test(foldCaseAndAccents(name)) ||
-    parseQuickEntryHeading(`# ${name}`)?.shop !== '' ||
-    !formatExplicitShopHeading(name)
-  return hasLayout && shops.some(isShop) ? shops : []
+interface OutlineOptions {
+  isShop: ShopPredicate
+  /** In a file, an unknown heading is a new shop, and a likely title names the list. Typed text needs more evidence. */
+  isFile: boolean
+  ownLayout: OwnLayout | undefined
 }
 
-const hasBullet = (line: string): boolean => stripBulletsAndCheckboxes(line).text !== line
+type Lines = readonly ClassifiedLine[]
 
-/**
- * Returns the indexes of the aisles' names that stand above bullets without a colon or hash. A single one must be bold
- * or in capitals, as `leite` may be an item that lost its bullet.
- */
-function findUnmarkedAisles(lines: readonly string[]): Set<number> {
-  const indexes = lines.flatMap((line, index) =>
-    !hasBullet(line) && hasBullet(lines[index + 1] ?? '') && !/^\d+ ?\p{L}/u.test(line) && findAisleByHeading(line)
-      ? index
-      : []
+const isTopLevel = ({ content }: TextLine): boolean => /^#(?:\s|$)/.test(content)
+
+function classifyMarkedHeadings(lines: Lines, { isShop, isFile, ownLayout }: OutlineOptions): void {
+  const topLevel = lines.filter(isTopLevel)
+  const hasCheckboxes = lines.some(({ content }) => /^[-*+] \[[ xX]\] /.test(content))
+  const standsApart = (next?: TextLine) => !next || next.startsParagraph || next.content.startsWith('#')
+  const hashesNameLists = isFile
+    ? lines.some((line, index) => isTopLevel(line) && standsApart(lines[index + 1])) ||
+      (topLevel.length === 1 && hasCheckboxes)
+    : ownLayout?.kind === 'export'
+  for (const [index, line] of lines.entries()) {
+    const marked = parseHeadingMarks(line.content)
+    const next = lines[index + 1]
+    if (!marked) continue
+    const isEmphasisOnly = marked.mark === 'emphasis' && !/:\**$/.test(line.content)
+    if (isEmphasisOnly && !(next && (isFile || isListEntry(next) || isOnlyPlace(marked.text, isShop)))) continue
+    // Mealie writes its categories with a hash, directly above checkboxes.
+    const isCategory = marked.mark === 'hashes' && hasCheckboxes && !hashesNameLists
+    const isTitle = (index === 0 || marked.mark === 'colon') && marked.mark !== 'atSign' && isListTitle(marked.text)
+    line.heading =
+      isTitle && !isShop(marked.text) ? toTitle(marked) : classifyHeading(marked, isShop, isFile && !isCategory)
+  }
+  const keepsPlaces = !isFile || topLevel.filter(({ heading }) => heading?.kind === 'aisle').length > 1
+  for (const line of hashesNameLists ? topLevel : []) {
+    const { heading } = line
+    if (heading && !(keepsPlaces && (heading.kind === 'aisle' || isShop(heading.text)))) line.heading = toTitle(heading)
+  }
+}
+
+/** The amount of a total may stand on the next line. */
+function classifyTotals(lines: Lines): void {
+  for (const [index, line] of lines.entries()) {
+    const next = lines[index + 1]
+    const isAmountBelow = next && /^\P{L}*(?:R\$|EUR|USD|euros?)\P{L}*$|^\P{L}+$/u.test(next.content)
+    const parts = isAmountBelow ? [line, next] : [line]
+    if (!isTotalLine(parts.map(({ content }) => content).join(' '))) continue
+    for (const part of parts) Object.assign(part, { heading: undefined, isAside: true })
+  }
+}
+
+function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }: OutlineOptions): void {
+  if (!first || !second || first.isAside || isListEntry(first)) return
+  const marked = first.heading ?? toUnmarkedHeading(stripMarkdownEmphasis(first.content))
+  const { text, mark, level } = marked
+  if (isShop(text) || mark === 'atSign' || first.heading?.kind === 'aisle') return
+  if (isNameHeader(text)) Object.assign(first, { heading: undefined, isAside: true })
+  else if (first.heading) {
+    const isOnlyOfLevel = ![second, ...others].some(({ heading }) => heading?.mark === mark && heading.level <= level)
+    // `Here is your list:` above bold headings.
+    const isAboveHeadings = mark === 'hashes' ? second.heading : mark === 'colon' && second.heading?.mark === 'emphasis'
+    if (isOnlyOfLevel && isAboveHeadings && first.heading.kind !== 'section') first.heading = toTitle(marked)
+  } else {
+    const isAboveList = isListEntry(second) && others.every(line => isListEntry(line) || !isItemLine(line))
+    const isAboveHeading = second.heading && (second.heading.kind === 'aisle' || second.heading.mark === 'emphasis')
+    const isLikely = (isAboveList || isAboveHeading) && !/^\d/.test(text)
+    if (isListTitle(text) || (isLikely && isFile)) first.heading = toTitle(marked)
+    else if (isLikely && isCapitalised(text)) first.mayBeHeading = true
+  }
+}
+
+/** Finds known shops on lines of their own, and the plain lines of a text in which each stands above a list. */
+function classifyBareHeadings(lines: Lines, { isShop, isFile }: OutlineOptions): void {
+  const bare = lines.flatMap((line, index) =>
+    isItemLine(line) && !isListEntry(line) ? { line, next: lines[index + 1] } : []
   )
-  return new Set(indexes.length > 1 ? indexes : indexes.filter(index => /^\*|^\P{Ll}+$/u.test(lines[index] ?? '')))
+  const areHeadings =
+    bare.length >= (isFile ? 1 : 2) && bare.every(({ line, next }) => line.startsParagraph && isListEntry(next))
+  for (const { line, next } of bare) {
+    if (areHeadings || (next && isShop(line.content)))
+      line.heading = classifyHeading(toUnmarkedHeading(stripMarkdownEmphasis(line.content)), isShop)
+  }
 }
 
-/**
- * Returns the heading of each line that is one.
- * @param lines the trimmed lines of `text` that have content
- */
-export function findHeadings(
-  text: string,
-  lines: readonly string[],
-  knownShops: KnownShopNameMap
-): (QuickEntryHeading | undefined)[] {
-  const shops = new Map([
-    ...findShopsOfSharedText(text).map(shop => [foldCaseAndAccents(shop), shop] as const),
-    ...knownShops
-  ])
-  const unmarkedAisles = findUnmarkedAisles(lines)
-  const headings = lines.map(
-    (line, index) =>
-      parseQuickEntryHeading(line, lines.length > 1 && index === 0, shops) ??
-      (unmarkedAisles.has(index)
-        ? parseQuickEntryHeading(`--- ${stripMarkdownEmphasis(line).replace(/[-–—]/g, ' ')} ---`, false, shops)
-        : undefined)
-  )
-  // In `# Semana`, `## Frutas`, the first heading is a title, unless it is a known shop or others like it follow.
-  const [first, second, ...others] = headings
-  const isTitle =
-    lines[0]?.startsWith('#') &&
-    first &&
-    second?.aisles &&
-    second.level > first.level &&
-    !shops.has(foldCaseAndAccents(first.text)) &&
-    !others.some(heading => heading?.level === first.level)
-  return isTitle ? [{ text: first.text, shop: '', level: 0 }, ...headings.slice(1)] : headings
+export function classifyLines(textLines: readonly TextLine[], options: OutlineOptions): ClassifiedLine[] {
+  const lines: ClassifiedLine[] = textLines.map(line => ({ ...line }))
+  classifyMarkedHeadings(lines, options)
+  if (!options.isFile && (options.ownLayout || lines.length === 1)) {
+    // An export names its currency in italics.
+    if (options.ownLayout) for (const line of lines) line.isAside = line.content.startsWith('*')
+    return lines
+  }
+  classifyTotals(lines)
+  classifyRecipeLines(lines, options.isShop)
+  classifyUnmarkedAisles(lines, options.isShop)
+  classifyFirstLine(lines, options)
+  classifyBareHeadings(lines, options)
+  return lines
 }
-
-const PRODUCT_NAME =
-  /^(?:pao|bolo|leite|ovos|queijo|iogurte|arroz|vinho|cerveja|sumo|bread|cake|milk|eggs|cheese|rice|wine|beer|pan|leche|huevos|queso|vino)$/
-
-/** Returns whether an aisle's heading may have been meant as an item, such as `pão:`, and so must be reported. */
-export const mayBeProduct = ({ text }: QuickEntryHeading): boolean => PRODUCT_NAME.test(foldCaseAndAccents(text))

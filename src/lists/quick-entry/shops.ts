@@ -1,14 +1,13 @@
-import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import type { Aisle } from '../aisles/aisle.ts'
-import { findAislesByHeading, isAisleNumber } from '../aisles/headings.ts'
+import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
-import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
+import { splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
-import { LEADING_CHECKBOX_REGEX, stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
-import { isRecipeHeading, isUnmarkedRecipeHeading } from './recipe-headings.ts'
+import { LEADING_CHECKBOX_REGEX } from './bullets-and-checkboxes.ts'
+import { classifyHeading, parseHeadingMarks } from './headings.ts'
+import { OUTLINE_WORDS } from './words/outline.ts'
 import { AND_WORDS } from './words.ts'
 
-/** Finds shop names in quick-entry text, within a line and in headings. */
+/** Finds shop names in quick-entry text, within a line. */
 
 const AMOUNT_AFTER_SHOP = new RegExp(
   String.raw`^(.+?) ((?:${QUANTITY_REGEX_SOURCE}) ?(?:[xX×]|\p{L}+\.?)|[x×] ?(?:${QUANTITY_REGEX_SOURCE}))$`,
@@ -19,13 +18,13 @@ const SHOP_WITH_COLON = /^([^:]*[^:\s])\s*:\s*(\S.*)$/
 /** Maps the folded name of each of an account's shops to its original spelling. */
 export type KnownShopNameMap = ReadonlyMap<string, string>
 
-const SHOP_PREPOSITIONS = new Set('no na nos nas do da dos das em en del from at in'.split(' '))
+const SHOP_PREPOSITIONS = OUTLINE_WORDS.shopPrepositions
 /**
  * Matches text that may name a shop without an at sign, or several things after one, so that parsing needs the known
  * shops.
  */
 export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
-  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:：(#]|\n\s*[-*•]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...AND_WORDS].join('|')})\s)`,
+  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:：(#\t|;\n\r]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...AND_WORDS].join('|')})\s)`,
   'i'
 )
 
@@ -110,85 +109,9 @@ export function splitLineIntoItemAndShops(
   return itemWithAmount === undefined ? { item, shops } : { item: itemWithAmount, shops: [...otherShops, shop] }
 }
 
-export interface QuickEntryHeading {
-  /** The heading's text as written. */
-  text: string
-  /** The shop for the lines below; empty for none. */
-  shop: string
-  /** Set if the heading names a part of a shop: one aisle, several as in `Meat & fish`, or none as in `Aisle 5`. */
-  aisles?: Aisle[]
-  /** The nesting level. A heading that is directly followed by one with a higher level is that one's parent. */
-  level: number
+export { formatExplicitShopHeading } from './headings.ts'
+
+export function parseQuickEntryHeading(content: string): { shop: string } | undefined {
+  const marked = parseHeadingMarks(content)
+  return marked && { shop: classifyHeading(marked, () => false, true).kind === 'shop' ? marked.text : '' }
 }
-
-const MARKDOWN_HEADING = /^(#{1,6})\s+(?:\*\*([^*]+)\*\*|(.+))$/
-/** Matches a heading such as `--- Lidl ---`. Two stars are excluded, because they mean bold. */
-const RULED_HEADING = /^([-=*_~–—]{3,}|[-=]{2}) ?([^-=*_~–—"]+)\1$/
-/** Folded titles that users give a list in messages, which are not shop names. */
-const LIST_TITLES = new Set(
-  (
-    'lista|a lista|lista de compras|lista das compras|lista da compra|compras|as compras|comprar|a comprar|para comprar|falta|faltam|ingredientes|' +
-    'list|the list|shopping list|shopping|grocery list|groceries|to buy|we need|ingredients|' +
-    'la lista|lista de la compra|lista del super|la compra|compra|por comprar|faltan'
-  ).split('|')
-)
-/** Matches longer list titles, such as `Lista do Lidl` and `Compras para sábado`. */
-const LIST_TITLE_PREFIX = /^(?:lista|compras?) (?:d[aeo]s?|del|para|n[ao]) |^(?:shopping|grocery) list /
-
-/** The level of a heading without hashes. */
-export const PLAIN_HEADING_LEVEL = 7
-/** The level of a recipe's heading. It is the highest, so that a heading directly above it is the recipe's title. */
-export const RECIPE_HEADING_LEVEL = 8
-
-/** Returns the folded words of a heading, without symbols, numbers and remarks in brackets. */
-const toHeadingWords = (text: string): string => foldCaseAndAccents(text.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
-
-/** Builds the heading for a known shop, or else a part of a recipe, an aisle, or a new shop. */
-function classifyHeading(text: string, shop: string, level: number, knownShops: KnownShopNameMap): QuickEntryHeading {
-  if (knownShops.has(foldCaseAndAccents(text))) return { text, shop, level }
-  // The recipe's `Molho` and `Massa` come before the aisles `Molhos` and `Massas`, whose stems they share.
-  if (isRecipeHeading(toHeadingWords(text)) && !/["@]|[:：]./.test(text))
-    return { text, shop: '', level: RECIPE_HEADING_LEVEL }
-  const aisles = findAislesByHeading(text)
-  return aisles.length > 0 || isAisleNumber(text) ? { text, shop: '', aisles, level } : { text, shop, level }
-}
-
-/**
- * Parses a heading that applies to the lines below it, such as `# Lidl`, `Lidl:` or `@Lidl @Aldi:`. On the first line,
- * a list title needs no colon. Titles, aisles and a recipe's headings name no shop. Returns undefined if the line is not a
- * heading.
- */
-export function parseQuickEntryHeading(
-  content: string,
-  isFirstLine = false,
-  knownShops: KnownShopNameMap = new Map()
-): QuickEntryHeading | undefined {
-  const [, hashes, bold, label = bold] = MARKDOWN_HEADING.exec(content) ?? []
-  if (hashes !== undefined && label !== undefined) return classifyHeading(label, label, hashes.length, knownShops)
-  const ruledText = RULED_HEADING.exec(content)?.[2]?.trim()
-  if (ruledText && hasVisibleCharacters(ruledText))
-    return classifyHeading(ruledText, ruledText, PLAIN_HEADING_LEVEL, knownShops)
-  const { text, done } = stripBulletsAndCheckboxes(content)
-  const plain = stripMarkdownEmphasis(text)
-  const hasColon = /[:：]$/.test(plain)
-  if (isUnmarkedRecipeHeading(stripMarkdownEmphasis(content)))
-    return { text: plain, shop: '', level: RECIPE_HEADING_LEVEL }
-  if (!hasColon && !isFirstLine) return undefined
-  const words = toHeadingWords(plain)
-  const isTitle = LIST_TITLES.has(words)
-  const isListTitle = isTitle || (LIST_TITLE_PREFIX.test(words) && !/[:：,;]/.test(plain))
-  if (isListTitle && isFirstLine && text === content && !/^\d|["@]/.test(plain))
-    return { text: plain.replace(/\s*[:：]$/, ''), shop: '', level: 0 }
-  const name = plain.slice(0, -1).trim()
-  if (done || !hasColon || /[:"]/.test(name) || !/\p{L}/u.test(name)) return undefined
-  const [before = '', ...shops] = ` ${name}`.split(/ @(?=[^\s@])/)
-  if (shops.length > 0)
-    return before === '' ? { text: name, shop: joinShopNames(shops), level: PLAIN_HEADING_LEVEL } : undefined
-  return isTitle && !isRecipeHeading(words)
-    ? { text: name, shop: '', level: 0 }
-    : classifyHeading(name, name.replace(/\s+/g, ' '), PLAIN_HEADING_LEVEL, knownShops)
-}
-
-/** Returns the heading `@Padaria:`, which is always a shop's; undefined if the name would not parse back from it. */
-export const formatExplicitShopHeading = (shop: string): string | undefined =>
-  parseQuickEntryHeading(`@${shop}:`)?.shop === shop ? `@${shop}:` : undefined

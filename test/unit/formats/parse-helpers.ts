@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { ImportLineWarning, ImportParseOptions, ParsedFile } from '../../../src/lists/import-export/types.ts'
+import type { ImportParseOptions, ParsedFile } from '../../../src/lists/import-export/types.ts'
+import type { LineRemark } from '../../../src/lists/quick-entry/remarks.ts'
 
 export function parseImportFileOrFail(text: string, options?: ImportParseOptions): ParsedFile {
   const file = parseImportText(text, options)
@@ -27,5 +28,5 @@ export const formatImportedItemsForTest = ({ lists }: ParsedFile): string[] =>
   )
 
 /** Formats each remark as its line number and message key: `3 file.noName`. */
-export const formatImportRemarksForTest = (remarks: ImportLineWarning[]): string[] =>
+export const formatImportRemarksForTest = (remarks: LineRemark[]): string[] =>
   remarks.map(({ line, why }) => `${line ?? ''} ${why.key}`.trim())

@@ -76,7 +76,7 @@ describe('spreadsheet import', () => {
 
   test('warns about a row with more cells than the header, as an unquoted decimal comma causes', () => {
     const file = parseImportFileOrFail('Artigo,Quantidade,Loja\nSal,1,Lidl\nPão,1,5,Aldi')
-    assert.deepEqual(formatImportRemarksForTest(file.doubts), ['3 file.moreCells'])
+    assert.deepEqual(formatImportRemarksForTest(file.doubts), ['2 import.layout', '3 file.moreCells'])
   })
 
   test('groups items by the list column, in any row order', () => {

@@ -149,8 +149,8 @@ describe('items side by side', () => {
       ['Lidl;;;Limpeza;\nProduto;Qtd;;Produto;Qtd\nsal;2;;sabão;1', '2 sal @Lidl; 1 sabão #household'],
       ['Frutas;Qtd;Limpeza;Qtd\nmaçã;2;sabão;1', '2 maçã #produce; 1 sabão #household'],
       ['Item,Qty,,Product,Amount\nrice,2,,soap,1', '2 rice; 1 soap'],
-      ['rice,2,,soap,1\nsalt,3,,foil,2', '2 rice; 3 salt; 1 soap; 2 foil'],
-      ['milk,2,Corner,1.29\nrice,1,Bob,0.99', '2 milk @Corner; 1 rice @Bob'],
+      ['rice,2,,soap,1\nsalt,3,,foil,2', '2 rice; 3 salt; 1 soap; 2 foil ! 1 import.layout'],
+      ['milk,2,Corner,1.29\nrice,1,Bob,0.99', '2 milk @Corner; 1 rice @Bob ! 1 import.layout'],
       ['Item,Price,Price\nrice,1.20,1.30', '1 rice (Price: 1.30)']
     ]))
 
@@ -310,7 +310,7 @@ describe('the user’s choice of columns', () => {
     assert.equal(read(text, choose([0, 'name'], [1, 'name'])), '1 Ana; 1 Rui; 2 sal; 3 mel'))
 
   test('does not apply to another table', () =>
-    assert.equal(read('sal;Zé;2\nmel;Zé;3', choose([1, 'name'])), '2 sal @Zé; 3 mel @Zé'))
+    assert.equal(read('sal;Zé;2\nmel;Zé;3', choose([1, 'name'])), '2 sal (Zé); 3 mel (Zé) ! 1 import.layout'))
 
   test('is not offered for JSON, plain text or our own export', () => {
     for (const other of ['["item",\n"name","qty"]', 'sal\nmel', 'Item,Quantity,Unit,Shop,Note,Bought,List\nsal,1,,,,,'])

@@ -59,7 +59,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
     ['- 2 oats $1.20\n\n**Total: $2.40**', 'USD: 2 «oats» 120¢ | file.aside'],
     ['arroz - R$ 5,90\nSubtotal 5,90\n- **Total a pagar:** R$ 5,90', 'BRL: «arroz» 590¢ | file.aside | file.aside'],
     ['pan\nsal\n## Total estimado: 12 €', '«pan», «sal» | file.aside'],
-    ['tea\njam\nTOTAL:\n£4.10', '«tea», «jam» | file.aside'],
+    ['tea\njam\nTOTAL:\n£4.10', '«tea», «jam» | file.aside | file.aside'],
     [
       'tea\njam\nEstimated cost: ~$45\nTotal items: 2\n**Total**',
       '«tea», «jam» | file.aside | file.aside | file.aside'

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
 
 /** Parses the text and formats each entry as `2 l|leite|Pingo Doce|a note`, with `x` before a ticked one. */
 function parse(text: string): string[] {
-  const result = parseQuickEntryText(text)
+  const result = parsePastedText(text)
   assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
   return result.entries.map(({ done, thousandths, unit, name, shop, note }) =>
     `${done ? 'x ' : ''}${thousandths / 1000} ${unit}|${name}|${shop}|${note}`.replace(/\|+$/, '')
@@ -25,10 +25,10 @@ describe('spreadsheet cells in quick entry', () => {
     '7up\t2': '2 |7up',
     '19 Crimes\t2': '2 |19 Crimes',
     'leite\t2\t1,29 €': '2 |leite',
-    '3\tleite\t2,49': '3 |leite||2,49',
-    'leite\t0,89\tLidl': '1 |leite|Lidl|0,89',
-    'leite\t1 L\t6': '6 |leite 1 L',
-    'leite\t1 L\t6 un': '6 |leite 1 L',
+    '3\tleite\t2,49': '3 |leite',
+    'leite\t0,89\tLidl': '1 |leite|Lidl',
+    'leite\t1 L\t6': '6 |leite||1 L',
+    'leite\t1 L\t6 un': '6 |leite||1 L',
     'TRUE\tleite\t2': 'x 2 |leite',
     'FALSO\tleite\t2': '2 |leite',
     '☑\tleite\t2': 'x 2 |leite',
@@ -72,6 +72,6 @@ describe('spreadsheet cells in quick entry', () => {
   test('applies a shop heading to rows, and does not treat commas alone as a table', () => {
     assert.deepEqual(parse('Lidl:\nleite\t2\npão\t1\tAldi'), ['2 |leite|Lidl', '1 |pão|Aldi'])
     assert.deepEqual(parse('leite, pão'), ['1 |leite', '1 |pão'])
-    assert.deepEqual(parse('Artigo\nleite'), ['1 |Artigo', '1 |leite'])
+    assert.deepEqual(parse('Artigo\nleite'), ['1 |leite'])
   })
 })

@@ -54,7 +54,7 @@ describe('chat messages pasted into quick entry', () => {
       )
     }
     assert.deepEqual(parse('[10:33, 18/12/2026] Ana: 2 kg batatas'), { items: ['2 kg batatas'], left: ['Ana'] })
-    assert.deepEqual(parse('[10:33, 18/12/2026] Ana: Lidl:\nleite'), { items: ['1 leite Lidl'], left: ['Ana'] })
+    assert.deepEqual(parse('[10:33, 18/12/2026] Ana: @Lidl:\nleite'), { items: ['1 leite Lidl'], left: ['Ana'] })
   })
 
   test("skips the chat app's system messages", () => {

@@ -78,7 +78,7 @@ describe('list markers in quick entry', () => {
       '=== Lidl ===',
       'Lidl：'
     ]) {
-      const result = parseQuickEntryText(`${heading}\nleite`)
+      const result = parseQuickEntryText(`${heading}\nleite`, { shops: ['Lidl'] })
       assert.deepEqual(result.ok && result.entries.map(({ name, shop }) => [name, shop]), [['leite', 'Lidl']], heading)
     }
   })

@@ -1,7 +1,7 @@
 import { findStandardUnit, inflectUnit, MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
-import { type ParsedLine, type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
+import { type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
 import { UNITS_ONLY_BEFORE_NAME } from '../../quick-entry/words.ts'
 import type { ImportExportItem } from '../types.ts'
 import { type DecimalNotation, extractLeadingNumber, parseQuantityCell } from './numbers.ts'
@@ -26,9 +26,9 @@ export function splitRowQuantityAndUnit(getCell: ImportRowCellGetter): { number:
   return { number, unit: /\d/.test(suffix) ? undefined : parseUnitField(suffix || getCell('unit')).value }
 }
 
-type RowAmount = Pick<ImportExportItem, 'name' | 'thousandths' | 'unit' | 'shop' | 'done'> & {
-  /** The price in the name cell. */
-  priceInName?: Pick<ParsedLine, 'price' | 'pricePer' | 'currency'>
+type RowAmount = Pick<ImportExportItem, 'name' | 'thousandths' | 'unit' | 'shop' | 'note' | 'done'> & {
+  /** The name cell as a typed line, if it was read as one. */
+  nameAsLine?: ParsedQuickEntryItem | undefined
   /** The warning to show for this row. */
   warning?: 'file.rounded' | 'file.thousands' | 'file.quantity'
   /** Set if the other decimal notation would give a different quantity. */
@@ -56,7 +56,7 @@ export function parseImportRowAmount(
   delimiter: string,
   acceptsPrice: PricePredicate
 ): RowAmount {
-  const defaults = { name: getCell('name'), thousandths: QUANTITY_SCALE, unit: '', shop: '', done: false }
+  const defaults = { name: getCell('name'), thousandths: QUANTITY_SCALE, unit: '', shop: '', note: '', done: false }
   if (getCell('quantity') === '') return parseAmountInName(getCell, defaults, acceptsPrice)
   const { number, unit } = splitRowQuantityAndUnit(getCell)
   const parsed = number === '' || unit === undefined ? undefined : parseQuantityCell(number, notation, delimiter)
@@ -98,7 +98,8 @@ function parseAmountInName(
   return {
     ...defaults,
     ...parsed,
-    ...(value?.price !== undefined && { priceInName: value }),
+    note: value?.note ?? '',
+    nameAsLine: value,
     unit: itemUnit,
     unusedColumns: findUnusedUnitColumn(getCell, itemUnit)
   }

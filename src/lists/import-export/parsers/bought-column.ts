@@ -1,21 +1,9 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
 
-/** Folded words that spreadsheets and their users write for a bought item. */
-const TICKED_WORDS = new Set(
-  (
-    'true|verdadeiro|verdadero|v|sim|s|si|yes|y|1|ok|feito|comprado|comprada|comprados|compradas|ja comprado|comprei|' +
-    'concluido|tenho|ja tenho|no cesto|no carrinho|bought|done|purchased|complete|completed|checked|got|got it|have|' +
-    'in cart|in basket|hecho|listo|completado|ya comprado|tengo|en la cesta|en el carrito'
-  ).split('|')
-)
-const UNTICKED_WORDS = new Set(
-  (
-    'false|falso|f|nao|n|no|0|-|✗|✘|❌|❎|✖|por comprar|a comprar|comprar|nao comprado|falta|em falta|pendente|por fazer|' +
-    'to buy|buy|need|needed|need to buy|needs action|not bought|not purchased|not yet|pending|open|active|todo|to do|' +
-    'incomplete|unchecked|pendiente|sin comprar|no comprado|por hacer'
-  ).split('|')
-)
+const TICKED_WORDS = new Set([...FIELD_WORDS.ticked, ...FIELD_WORDS.done, ...FIELD_WORDS.have])
+const UNTICKED_WORDS = new Set([...FIELD_WORDS.unticked, ...FIELD_WORDS.pending])
 /** Matches a date, which in a column of ticks means that the item was bought. */
 const DATE = /^\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b/
 

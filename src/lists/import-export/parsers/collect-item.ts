@@ -1,17 +1,17 @@
-import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { findAislesByHeading, pickOnlyAisle } from '../../aisles/headings.ts'
 import { ITEM_FIELDS } from '../../items/fields.ts'
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
 import { centsToDecimal } from '../../prices/price.ts'
+import { labelToNote } from '../../quick-entry/headings.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
+import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import type { ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'
-import { importedLabelToNote } from './text-headings.ts'
 
 /** An item of a text or JSON file, before it is validated. */
 export interface FileItem extends Omit<ParsedLine, 'explicit' | 'line'> {
-  /** The heading or category above the item. It becomes the aisle if it names one, and otherwise goes into the note. */
+  /** The item's category. It becomes the aisle if it names one, and otherwise goes into the note. */
   category?: string
 }
 
@@ -22,13 +22,11 @@ interface ItemSource {
   expectedCurrency?: string | undefined
 }
 
-export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVisibleCharacters).join('\n')
-
 /** Returns the aisle and the note that a category gives. */
 function interpretCategory(category: string): { aisle?: string | undefined; label: string } {
   if (!/\p{L}/u.test(category)) return { label: '' }
   const aisles = findAislesByHeading(category)
-  if (aisles.length === 0) return { label: importedLabelToNote(category) }
+  if (aisles.length === 0) return { label: labelToNote(category) }
   return { aisle: pickOnlyAisle(aisles), label: '' }
 }
 

@@ -9,6 +9,7 @@ import {
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
 import { itemFieldsForm, parseItemForm } from '../../items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../limits.ts'
+import type { TrackedHeading } from '../../quick-entry/heading-tracker.ts'
 import type { ImportExportItem, ListData, ParsedFile, ParseFailure } from '../types.ts'
 
 /**
@@ -89,6 +90,11 @@ export function createImportCollector() {
     reportSkipped,
     reportWarning,
 
+    reportIfUnused({ kind, text, line, isUsed }: TrackedHeading): void {
+      if (!isUsed)
+        reportSkipped(text, { key: kind === 'section' || kind === 'title' ? 'file.aside' : 'file.onlyHeading' }, line)
+    },
+
     /** Starts a new, empty list and returns it. */
     addList(name: string, isTemplate = false): ListData {
       const cleaned = cleanName(name)
@@ -100,7 +106,7 @@ export function createImportCollector() {
     },
 
     /**
-     * Adds an item to a list, or reports its line as skipped if the item is invalid.
+     * Adds an item to a list and returns it, or reports its line as skipped if the item is invalid.
      * @param laterFields the file's values for the fields added after release 1.0, by their form names
      */
     addItem(
@@ -109,7 +115,7 @@ export function createImportCollector() {
       text: string,
       line?: number,
       laterFields: RawFormValues = {}
-    ): void {
+    ): ImportExportItem | undefined {
       const checked = parseItemForm({
         ...laterFields,
         [nameField.name]: toSingleLine(item.name),
@@ -122,7 +128,7 @@ export function createImportCollector() {
         const { value } = checked
         count += 1
         list.items.push({ ...value, done: item.done })
-        return
+        return list.items.at(-1)
       }
       const [error = createFieldErrorResult('field.invalid').error] = Object.values(checked.errors)
       reportSkipped(
@@ -130,6 +136,7 @@ export function createImportCollector() {
         checked.errors[nameField.name]?.key === 'field.required' ? { key: 'file.noName' } : error,
         line
       )
+      return undefined
     },
 
     /** Returns whether the file exceeds a limit, which `result` then names. */
@@ -139,6 +146,7 @@ export function createImportCollector() {
     result(): ParsedFile | ParseFailure {
       const failure = findExceededLimit()
       if (failure) return failure
+      parsed.unread.sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
       return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : { why: { key: 'file.nothing' } }
     }
   }

@@ -1,16 +1,16 @@
-import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getRowQuantityInThousandths, parseUnitField, QUANTITY_SCALE, toThousandths } from '../../items/quantity.ts'
 import { getDefaultPricePer } from '../../prices/price.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
-import { toPriceFields } from '../../quick-entry/line.ts'
+import { type ParsedQuickEntryItem, toPriceFields } from '../../quick-entry/line.ts'
+import { joinItemNotes } from '../../quick-entry/text-reader.ts'
+import { isTotalLine } from '../../quick-entry/totals.ts'
 import type { ListData } from '../types.ts'
 import { parseNameAsLine } from './amount-cells.ts'
 import { parseBoughtCell } from './bought-column.ts'
-import { collectFileItem, type FileItem, joinItemNotes } from './collect-item.ts'
+import { collectFileItem, type FileItem } from './collect-item.ts'
 import type { ImportCollector } from './collector.ts'
 import {
-  findJsonMemberKind,
   isJsonObject,
   type JsonMembers,
   type JsonObject,
@@ -19,7 +19,6 @@ import {
   pickJsonMembers
 } from './json-members.ts'
 import { parsePriceCell } from './price-cells.ts'
-import { isTotalLine } from './text-asides.ts'
 
 /** Parses the items of imported JSON: strings, objects, and arrays that start with a name. */
 
@@ -46,7 +45,7 @@ export function collectImportedJsonItems(
   for (const value of values) {
     if (collector.isFull()) return
     const text = joinValues(value)
-    if (typeof value === 'string' && isTotalLine(value)) {
+    if (typeof value === 'string' && isTotalLine(value.trim())) {
       collector.reportSkipped(text, { key: 'file.aside' })
       continue
     }
@@ -59,6 +58,7 @@ export function collectImportedJsonItems(
       collector.reportSkipped(text, { key: 'file.noName' })
       continue
     }
+    if (item.doubt) collector.reportWarning(text, item.doubt)
     const completed = {
       ...item,
       shop: item.shop || (defaults.shop ?? ''),
@@ -88,7 +88,7 @@ function toItemObject(value: unknown): JsonObject {
 }
 
 /** Parses an item's members. If it has no quantity, its name may contain one, and a price, a shop and a tick. */
-function parseItem(object: JsonObject, reportUnused: ReportUnused): FileItem {
+function parseItem(object: JsonObject, reportUnused: ReportUnused): FileItem & Pick<ParsedQuickEntryItem, 'doubt'> {
   const members = pickJsonMembers(object)
   const nameKind = NAME_KINDS.find(kind => jsonValueToText(members[kind]) !== '') ?? 'name'
   const getText = (kind: keyof JsonMembers) => (kind === nameKind ? '' : jsonValueToText(members[kind]))
@@ -102,7 +102,7 @@ function parseItem(object: JsonObject, reportUnused: ReportUnused): FileItem {
     ...item,
     ...parsePrice(members, item, reportUnused),
     shop: getText('shop') || getText('shops') || (parsed?.shop ?? ''),
-    note: joinItemNotes(...NOTE_KINDS.map(getText), amount?.note ?? ''),
+    note: joinItemNotes(parsed?.note ?? '', ...NOTE_KINDS.map(getText), amount?.note ?? ''),
     done: parseDone(members, reportUnused) || parsed?.done === true,
     category: [...categories, getText('categories'), getText('type')].find(findAisleByHeading) ?? categories[0] ?? ''
   }
@@ -180,22 +180,8 @@ function parsePrice(
   return {}
 }
 
-/** Folded values of a `status` member, besides the names of the members that mean done or not done. */
-const STATUS_WORDS = new Map([
-  ...'closed|finished|acquired|got it|terminado|finalizado|adquirido'.split('|').map(word => [word, true] as const),
-  ...'needs_action|needsaction|notstarted|incomplete|active|open|todo|unchecked|missing|falta|aberto|ativo|activo'
-    .split('|')
-    .map(word => [word, false] as const)
-])
-
-function parseTick(value: unknown): boolean | undefined {
-  if (typeof value === 'boolean') return value
-  const text = jsonValueToText(value)
-  const kind = findJsonMemberKind(text)
-  return (
-    kind === 'done' || (kind === 'open' ? false : (STATUS_WORDS.get(foldCaseAndAccents(text)) ?? parseBoughtCell(text)))
-  )
-}
+const parseTick = (value: unknown): boolean | undefined =>
+  typeof value === 'boolean' ? value : parseBoughtCell(jsonValueToText(value).replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'))
 
 function parseDone({ done, doneAt, open, status }: JsonMembers, reportUnused: ReportUnused): boolean {
   const isDone = parseTick(done)

@@ -2,6 +2,7 @@ import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { MAX_IMPORT_LINES } from '../../limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
+import { createKnownShopCheck } from '../../quick-entry/headings.ts'
 import type { ImportParseOptions, ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'
 import { collectImportedJsonItems, hasItemDetails, hasItemName, type JsonItemDefaults } from './json-items.ts'
@@ -15,7 +16,6 @@ import {
   pickJsonMembers
 } from './json-members.ts'
 import { createJsonBranchFinder, type JsonBranch, type JsonGroupRole } from './json-structure.ts'
-import { createKnownShopCheck } from './text-headings.ts'
 
 /** Collects the lists of any JSON, in which items may be grouped by list, shop and category, in any order. */
 

@@ -1,6 +1,8 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { CURRENCY_SIGNS } from '../../prices/currency.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
+import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
 import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 
 /** Recognises the members of imported JSON objects by their names, in the three languages and any spelling style. */
@@ -12,88 +14,74 @@ export const isJsonObject = (value: unknown): value is JsonObject =>
 export const filterJsonObjects = (value: unknown): JsonObject[] =>
   Array.isArray(value) ? value.filter(isJsonObject) : []
 
-/**
- * The names of the members with each meaning, folded and without separators or linking words. If an object has several,
- * the first of this table wins.
- */
+const words = FIELD_WORDS
+
+/** The names of the members with each meaning. If an object has several, the first wins. */
 const MEMBER_NAMES = {
-  name:
-    'name nome nombre itemname productname nomeproduto nomeitem nomeartigo nombreproducto nombrearticulo ingredientname ' +
-    'displayname item product produto producto artigo articulo article ingredient ingrediente food alimento title titulo ' +
-    'summary text texto content',
+  name: [...words.name, ...words.product, ...words.title],
   /** Names an item that has no `name`. The Flask application and our account export do so. */
-  type: 'type tipo display',
+  type: words.type,
   /** Names an item that has no `name`, and is a note otherwise. */
-  description: 'description descricao descripcion designacao desc',
+  description: words.description,
   /** Names an item that has no `name`, and is a category otherwise. */
-  label: 'label etiqueta rotulo',
-  quantity: 'quantity quantidade cantidad qty qtd qtde qtdade qt qte qnt qtty quant cant amount count pieces pcs',
+  label: words.label,
+  quantity: [...words.quantity, ...words.pieces],
   /** A quantity if it is a number, and otherwise a unit. */
-  units: 'units unidades uds',
-  unit: 'unit unidade unidad unidademedida unidadmedida unitmeasure measurementunit uom measure medida un unid und ud',
-  shop: 'shop local store loja tienda supermarket supermercado mercado market retailer vendor where onde donde comercio lugar estabelecimento',
-  aisle: 'aisle corredor pasillo',
-  category: 'category categoria section seccao secao seccion department departamento dept setor sector group grupo',
-  note: 'note notes nota notas obs observacao observacoes observacion observaciones comment comments comentario comentarios memo details detalhes detalles specification',
-  brand: 'brand marca',
-  size: 'size tamanho tamano weight peso',
-  done:
-    'done checked complete completed bought purchased ticked crossed crossedoff checkedoff check got gotit picked incart inbasket ' +
-    'comprado comprada feito concluido concluida marcado completo riscado pego nocarrinho nocesto hecho completado tachado listo encarrito',
-  doneAt: 'doneat completedat checkedat purchasedat boughtat compradoem',
-  open: 'needed tobuy pending pendente pendiente porcomprar',
-  status: 'status state estado situacao',
-  price:
-    'price unitprice priceperunit priceeach preco precounitario precio preciounitario valorunitario cost custo coste costo valor',
-  pricePer: 'priceper',
-  total: 'total totalprice totalcost linetotal subtotal precototal valortotal preciototal importe',
-  currency: 'currency currencycode moeda moneda divisa',
+  units: words.units,
+  unit: words.unit,
+  shop: words.shop,
+  aisle: words.aisle,
+  category: [...words.category, ...words.group],
+  note: words.note,
+  brand: words.brand,
+  size: [...words.size, ...words.weight],
+  done: words.done,
+  doneAt: words.doneAt,
+  open: words.pending,
+  status: words.status,
+  price: words.price,
+  pricePer: ['price per'],
+  total: words.total,
+  currency: words.currency,
   /** The text of a Google Keep note without checkboxes. */
-  noteText: 'textcontent',
-  listName: 'listname nomelista nombrelista',
-  items:
-    'items itens products produtos productos artigos articulos articles ingredients ingredientes groceries compras compra ' +
-    'shoppinglist grocerylist shopping listacompras listacompra list lista listcontent listitems shoppingitems groceryitems ' +
-    'shoppinglistitems checklist checkitems entries todos tasks tarefas tareas elementos cart carrinho carrito basket purchase comprar',
-  lists: 'lists listas shoppinglists grocerylists',
-  shops: 'shops stores lojas tiendas supermarkets supermercados mercados',
-  categories:
-    'aisles corredores pasillos categories categorias sections seccoes secoes secciones departments departamentos setores groups grupos',
-  /** Holds ticked items. */
-  doneItems: 'comprados completeditems checkeditems recently',
-  /** Holds the payload of an API response. */
-  envelope: 'data dados datos result results response serviceresponse value records',
-  /** Holds named things that are not to be bought. */
-  unrelated:
-    'recipes receitas recetas meals labels tags users members sharees attachments annotations history historico historial ' +
-    'removed deleted archived errors warnings unread doubts links meta metadata pagination settings'
-} as const
+  noteText: ['text content'],
+  listName: words.listName,
+  items: [...words.products, ...words.shopping, ...words.basket, ...words.entries],
+  lists: words.lists,
+  shops: words.shops,
+  categories: words.categories,
+  doneItems: words.doneItems,
+  envelope: words.envelope,
+  unrelated: words.unrelated
+}
 
 export type JsonMemberKind = keyof typeof MEMBER_NAMES
 
+const splitName = (name: string): string[] =>
+  foldCaseAndAccents(name.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'))
+    .split(/[^a-z0-9]+/)
+    .filter(word => word !== '' && !words.links.has(word))
+
 const MEMBERS_BY_NAME = new Map(
   Object.entries(MEMBER_NAMES).flatMap(([kind, names]) =>
-    names.split(' ').map((name, rank) => [name, { kind: kind as JsonMemberKind, rank }] as const)
+    Array.from(names, (name, rank) => [splitName(name).join(''), { kind: kind as JsonMemberKind, rank }] as const)
   )
 )
-const LINKING_WORDS = new Set('is has de do da del la of'.split(' '))
 /** Words that qualify a member without changing its meaning: `estimated_price`, `Nome do mercado`. */
-const QUALIFIERS = new Set(
-  (
-    'item product name nome nombre produto producto artigo articulo my minha mi weekly semanal estimated est estimado ' +
-    'estimada approx aproximado max maximo expected previsto average medio preferred preferida preferido default ' +
-    'needed necessaria necesaria desejada eur usd gbp brl ja ya foi already'
-  ).split(' ')
-)
+const QUALIFIERS = new Set([
+  ...words.qualifiers,
+  ...words.name,
+  ...words.product,
+  ...words.need,
+  ...CURRENCIES_BY_NAME.keys()
+])
 const MAX_NAME_LENGTH = 60
 
 function findMember(key: string): { kind: JsonMemberKind; rank: number } | undefined {
-  const words = foldCaseAndAccents(key.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'))
-    .split(/[^a-z0-9]+/)
-    .filter(word => word !== '' && !LINKING_WORDS.has(word))
-  const exact = MEMBERS_BY_NAME.get(words.join(''))
+  const parts = splitName(key)
+  const exact = MEMBERS_BY_NAME.get(parts.join(''))
   if (exact) return exact
-  const core = words.filter(word => !QUALIFIERS.has(word))
+  const core = parts.filter(word => !QUALIFIERS.has(word))
   const qualified = MEMBERS_BY_NAME.get(core.join(''))
   // Any `…_section` is a category.
   const last = MEMBERS_BY_NAME.get(core.at(-1) ?? '')

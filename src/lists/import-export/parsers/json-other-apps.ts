@@ -1,6 +1,6 @@
 import type { MessageKey } from '../../../i18n/index.ts'
+import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import type { ListData } from '../types.ts'
-import { joinItemNotes } from './collect-item.ts'
 import type { ImportCollector } from './collector.ts'
 import { collectImportedJsonItems } from './json-items.ts'
 import { filterJsonObjects, type JsonObject, jsonValueToText } from './json-members.ts'

@@ -5,7 +5,13 @@ import { formatQuantity, parseQuantityToThousandths } from '../../items/quantity
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
 import type { ListData } from '../types.ts'
 
-/** Writes and parses the italic marks with which Markdown holds what a typed line cannot. */
+/** Writes and parses the escapes and italic marks with which Markdown holds what a typed line cannot. */
+
+/** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
+export const unescapeMarkdownHeading = (text: string): string =>
+  (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
+
+export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
 const formatTemplateMark = (language: Language): string =>
   `*${getTranslatorForLanguage(language)('file.column.template')}*`

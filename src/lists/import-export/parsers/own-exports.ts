@@ -13,7 +13,8 @@ import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { parseJsonImport } from './json.ts'
 import { parseOwnMarkdown } from './own-markdown.ts'
-import { detectImportTable } from './table-detection.ts'
+import { iterateCsvRows } from './table-cells.ts'
+import { toCsvTable } from './table-detection.ts'
 import { parseListsFromTable } from './table-rows.ts'
 
 /**
@@ -47,25 +48,15 @@ export function parseOwnExport(text: string, options: ImportParseOptions): Parse
   if (JSON_START.test(text)) return parseJsonImport(text, options)
   if (MARKDOWN_START.test(text)) return parseOwnMarkdown(text.trimEnd())
   const delimiter = findCsvDelimiter(text)
-  const rowCount = delimiter && countRegularCsvRows(text, delimiter)
-  if (!rowCount) return undefined
-  if (rowCount > MAX_CSV_ROWS) return TOO_MANY_ITEMS_FAILURE
-  const table = detectImportTable(text)
-  return table && parseListsFromTable(table, options)
+  if (!delimiter) return undefined
+  const rows: string[][] = []
+  for (const row of iterateCsvRows(text.trimEnd(), delimiter)) {
+    if (row.length > MAX_CSV_CELLS || !row.some(Boolean)) return undefined
+    if (rows.push(row) > MAX_CSV_ROWS) return TOO_MANY_ITEMS_FAILURE
+  }
+  return parseListsFromTable(toCsvTable(rows, delimiter), options)
 }
 
 /** The header, the items, and a row for each empty list. */
 const MAX_CSV_ROWS = 1 + MAX_ITEMS_PER_LIST + MAX_OWNED_LISTS + MAX_JOINED_LISTS
 const MAX_CSV_CELLS = 20
-
-/**
- * Counts the rows of a CSV text, up to one more than MAX_CSV_ROWS. Returns undefined if a row is empty, or has a stray
- * quote, a long cell or many cells.
- */
-function countRegularCsvRows(text: string, delimiter: string): number | undefined {
-  const cell = `(?:"(?:[^"]|""){0,1100}"|[^"\\n${delimiter}]{0,1100})`
-  const row = new RegExp(`(?!${delimiter}*\\n)${cell}(?:${delimiter}${cell}){0,${MAX_CSV_CELLS}}(?:\\n|$)`, 'y')
-  let count = 0
-  for (; row.lastIndex < text.length && count <= MAX_CSV_ROWS; count += 1) if (!row.test(text)) return undefined
-  return count
-}

@@ -1,11 +1,10 @@
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
+import { parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
-import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
 import type { ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { collectFileItem } from './collect-item.ts'
 import { createImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
-import { parseListMark, splitOffItemMarks } from './markdown-marks.ts'
-import { unescapeMarkdownHeading } from './text-headings.ts'
+import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './markdown-marks.ts'
 
 /**
  * Parses the Markdown that we export, which has no marker and is recognised by its exact shape. Nothing in it is guessed:
@@ -56,7 +55,7 @@ export function parseOwnMarkdown(text: string): ParsedFile | ParseFailure | unde
     const { text: itemText, marks } = splitOffItemMarks(line)
     // Before lists had prices, `vale 5€` was written without quotes.
     const { value } = parseItemLine(itemText, { isOwnFormat: true, readsPrices: list.currency !== undefined })
-    if (!value || value.explicit.shop || parseQuickEntryHeading(itemText)) return false
+    if (!value || value.explicit.shop || parseHeadingMarks(itemText)) return false
     collectFileItem(collector, list, { ...value, ...marks, shop, note: readNote() }, { text: line })
     return true
   }

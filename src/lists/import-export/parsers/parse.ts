@@ -2,6 +2,7 @@ import type { MessageKey } from '../../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { sanitizeListName, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
+import { extractFrontMatter, stripCodeFences } from './front-matter.ts'
 import { parseJsonImport } from './json.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { checkImportSize, parseOwnExport, TOO_LARGE_FAILURE } from './own-exports.ts'
@@ -9,7 +10,6 @@ import { parsePlainTextImport } from './plain-text.ts'
 import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
 import { parseListsFromTable } from './table-rows.ts'
-import { extractFrontMatter, stripCodeFences } from './text-asides.ts'
 
 /** Parses the lists in an imported text, detecting its format from the content. */
 export function parseImportText(text: string, options: ImportParseOptions = {}): ParsedFile | ParseFailure {
@@ -54,21 +54,8 @@ function parseOtherText(source: string, options: ImportParseOptions): ParsedFile
 function parseSheet(text: string, options: ImportParseOptions): ParsedFile | ParseFailure {
   const json = parseJsonImport(text, options)
   if (json) return json
-  const table = detectImportTable(text) ?? detectImportTable(unquoteRows(text))
+  const table = detectImportTable(text)
   return table ? parseListsFromTable(table, options) : parsePlainTextImport(text, options)
-}
-
-const QUOTED_LINE = /^"(?:[^"]|"")*"$/
-const MAX_ROW_LENGTH = 5000
-
-/**
- * Unquotes the rows of a table that a spreadsheet opened and saved as a single column. Returns an empty string for any
- * other text.
- */
-function unquoteRows(text: string): string {
-  const lines = text.split('\n')
-  const areQuoted = lines.every(line => line === '' || (line.length < MAX_ROW_LENGTH && QUOTED_LINE.test(line)))
-  return areQuoted ? lines.map(line => line.slice(1, -1).replace(/""/g, '"')).join('\n') : ''
 }
 
 /** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */

@@ -1,7 +1,7 @@
+import { classifyPlace, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
 import type { ColumnRole } from '../types.ts'
-import { areAmounts, areTexts, assignColumnKinds, findPlaceKind } from './table-columns.ts'
+import { areAmounts, areProducts, assignColumnKinds, findPlaceKind } from './table-columns.ts'
 import type { TableHeader } from './table-headers.ts'
-import { classifyPlace, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
 import { parseColumnTitle, splitTitleIntoWords } from './table-titles.ts'
 import type { TableColumn } from './table-types.ts'
 
@@ -45,19 +45,11 @@ function findRepeatedTitles(columns: readonly TableColumn[]): TableColumn[] {
   return repeated ?? (names.length === quantities.length && isAlternating ? names : [])
 }
 
-/** Returns the columns of names in a table without a header, such as `rice,2,,soap,1`. */
-function findRepeatedShapes(columns: readonly TableColumn[], isShop: ShopPredicate): TableColumn[] {
-  const used = columns.filter(column => !isSpacer(column))
-  // One letter for each column: `n` for numbers, `t` for text.
-  const shape = used.map(({ cells }) => (areAmounts(cells) ? 'n' : areTexts(cells) ? 't' : '?')).join('')
-  if (!/^(n?tn{0,3}\??)\1+$/.test(shape) || !shape.includes('n')) return []
-  const names = used.filter((_, index) => shape[index] === 't')
-  const hasSpacer = (used.at(-1)?.index ?? 0) - (used[0]?.index ?? 0) >= used.length
-  // `milk,2,Tesco,1.29` has the same shape.
-  const areItems = ({ cells }: TableColumn) =>
-    !findPlaceKind(cells, isShop) && (hasSpacer || new Set(cells).size === cells.length)
-  const hasDecimals = used.some(({ cells }) => cells.some(cell => /\d[.,]\d\d$|\p{Sc}/u.test(cell)))
-  return names.every(areItems) && (hasSpacer || !hasDecimals) ? names : []
+/** Returns the columns of products in a table without a header. Either each has its own quantities, or none has. */
+function findProductColumns(columns: readonly TableColumn[], isShop: ShopPredicate): TableColumn[] {
+  const names = columns.filter(({ cells }) => areProducts(cells) && !findPlaceKind(cells, isShop))
+  const amountCount = columns.filter(({ cells }) => areAmounts(cells)).length
+  return amountCount % names.length === 0 ? names : []
 }
 
 /** Gives the columns their meanings, and divides them into blocks. */
@@ -75,16 +67,22 @@ export function divideIntoBlocks(
       columns: assignColumnKinds(
         part.map(column => (column === names[index] ? { ...column, title: 'name' } : column)),
         isShop
-      ).map((column, position) => ({ ...column, title: part[position]?.title ?? '' }))
+      ).map((column, position) => ({
+        ...column,
+        title: part[position]?.title ?? '',
+        ...(!names.some(({ title }) => classifyPlace(stripHeadingMarks(title), isShop)) && { isDoubtful: true })
+      }))
     }))
   }
-  const anchors = header ? findRepeatedTitles(columns) : findRepeatedShapes(columns, isShop)
+  const anchors = header ? findRepeatedTitles(columns) : findProductColumns(columns, isShop)
   const parts = splitAt(columns, anchors).map(part => assignColumnKinds(part, isShop))
   const isDivided =
     parts.filter(findName).length > 1 &&
     parts.every(part => findName(part) || part.every(({ cells }) => cells.length === 0))
   return (isDivided ? parts : [assignColumnKinds(columns, isShop)]).map(part => {
-    const title = findName(part)?.title ?? ''
+    const name = findName(part)
+    if (name && isDivided && !header) name.isDoubtful = true
+    const title = name?.title ?? ''
     const place = parseColumnTitle(title)?.isCertain ? undefined : classifyPlace(stripHeadingMarks(title), isShop)
     return { columns: part, ...(place && { heading: title }) }
   })
@@ -103,7 +101,7 @@ export function applyColumnChoices(
 ): ColumnBlock[] {
   const chosenNames = new Set(choices.filter(([, role]) => role === 'name').map(([index]) => index))
   return blocks.flatMap(block => {
-    const columns = block.columns.map(column => ({ ...column }))
+    const columns = block.columns.map(column => ({ ...column, ...(choices.length > 0 && { isDoubtful: false }) }))
     for (const column of columns) if (chosenNames.has(column.index)) column.kind = 'name'
     const names = columns.filter(({ index }) => chosenNames.has(index))
     const parts = names.length > 1 ? splitAt(columns, names) : [columns]

@@ -3,11 +3,15 @@
  * following rows as one cell.
  */
 
+import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
+
 /**
  * The maximum cells per row. The rest is dropped, because no list needs more and millions of cells would block the
  * server.
  */
 export const MAX_CELLS = 100
+
+export const trimCell = (cell: string): string => cell.slice(0, MAX_IMPORT_VALUE_LENGTH).trim()
 
 interface Cell {
   text: string
@@ -16,7 +20,7 @@ interface Cell {
 }
 
 /** Parses CSV with `\n` line endings. A quote that does not enclose a whole cell is an ordinary character. */
-export function parseCsvRows(text: string, delimiter: string): string[][] {
+export function* iterateCsvRows(text: string, delimiter: string): Generator<string[]> {
   const isBoundary = (index: number) => index >= text.length || text[index] === delimiter || text[index] === '\n'
   const skipSpaces = (from: number) => {
     let index = from
@@ -35,7 +39,8 @@ export function parseCsvRows(text: string, delimiter: string): string[][] {
       if (text[closing] !== '"' || text.slice(opening, closing).includes('\n')) return undefined
     }
     const end = skipSpaces(closing + 1)
-    return isBoundary(end) ? { text: text.slice(opening + 1, closing).replaceAll('""', '"'), end } : undefined
+    const content = text.slice(opening + 1, Math.min(closing, opening + 2 * MAX_IMPORT_VALUE_LENGTH))
+    return isBoundary(end) ? { text: content.replaceAll('""', '"'), end } : undefined
   }
 
   function readCell(start: number): Cell {
@@ -47,18 +52,16 @@ export function parseCsvRows(text: string, delimiter: string): string[][] {
     return { text: text.slice(start, end), end }
   }
 
-  const rows: string[][] = []
   for (let position = 0; position <= text.length; position += 1) {
     const row: string[] = []
     do {
       const cell = readCell(row.length === 0 ? position : position + 1)
-      row.push(cell.text)
+      row.push(trimCell(cell.text))
       position = cell.end
     } while (text[position] === delimiter && row.length <= MAX_CELLS)
     while (position < text.length && text[position] !== '\n') position += 1
-    rows.push(row)
+    yield row
   }
-  return rows
 }
 
 /** Returns whether a line is the row of dashes below the header of a Markdown table. */

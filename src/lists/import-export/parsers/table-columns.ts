@@ -1,14 +1,15 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { looksLikePrice, parseAmountOnlyText } from '../../quick-entry/amount.ts'
-import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
+import { classifyPlace, type ShopPredicate } from '../../quick-entry/headings.ts'
+import { isCapitalised } from '../../quick-entry/line-roles.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
 import { isUnitWord } from './amount-cells.ts'
 import { isBoughtCell, parseBoughtCell } from './bought-column.ts'
 import { splitPriceCell } from './price-cells.ts'
-import { classifyPlace, type ShopPredicate } from './table-headings.ts'
+import { guessAisles } from './table-headings.ts'
 import { type ColumnTitle, parseColumnTitle } from './table-titles.ts'
 import type { ImportColumnKind, TableColumn } from './table-types.ts'
-import { VAGUE_AMOUNTS } from './table-words.ts'
 
 /** Decides what the columns of a table contain, from their titles and their cells. */
 
@@ -31,7 +32,7 @@ const isPlainNumber = (cell: string): boolean => /^\d{1,7}(?:[.,]\d+)*$/.test(ce
 const hasCurrency = (cell: string): boolean => splitPriceCell(cell)?.currency !== undefined
 const isAmount = (cell: string): boolean => isPlainNumber(cell) || parseAmountOnlyText(cell) !== undefined
 const hasUnit = (cell: string): boolean => !isPlainNumber(cell) && Boolean(parseAmountOnlyText(cell)?.unit)
-export const isVagueAmount = (cell: string): boolean => VAGUE_AMOUNTS.has(foldCaseAndAccents(cell))
+export const isVagueAmount = (cell: string): boolean => FIELD_WORDS.vagueAmounts.has(foldCaseAndAccents(cell))
 /** Returns whether a cell is a quantity or a price. */
 export const isNumberCell = (cell: string): boolean => /[\d¼-¾]/.test(cell) && (isAmount(cell) || hasCurrency(cell))
 
@@ -62,13 +63,18 @@ const isText = (cell: string): boolean =>
 
 export const areTexts = (cells: readonly string[]): boolean => isMostly(cells, isText) && !areTicks(cells)
 
+export const areProducts = (cells: readonly string[]): boolean =>
+  isMostly(cells, cell => isText(cell) && guessAisles(cell).length > 0)
+
 /** Returns whether the cells name aisles or shops. `Padaria` and `Talho` alone count as shops. */
 export function findPlaceKind(cells: readonly string[], isShop: ShopPredicate): 'aisle' | 'shop' | undefined {
   const places = cells.map(cell => classifyPlace(cell, isShop))
   const isMajority = (...kinds: typeof places) =>
     2 * places.filter(place => kinds.includes(place)).length > cells.length
   if (places.includes('aisle') && isMajority('aisle', 'aisleOrShop', 'aisleOrProduct')) return 'aisle'
-  return isMajority('shop', 'aisleOrShop') ? 'shop' : undefined
+  const mayBeShop = (cell: string, index: number) => places[index] || (isCapitalised(cell) && !areProducts([cell]))
+  const isAmongShops = places.includes('shop') && cells.every(mayBeShop)
+  return isAmongShops || isMajority('shop', 'aisleOrShop') ? 'shop' : undefined
 }
 
 /** Creates the columns of a table, with no meaning yet. */
@@ -157,7 +163,7 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   assignTitled('total', ['total'])
   assignTitled('total', ['quantity'], arePrices)
   if (find('unitPrice')) assignTitled('total', ['price'])
-  assign('done', ({ title }) => findColumnKindByHeader(title) === 'done')
+  assign('done', ({ title }) => FIELD_WORDS.done.has(foldCaseAndAccents(title)))
   assignTitled(
     'done',
     ['done'],
@@ -199,7 +205,8 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
       (!arePrices(column.cells) || column.index < nameIndex || hasUnitBeside(column))
   )
   const [first, second] = amounts
-  const isSecondCount = second !== undefined && isMostly(second.cells, cell => /^\d+$/.test(cell))
+  const isSecondCount =
+    second !== undefined && isMostly(second.cells, cell => /^\d+(?: |$)/.test(cell) && !hasUnit(cell) && isAmount(cell))
   // A number before the name may be the row's.
   const isRowNumber =
     first !== undefined &&
@@ -218,7 +225,14 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
   if (!find('unitPrice')) assign('price', isPrice)
   assign('total', column => isUntitled(column) && isPrice(column))
   for (const kind of ['aisle', 'shop'] as const) assign(kind, ({ cells }) => findPlaceKind(cells, isShop) === kind)
-  if (!hasKnownTitle) assign('shop', column => column.index > nameIndex && texts.includes(column))
+  // What is left has not been recognised. After a quantity, proper names are most likely shops.
+  for (const column of open) {
+    const { title, cells, index } = column
+    column.isDoubtful = cells.length > 0 && (isUntitled(column) || (!parseColumnTitle(title) && areProducts(cells)))
+    const followsQuantity = title === '' && index > Math.max(nameIndex, find('quantity')?.index ?? index)
+    if (followsQuantity && areTexts(cells) && cells.every(isCapitalised) && !areProducts(cells))
+      assign('shop', other => other === column)
+  }
 }
 
 /** Returns the columns with their meanings. No two have the same, except for notes. */

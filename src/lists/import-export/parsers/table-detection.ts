@@ -1,15 +1,14 @@
 import { stripMarkdownEmphasis } from '../../quick-entry/bullets-and-checkboxes.ts'
-import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
-import { isMarkdownRule, MAX_CELLS, parseCsvRows, splitMarkdownRow } from './table-cells.ts'
-import { assignColumnKinds, createColumns, isNumberCell, isVagueAmount } from './table-columns.ts'
+import { findRowDelimiter, isMarkdownLine, mayBeTable, SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
+import { isMarkdownRule, iterateCsvRows, MAX_CELLS, splitMarkdownRow, trimCell } from './table-cells.ts'
+import { assignColumnKinds, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
 import {
   countFilledCells,
   findFirstHeader,
   findFirstItem,
   isOwnExport,
   MAX_HEADER_SEARCH_ROWS,
-  rateTitles,
-  SAMPLE_ROWS
+  rateTitles
 } from './table-headers.ts'
 import { createShopPredicate } from './table-headings.ts'
 
@@ -30,12 +29,12 @@ const DELIMITERS = ['\t', ';', ',', '|']
 /** Matches Excel's optional first line, which declares the delimiter. */
 const SEP_DIRECTIVE = /^sep=(.)(?=\n)/i
 
-const trimCell = (cell: string): string => cell.slice(0, MAX_IMPORT_VALUE_LENGTH).trim()
-
-function parseCsvTable(text: string, delimiter: string): DetectedImportTable {
-  const rows = parseCsvRows(text, delimiter).map(row => row.map(trimCell))
-  return { delimiter, rows, prose: new Map(), ruledRows: new Set() }
-}
+export const toCsvTable = (rows: string[][], delimiter: string): DetectedImportTable => ({
+  delimiter,
+  rows,
+  prose: new Map(),
+  ruledRows: new Set()
+})
 
 /** Keeps the bold markers of a row's only cell, where they mark a heading. */
 const stripEmphasis = (cells: string[]): string[] =>
@@ -56,9 +55,6 @@ function parseMarkdownTable(text: string): DetectedImportTable {
   return { delimiter: '|', rows, prose, ruledRows }
 }
 
-/** Returns whether a line is a Markdown heading or list item, which is not a table row even if it contains commas. */
-const isMarkdownLine = (line: string): boolean => /^\s*(?:#{1,6}(?: |$)|[-*+>] )/.test(line)
-
 /** Returns whether lines without a header are a table. Plain text may also contain commas. */
 function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTable, isSpaced: boolean): boolean {
   const isShop = createShopPredicate()
@@ -68,11 +64,12 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
   if (rows.some(row => row.length > MAX_CELLS || isMarkdownLine(row[0] ?? ''))) return false
   // `leite 1,5 l` has a decimal comma.
   const splitsNumber = ([first = '', next = '', third]: string[]) =>
-    /(?:^|\s)\d+$/.test(first) && /^\d/.test(next) && (third === undefined || /\D/.test(first + next))
+    /(?:^|[\s\p{Sc}])\d+$/u.test(first) && /^\d/.test(next) && (third === undefined || /\D/.test(first + next))
   if (delimiter === ',' && 2 * wide.filter(splitsNumber).length > wide.length) return false
   const columns = assignColumnKinds(createColumns([], rows), isShop)
   const amounts = columns.filter(({ kind }) => ['quantity', 'price', 'done'].includes(kind))
   if (!columns.some(({ kind }) => kind === 'name')) return false
+  if (!isSpaced && columns.some(({ cells }) => cells.length > 1 && findPlaceKind(cells, isShop))) return true
   const isValue = (cell = '') => cell === '' || isNumberCell(cell) || isVagueAmount(cell)
   const isRegular = amounts.some(
     ({ index, kind }) => 2 * wide.filter(row => kind === 'done' || isValue(row[index])).length > wide.length
@@ -84,14 +81,15 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
   return isRegular && hasNames && !isSpaced && (!hasHeadings || 2 * wide.length > rows.length)
 }
 
-/** Detects and parses a table in a text with `\n` line endings. Returns undefined if the text is not a table. */
-export function detectImportTable(source: string): DetectedImportTable | undefined {
+function findTable(source: string): DetectedImportTable | undefined {
   const [, declared] = SEP_DIRECTIVE.exec(source) ?? []
   const text = source.replace(SEP_DIRECTIVE, '')
   const lines = text.slice(0, 200_000).split('\n', SAMPLE_ROWS)
   const isMarkdown = lines.some(line => isMarkdownRule(line) || /^\s*\|.*\|\s*$/.test(line))
   const parse = (table: string, delimiter: string) =>
-    delimiter === '|' && isMarkdown ? parseMarkdownTable(table) : parseCsvTable(table, delimiter)
+    delimiter === '|' && isMarkdown
+      ? parseMarkdownTable(table)
+      : toCsvTable([...iterateCsvRows(table, delimiter)], delimiter)
   const isShop = createShopPredicate()
   const candidates = (declared ? [declared] : DELIMITERS)
     .filter(delimiter => lines.some(line => line.includes(delimiter)))
@@ -118,6 +116,21 @@ export function detectImportTable(source: string): DetectedImportTable | undefin
     headed.find(({ sample }) => sample.ruledRows.size > 0) ??
     headed.find(({ isCertain }) => isCertain) ??
     headed[0] ??
-    candidates.find(({ sample, isSpaced }) => isHeaderlessTable(sample, isSpaced))
+    candidates.find(({ sample, isSpaced }) => isHeaderlessTable(sample, isSpaced)) ??
+    // Rows among other lines are a table too, unless the text has notes, which only lines can have.
+    candidates.find(
+      ({ delimiter }) => lines.some(line => findRowDelimiter(line) === delimiter) && !/^[ \t]+>/m.test(text)
+    )
   return found && parse(text, found.delimiter)
+}
+
+/** Detects and parses a table in a text with `\n` line endings. Returns undefined if the text is not a table. */
+export function detectImportTable(text: string): DetectedImportTable | undefined {
+  if (!mayBeTable(text)) return undefined
+  const table = findTable(text)
+  if (table || !text.startsWith('"')) return table
+  // A spreadsheet may have opened the table as a single column, and saved each row in quotes.
+  const rows = [...iterateCsvRows(text, '\t')]
+  const areQuoted = rows.every(({ length }) => length === 1) && !/^[^"\n]/m.test(text)
+  return areQuoted ? findTable(rows.join('\n')) : undefined
 }

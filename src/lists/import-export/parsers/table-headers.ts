@@ -2,14 +2,16 @@ import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/ind
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getItemFieldSpec, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { parseQuickEntryHeading } from '../../quick-entry/shops.ts'
+import { classifyPlace, isListTitle, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
+import { isCapitalised } from '../../quick-entry/line-roles.ts'
+import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
+import { isTotalLabel } from '../../quick-entry/totals.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
-import { areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
-import { classifyPlace, guessAisles, isInAisle, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
+import { areProducts, areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
+import { guessAisles, isInAisle } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
-import { isTotalLabel } from './table-totals.ts'
-import { TITLES_LIKE_CELLS } from './table-words.ts'
 
 /** Finds the rows of a table that are headers. */
 
@@ -17,8 +19,8 @@ export interface TableHeader {
   /** The row's index. */
   index: number
   /**
-   * `titles` has known column titles. `places` has a column of items for each aisle or shop. `guess` has only words,
-   * above a column of numbers.
+   * `titles` has known column titles. `places` has a column of items for each aisle, shop or other heading. `guess`
+   * has only words, above a column of numbers.
    */
   kind: 'titles' | 'places' | 'guess'
 }
@@ -27,8 +29,6 @@ type Rows = readonly (readonly string[])[]
 
 /** How many rows are searched for the first header, which may follow a title, an author and a date. */
 export const MAX_HEADER_SEARCH_ROWS = 20
-/** How many rows are sampled to guess the columns. */
-export const SAMPLE_ROWS = 60
 
 export const countFilledCells = (row: readonly string[]): number => row.filter(Boolean).length
 
@@ -53,7 +53,10 @@ export function rateTitles(row: readonly string[]): 'certain' | 'weak' | 'none' 
   const known = row.flatMap(cell => {
     const title = parseColumnTitle(cell)
     return title?.isCertain && !isVagueAmount(cell)
-      ? { kind: title.kind, isLikeCell: TITLES_LIKE_CELLS.has(foldCaseAndAccents(cell)) }
+      ? {
+          kind: title.kind,
+          isLikeCell: isBoughtCell(cell) || FIELD_WORDS.titlesLikeCells.has(foldCaseAndAccents(cell))
+        }
       : []
   })
   if (known.length === 0) return 'none'
@@ -87,6 +90,13 @@ export function isPlacesHeader(row: readonly string[], below: Rows, isShop: Shop
     columns.every(({ cells }) => areTexts(cells) || cells.some(isNumberCell)) &&
     2 * columns.filter(({ cells }) => findPlaceKind(cells, isShop)).length < columns.length
   )
+}
+
+/** Returns whether a row has no product, and stands above several columns of products: `Monday`, `Tuesday`. */
+function isAboveProducts(row: readonly string[], below: Rows): boolean {
+  const columns = createColumns(row, below).filter(({ title, cells }) => title !== '' && cells.length > 0)
+  const isHeading = (title: string) => isCapitalised(title) && !areProducts([title])
+  return columns.length > 1 && columns.every(({ title, cells }) => isHeading(title) && areProducts(cells))
 }
 
 /** Returns whether a row has only words, and one of them stands above nothing but numbers. */
@@ -123,6 +133,7 @@ export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader 
     else if (!weak && rating === 'weak' && (isFirst || row.some(cell => parseColumnTitle(cell)?.kind === 'name')))
       weak = { index, kind: 'titles' }
     else if (!weak && isFirst && isAboveNumbers(row, below)) weak = { index, kind: 'guess' }
+    else if (!weak && isFirst && isAboveProducts(row, below)) weak = { index, kind: 'places' }
     isFirst = false
   }
   return weak
@@ -139,7 +150,7 @@ export function findFirstItem(rows: Rows, isShop: ShopPredicate): number {
     const standsApart = /^\p{Lu}/u.test(text) && countFilledCells(rows[index + 1] ?? []) === 0
     const isTitle =
       text.startsWith('# ') ||
-      parseQuickEntryHeading(text, true)?.level === 0 ||
+      isListTitle(stripHeadingMarks(text)) ||
       (title?.kind === 'name' && title.isCertain && /^\p{Lu}/u.test(text)) ||
       (standsApart && text.includes(' ') && !classifyPlace(stripHeadingMarks(text), isShop))
     if (!isTitle) break

@@ -1,41 +1,22 @@
 import { SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import type { Aisle } from '../../aisles/aisle.ts'
 import { guessAisle } from '../../aisles/guess.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
+import {
+  classifyPlace,
+  createKnownShopCheck,
+  type ShopPredicate,
+  stripHeadingMarks
+} from '../../quick-entry/headings.ts'
+import { isInCapitals } from '../../quick-entry/line-roles.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
 import type { TableRow } from './table-types.ts'
-import { AISLE_ONLY_WORDS, AISLE_OR_SHOP_WORDS, SHOP_CHAINS } from './table-words.ts'
-import { createKnownShopCheck } from './text-headings.ts'
-import { isInCapitals } from './unmarked-aisles.ts'
 
 /** Finds the rows of a table that are headings of the rows below, and not items. */
 
-export type ShopPredicate = (name: string) => boolean
-
 /** Creates a function that returns whether a name is that of one of the account's shops, or of a large chain. */
 export const createShopPredicate = (shops: readonly string[] = []): ShopPredicate =>
-  createKnownShopCheck([...shops, ...SHOP_CHAINS])
-
-/** Returns what a text can name, if a shop or an aisle is among its meanings. */
-export function classifyPlace(
-  text: string,
-  isShop: ShopPredicate
-): 'shop' | 'aisle' | 'aisleOrShop' | 'aisleOrProduct' | undefined {
-  if (text.length > MAX_TEXT_FIELD_LENGTH) return undefined
-  if (isShop(text)) return 'shop'
-  if (!findAisleByHeading(text)) return undefined
-  const words = foldCaseAndAccents(text).split(/\P{L}+/u)
-  if (words.some(word => AISLE_ONLY_WORDS.has(word)) || /[&/]| (?:e|y|and) /i.test(text)) return 'aisle'
-  return words.some(word => AISLE_OR_SHOP_WORDS.has(word)) ? 'aisleOrShop' : 'aisleOrProduct'
-}
-
-/** Strips what marks a text as a heading: `## Lidl`, `**Dairy**`, `--- Frutas ---`, `[Talho]`, `Bebidas:`. */
-export function stripHeadingMarks(text: string): string {
-  if (text.length > MAX_TEXT_FIELD_LENGTH) return text
-  const [, hashed, bold, ruled, bracketed] =
-    /^(?:#{1,6} +(.+)|\*\*([^*]+)\*\*:?|[-=*_—]{2,} *([^-=*_—]+?) *[-=*_—]{2,}|\[([^[\]]{2,})\])$/.exec(text) ?? []
-  return (hashed ?? bold ?? ruled ?? bracketed ?? text).replace(/^\*\*|\*\*$/g, '').replace(/ ?[:：]$/, '')
-}
+  createKnownShopCheck([...shops, ...FIELD_WORDS.chains])
 
 /** Returns the aisles that an item's name is guessed to be in, in any language. */
 export const guessAisles = (name: string): Aisle[] =>
@@ -74,7 +55,7 @@ export function findHeadingRows(rows: readonly TableRow[], isShop: ShopPredicate
     const isLikely = () => (filledRows.length > 0 ? isCertain || isConfirmed() : isCertain && isConfirmed())
     const isBold = cell.startsWith('**')
     // `2. Bebidas`, `🥛 Dairy`.
-    const isDecorated = isCertain && /^(?:\d+ ?[.)-]|\p{Extended_Pictographic})/u.test(text)
+    const isDecorated = isCertain && /^(?:\d+(?: ?[.)-]| \p{Lu})|\p{Extended_Pictographic})/u.test(text)
     if (isDecorated || (text !== cell && (place || (next && !isBold)))) headings.add(row)
     else if (isCapitals && place && (isCertain || isConfirmed())) headings.add(row)
     else if (next && place && isLikely()) {

@@ -3,23 +3,31 @@ import { getItemFieldSpec, ITEM_FIELDS, POST_V1_ITEM_FIELD_KEYS } from '../../it
 import { formatQuantity } from '../../items/quantity.ts'
 import { resolveCurrency } from '../../prices/currency.ts'
 import { centsToDecimal } from '../../prices/price.ts'
-import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
+import { areLinesNumbered } from '../../quick-entry/bullets-and-checkboxes.ts'
+import type { HeadingContext } from '../../quick-entry/heading-tracker.ts'
+import { labelToNote } from '../../quick-entry/headings.ts'
+import { stripMarkersAndNumbering } from '../../quick-entry/line.ts'
+import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { joinShopNames } from '../../shops/shop-names.ts'
-import type { ImportParseOptions, ListData } from '../types.ts'
+import type { ImportExportItem, ImportParseOptions, ListData } from '../types.ts'
 import { parseImportRowAmount, splitRowQuantityAndUnit } from './amount-cells.ts'
 import { createBoughtColumnParser, parseBoughtCell } from './bought-column.ts'
 import type { ImportCollector } from './collector.ts'
 import { detectDecimalNotation } from './numbers.ts'
-import type { HeadingContext } from './table-context.ts'
 import { NON_ITEM_COLUMNS } from './table-layout.ts'
 import { createRowPriceParser, PRICE_COLUMNS } from './table-prices.ts'
 import type { ImportColumnKind, ImportRowCellGetter, TableColumn, TableRow } from './table-types.ts'
-import { importedLabelToNote } from './text-headings.ts'
 
 /** Converts a table's rows into items. */
 
-/** Matches a name with a checkbox before it, or one that is crossed out. */
-const TICK_MARKS = /^(?:- )?\[[ xX]\] |^[☐☑✅] ?\S|^~~.*~~$/
+/** An item, with where it came from. */
+export interface TableItem {
+  item: ImportExportItem
+  list: ListData
+  line: number
+  label: string
+  hasQuantity: boolean
+}
 
 export const formatRow = ({ cells }: TableRow): string => cells.filter(Boolean).join(' ')
 
@@ -58,6 +66,8 @@ export function createItemReader(
   const notation = detectDecimalNotation(amounts, delimiter, options)
   const isTicked = createBoughtColumnParser(rows.map(({ getCell }) => getCell('done')))
   const parsePrice = createRowPriceParser(rows, options.expectedCurrency)
+  const isNumbered = areLinesNumbered(rows.flatMap(({ getCell, isBare }) => (isBare ? [] : getCell('name'))))
+  const items: TableItem[] = []
   const reported = new Set<string>()
   let hasAmbiguousNumber = false
 
@@ -70,21 +80,19 @@ export function createItemReader(
       reported.add(key + subject)
     }
     const toCurrencyCode = (sign = '') => resolveCurrency(sign, list.currency ?? options.expectedCurrency ?? '')
-    const { unusedColumns, warning, isAmbiguous, priceInName, ...item } = parseImportRowAmount(
-      withTitleUnit(row),
+    const stripped = isLiteral ? undefined : stripMarkersAndNumbering(getCell('name'), isNumbered)
+    const { unusedColumns, warning, isAmbiguous, nameAsLine, ...item } = parseImportRowAmount(
+      kind => (kind === 'name' && stripped?.text) || withTitleUnit(row)(kind),
       notation,
       delimiter,
       ({ currency }) =>
         PRICE_COLUMNS.every(kind => getCell(kind) === '') &&
         (!list.currency || toCurrencyCode(currency) === list.currency)
     )
-    if (!isLiteral && TICK_MARKS.test(item.name)) {
-      const { text: name, done } = stripBulletsAndCheckboxes(item.name)
-      if (name !== '') Object.assign(item, { name, done })
-    }
     const unused: ImportColumnKind[] = [...unusedColumns]
     if (isAmbiguous) hasAmbiguousNumber = true
     if (warning) warn(warning)
+    if (nameAsLine?.doubt) reportWarning(text, nameAsLine.doubt, line)
 
     const done = isTicked(getCell('done'))
     if (done === undefined) {
@@ -95,7 +103,7 @@ export function createItemReader(
     if (row.isTooLong) warn('file.moreCells')
     if (getCell('name').includes('\n') && getCell('name').includes(delimiter)) warn('import.quote')
 
-    const category = importedLabelToNote(getCell('aisle'))
+    const category = labelToNote(getCell('aisle'))
     const aisles = category === '' ? [] : findAislesByHeading(category)
     if (category !== '' && aisles.length === 0) {
       warnOnce('import.aisle', category)
@@ -103,8 +111,8 @@ export function createItemReader(
     }
 
     let { value: price, ...priceRemarks } = parsePrice(row, item)
-    if (priceInName) {
-      const { price: cents = null, pricePer = null, currency } = priceInName
+    if (nameAsLine?.price !== undefined) {
+      const { price: cents, pricePer = null, currency } = nameAsLine
       price = { price: cents, pricePer, currency: toCurrencyCode(currency) }
     }
     unused.push(...priceRemarks.unusedColumns)
@@ -116,10 +124,15 @@ export function createItemReader(
     if (price?.currency) list.currency = price.currency
 
     const shop = joinShopNames([item.shop, getCell('shop')].filter(Boolean))
-    const note = [...listNotes(row, columns, unused), context.label].filter(Boolean).join('\n')
-    addItem(
+    const note = joinItemNotes(item.note, ...listNotes(row, columns, unused), context.label)
+    const added = addItem(
       list,
-      { ...item, shop: (item.shop ? shop : getCell('shop')) || context.shop, note, done: done || item.done },
+      {
+        ...item,
+        shop: (item.shop ? shop : getCell('shop')) || context.shop,
+        note,
+        done: done || item.done || stripped?.done === true
+      },
       text,
       line,
       {
@@ -131,9 +144,12 @@ export function createItemReader(
         [ITEM_FIELDS.pricePer.form.field]: price?.pricePer ? formatQuantity(price.pricePer, 'en') : undefined
       }
     )
+    const hasQuantity = nameAsLine?.explicit.quantity ?? true
+    if (added) items.push({ item: added, list, line, label: context.label, hasQuantity })
   }
 
   return {
+    items,
     read,
     /** Returns the assumed decimal separator, if the other one would have given different quantities. */
     getAssumedDecimal: () => (hasAmbiguousNumber ? notation.decimal : undefined)

@@ -1,6 +1,9 @@
 import { computeSha256Digest } from '../../../shared/crypto.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import { isOnlyPlace, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
+import { isInCapitals } from '../../quick-entry/line-roles.ts'
+import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
 import { createColumns, isNumberCell } from './table-columns.ts'
@@ -13,14 +16,11 @@ import {
   isPlacesHeader,
   MAX_HEADER_SEARCH_ROWS,
   rateTitles,
-  SAMPLE_ROWS,
   type TableHeader
 } from './table-headers.ts'
-import { classifyPlace, type ShopPredicate, stripHeadingMarks } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
 import { convertTodoistRows, isTodoistHeader, toTodoistColumns } from './table-todoist.ts'
 import type { ImportColumnKind, TableColumn, TableRow } from './table-types.ts'
-import { isInCapitals } from './unmarked-aisles.ts'
 
 /** Divides a sheet into sections, one below each header, and those into blocks of columns that stand side by side. */
 
@@ -50,8 +50,7 @@ export interface TableSection {
   preamble: OutsideLine[]
   /** The Markdown text between the rows. */
   interjections: OutsideLine[]
-  /** The header, if it is only a guess that this row is one. */
-  guessedHeader?: TableLine
+  header?: TableLine & Pick<TableHeader, 'kind'>
   blocks: TableBlock[]
 }
 
@@ -109,9 +108,7 @@ function findPreambleStart(table: DetectedImportTable, from: number, header: num
   const cells = end > from && table.ruledRows.size === 0 ? (rows[end - 1] ?? []).filter(Boolean) : []
   if (cells.length === 0 || cells.some(isNumberCell)) return end
   const isHeading = (cell: string) =>
-    stripHeadingMarks(cell) !== cell ||
-    isInCapitals(cell) ||
-    (classifyPlace(cell, isShop) ?? 'aisleOrProduct') !== 'aisleOrProduct'
+    stripHeadingMarks(cell) !== cell || isInCapitals(cell) || isOnlyPlace(cell, isShop)
   const standsApart = skipEmpty(end - 1) < end - 1 && (cells.length === 1 || end === header)
   return standsApart || (end === header && cells.every(isHeading)) ? skipEmpty(end - 1) : end
 }
@@ -205,7 +202,7 @@ export function divideIntoSections(
     from = end
     return {
       preamble,
-      ...(header?.kind === 'guess' && { guessedHeader: { line: start, text: titles.filter(Boolean).join(' ') } }),
+      ...(header && { header: { kind: header.kind, line: start, text: titles.filter(Boolean).join(' ') } }),
       id: tableId,
       blocks: blocks.map((block, index) => {
         const isLast = index === blocks.length - 1

@@ -1,11 +1,11 @@
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../types.ts'
+import { stripCodeFences } from './front-matter.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { splitTextIntoWorksheets } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
 import { isOwnExport } from './table-headers.ts'
 import { createShopPredicate } from './table-headings.ts'
 import { divideIntoSections, type TableSection } from './table-layout.ts'
-import { stripCodeFences } from './text-asides.ts'
 
 /**
  * Describes how the columns of a text's tables are read, for the preview. This is apart from parsing the items, because

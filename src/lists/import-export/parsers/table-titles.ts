@@ -2,14 +2,41 @@ import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/ind
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { findStandardUnit } from '../../items/quantity.ts'
-import { findColumnKindByHeader } from '../../quick-entry/column-headers.ts'
 import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
 import { isUnitWord } from './amount-cells.ts'
 import { findCurrencyInTitle } from './table-prices.ts'
 import type { ImportColumnKind } from './table-types.ts'
-import { TITLE_FILLERS, TITLE_WORDS, UNIT_PRICE_WORDS } from './table-words.ts'
 
 /** Reads what a column's title says about its cells. */
+
+/**
+ * The word lists for each meaning. A title of several words has the meaning that comes first here: `Nome do mercado` is a
+ * shop, `Store section` an aisle, and `Product code` none of the item's fields.
+ */
+const TITLE_WORDS = {
+  other: ['otherColumns', 'brand', 'size'],
+  note: ['note'],
+  currency: ['currency'],
+  price: ['price', 'budget'],
+  aisle: ['aisle', 'category', 'categories'],
+  shop: ['shop', 'shops'],
+  quantity: ['quantity'],
+  total: ['total'],
+  unit: ['unit', 'units'],
+  done: ['done', 'status', 'have', 'basket'],
+  name: ['name', 'product', 'products'],
+  description: ['description', 'title', 'goods', 'shopping'],
+  need: ['need'],
+  count: ['number', 'weight', 'pieces'],
+  group: ['type', 'group', 'label', 'area']
+} as const
+const TITLE_FILLERS = new Set([
+  ...FIELD_WORDS.fillers,
+  ...FIELD_WORDS.qualifiers,
+  ...FIELD_WORDS.links,
+  ...FIELD_WORDS.each
+])
 
 type TitleWordKind = keyof typeof TITLE_WORDS
 
@@ -34,7 +61,7 @@ export const splitTitleIntoWords = (title: string): string[] =>
 /** Titles whose meaning does not follow from their words: those of our exports, and Koffan's. */
 const KINDS_BY_PHRASE = new Map(
   [
-    ...['nome da lista', 'list name', 'nombre de la lista'].map(title => [title, 'list'] as const),
+    ...Array.from(FIELD_WORDS.listName, title => [title, 'list'] as const),
     ['buy at', 'shop'] as const,
     ['item description', 'note'] as const,
     ['item uncertain', 'unsure'] as const,
@@ -49,7 +76,11 @@ const KINDS_BY_PHRASE = new Map(
 )
 
 const WORD_KINDS = Object.keys(TITLE_WORDS) as TitleWordKind[]
-const KINDS_BY_WORD = new Map(WORD_KINDS.flatMap(kind => [...TITLE_WORDS[kind]].map(word => [word, kind] as const)))
+const KINDS_BY_WORD = new Map(
+  WORD_KINDS.flatMap(kind =>
+    TITLE_WORDS[kind].flatMap(list => [...FIELD_WORDS[list]]).map(word => [word, kind] as const)
+  )
+)
 
 /** Returns the meaning of a title's words, of which `unit` is the one that names a unit. */
 function combineWords(words: readonly string[], unit?: string, currency?: string): ColumnTitle['kind'] | undefined {
@@ -58,7 +89,7 @@ function combineWords(words: readonly string[], unit?: string, currency?: string
   const isMoney = kind === 'price' || (currency !== undefined && [undefined, 'unit', 'total'].includes(kind))
   if (isMoney) {
     if (kinds.has('total')) return 'total'
-    return unit || kinds.has('unit') || words.some(word => UNIT_PRICE_WORDS.has(word)) ? 'unitPrice' : 'price'
+    return unit || kinds.has('unit') || words.some(word => FIELD_WORDS.each.has(word)) ? 'unitPrice' : 'price'
   }
   if (kind === 'quantity' && currency) return 'total'
   // `N.º de unidades`, `Total units`.
@@ -85,12 +116,13 @@ export function parseColumnTitle(title: string): ColumnTitle | undefined {
   if (phraseKind) return { kind: phraseKind, isCertain: true, currency }
   if (words.length > MAX_TITLE_WORDS) return undefined
   if (words.length === 0 || title.length === 1) {
-    const kind = currency ? 'price' : findColumnKindByHeader(title.replace('\ufe0f', ''))
+    const kind = currency ? 'price' : title === '#' ? 'count' : /^[x✓✔✅☑]\ufe0f?$/i.test(title) ? 'done' : undefined
     return kind && { kind, isCertain: !/\d/.test(title), currency }
   }
   const units = words.filter(word => !KINDS_BY_WORD.has(word) && isUnitWord(word))
   // `Quantidade (kg/un)` leaves the unit open.
-  const hasOneUnit = units.length === 1 && !(title.includes('/') && words.some(word => TITLE_WORDS.unit.has(word)))
+  const hasOneUnit =
+    units.length === 1 && !(title.includes('/') && words.some(word => KINDS_BY_WORD.get(word) === 'unit'))
   const unit = hasOneUnit ? findUnitInTitle(title, units[0] as string) : undefined
   const kind = combineWords(words, unit, currency)
   if (!kind) return undefined

@@ -9,6 +9,8 @@ export interface TableColumn {
   index: number
   title: string
   kind: ImportColumnKind
+  /** Set if neither the title nor the cells show the meaning, and the user has not chosen one. */
+  isDoubtful?: boolean
   /** The unit and the currency that the title names. */
   unit?: string | undefined
   currency?: string | undefined

@@ -2,8 +2,7 @@ import { type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { guessAisle } from '../../aisles/guess.ts'
 import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
-import { formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
-import { escapeMarkdownHeading } from '../parsers/text-headings.ts'
+import { escapeMarkdownHeading, formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 
 /**

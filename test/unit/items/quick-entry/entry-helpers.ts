@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
+import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/lists/items/quantity.ts'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../../../src/lists/quick-entry/line.ts'
 
 /** Parses quick-entry text, and fails the test if it is rejected. */
-export const parseQuickEntryOrFail = (text: string): ParsedLine[] => {
-  const result = parseQuickEntryText(text)
+export const parseQuickEntryOrFail = (text: string, shops: string[] = []): ParsedLine[] => {
+  const result = parsePastedText(text, { shops })
   assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
   return result.entries
 }
@@ -20,9 +20,15 @@ export function formatParsedLineForTest({ name, thousandths, unit, shop }: Parse
 export const assertQuickEntryParsesTo = (text: string, ...expected: string[]) =>
   assert.deepEqual(parseQuickEntryOrFail(text).map(formatParsedLineForTest), expected)
 
+export const KNOWN_SHOPS = ['Lidl', 'Aldi', 'Pingo Doce', 'Praça', 'Mercado', 'Talho']
+
+/** As `assertQuickEntryParsesTo`, for an account with KNOWN_SHOPS. */
+export const assertParsesWithKnownShops = (text: string, ...expected: string[]) =>
+  assert.deepEqual(parseQuickEntryOrFail(text, KNOWN_SHOPS).map(formatParsedLineForTest), expected)
+
 /** Asserts that the text is rejected, and returns each error as line number and message key: `2 quick.onlyShop`. */
 export const getQuickEntryErrorsOrFail = (text: string) => {
-  const result = parseQuickEntryText(text)
+  const result = parsePastedText(text)
   assert.ok(!result.ok, text)
   return result.errors.map(({ line, error }) => `${line} ${error.key}`)
 }

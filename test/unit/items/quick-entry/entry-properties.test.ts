@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
+import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import {
   formatQuantityWithUnit,
   formatRoundTripQuantity,
@@ -66,7 +67,7 @@ test('quick entry loses no word: each is in an item or reported as skipped', () 
   fc.assert(
     fc.property(text, ([shapes, words]) => {
       const input = shapes.join('\n').replace(/W/g, () => String(words.next().value))
-      const result = parseQuickEntryText(input)
+      const result = parsePastedText(input)
       if (!result.ok) return
       const parsedText = [
         ...result.entries.flatMap(({ name, unit, shop, note }) => [name, unit, shop, note]),
@@ -86,7 +87,7 @@ test('parsed items survive formatting and parsing again', () => {
       const result = parseQuickEntryText(text)
       if (!result.ok) return
       // Shared text has no aisles.
-      const items = result.entries.map(({ explicit: _said, line: _line, aisle: _aisle, ...item }) => ({
+      const items = result.entries.map(({ explicit: _said, line: _line, aisle: _aisle, label: _label, ...item }) => ({
         ...item,
         unit: inflectUnit(item.thousandths, item.unit)
       }))

@@ -3,33 +3,33 @@ import { test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
 import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../../src/lists/quick-entry/shops.ts'
-import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
+import { assertParsesWithKnownShops, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('a shop on the line overrides the heading', () => {
-  assertQuickEntryParsesTo('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
+  assertParsesWithKnownShops('sal\n# Lidl\npão\nleite @Aldi', '|sal', '|pão|Lidl', '|leite|Aldi')
 })
 
-test('a line ending in a colon sets the shop for the lines below', () => {
-  assertQuickEntryParsesTo('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
-  assertQuickEntryParsesTo(
+test('a known shop before a colon sets the shop for the lines below', () => {
+  assertParsesWithKnownShops('Lidl:\n leite\n pão', '|leite|Lidl', '|pão|Lidl')
+  assertParsesWithKnownShops(
     'sal\nPingo Doce :\n- leite\n\n@Aldi:\npão @Talho\novos',
     '|sal',
     '|leite|Pingo Doce',
     '|pão|Talho',
     '|ovos|Aldi'
   )
-  assertQuickEntryParsesTo('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
-  assertQuickEntryParsesTo('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
-  assertQuickEntryParsesTo('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
-  assertQuickEntryParsesTo('# Lidl\nleite\n## Praça\nuvas', '|leite|Lidl', '|uvas|Praça')
-  assertQuickEntryParsesTo('# Sábado\n## Lidl\nleite\nPraça:\nuvas', '|leite|Lidl', '|uvas|Praça')
-  assertQuickEntryParsesTo('"Lidl:"\nleite', '|Lidl:', '|leite')
-  assertQuickEntryParsesTo('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
+  assertParsesWithKnownShops('@Lidl @Aldi:\nleite\nMercado, Talho:\nsal', '|leite|Lidl, Aldi', '|sal|Mercado, Talho')
+  assertParsesWithKnownShops('- Lidl:\n  - [ ] 2 kg arroz\n  - 7up', '2 kg|arroz|Lidl', '|7up|Lidl')
+  assertParsesWithKnownShops('Lidl:\n1. leite\n2. pão', '|leite|Lidl', '|pão|Lidl')
+  assertParsesWithKnownShops('# Lidl\nleite\n## Praça\nuvas', '|leite|Lidl', '|uvas|Praça')
+  assertParsesWithKnownShops('# Sábado\n## Lidl\nleite\nPraça:\nuvas', '|leite|Lidl', '|uvas|Praça')
+  assertParsesWithKnownShops('"Lidl:"\nleite', '|Lidl:', '|leite')
+  assertParsesWithKnownShops('leite @Lidl:\n[x] Sal:', '|leite|Lidl:', '|Sal:')
   for (const title of ['Lista:', 'LISTA DE COMPRAS:', '🛒 Compras:', 'Shopping list:', 'Lista de la compra :']) {
-    assertQuickEntryParsesTo(`${title}\nleite\nLidl:\npão`, '|leite', '|pão|Lidl')
-    assertQuickEntryParsesTo(`${title}\nLidl:\npão\n${title}\nsal`, '|pão|Lidl', '|sal')
+    assertParsesWithKnownShops(`${title}\nleite\nLidl:\npão`, '|leite', '|pão|Lidl')
+    assertParsesWithKnownShops(`${title}\nLidl:\npão\n${title}\nsal`, '|pão|Lidl', '|sal')
   }
-  assertQuickEntryParsesTo('Ingredientes:\nsal', '|sal')
+  assertParsesWithKnownShops('Ingredientes:\nsal', '|sal')
 })
 
 test('skips a list title in the first line, with or without a colon', () => {
@@ -41,14 +41,14 @@ test('skips a list title in the first line, with or without a colon', () => {
     'LISTA DO LIDL',
     'Shopping list for Sunday'
   ]) {
-    assertQuickEntryParsesTo(`${title}\n✅ leite\n✅ pão`, '|leite', '|pão')
+    assertParsesWithKnownShops(`${title}\n✅ leite\n✅ pão`, '|leite', '|pão')
     assert.ok(parseQuickEntryOrFail(`${title}\n✅ leite\n✅ pão`).every(({ done }) => !done))
   }
-  assertQuickEntryParsesTo('Compras', '|Compras')
-  assertQuickEntryParsesTo('leite\nCompras', '|leite', '|Compras')
-  assertQuickEntryParsesTo('Lista de leite, pão\nsal', '|Lista de leite, pão', '|sal')
-  assertQuickEntryParsesTo('"Compras"\nleite', '|Compras', '|leite')
-  assertQuickEntryParsesTo('- Compras\n- leite', '|Compras', '|leite')
+  assertParsesWithKnownShops('Compras', '|Compras')
+  assertParsesWithKnownShops('leite\nCompras', '|leite', '|Compras')
+  assertParsesWithKnownShops('Lista de leite, pão\nsal', '|Lista de leite, pão', '|sal')
+  assertParsesWithKnownShops('"Compras"\nleite', '|Compras', '|leite')
+  assertParsesWithKnownShops('- Compras\n- leite', '|Compras', '|leite')
 })
 
 test('a heading with no items below it is an error', () => {
@@ -71,18 +71,20 @@ test('a heading with no items below it is an error', () => {
       text
     )
   }
-  assert.deepEqual(getQuickEntryErrorsOrFail(`${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
+  assert.deepEqual(getQuickEntryErrorsOrFail(`@${'a'.repeat(141)}:\nleite`), ['1 field.tooLong'])
 })
 
-/** Parses a text, and formats its items as `name@shop#aisle`, followed by what was left out. */
-function parsePlaces(text: string, shops: string[] = []): string {
+/** Parses a text, and formats its items as `name>note@shop#aisle`, followed by what was left out. */
+function parsePlaces(text: string, shops = ['Lidl', 'Aldi']): string {
   const result = parseQuickEntryText(text, { shops })
   assert.ok(result.ok, text)
-  const items = result.entries.map(({ name, shop, aisle }) => name + (shop && `@${shop}`) + (aisle ? `#${aisle}` : ''))
+  const items = result.entries.map(
+    ({ name, shop, aisle, note }) => name + (note && `>${note}`) + (shop && `@${shop}`) + (aisle ? `#${aisle}` : '')
+  )
   return [...items, ...result.ignored.map(ignored => `(${ignored})`)].join(' ')
 }
 
-test('a heading is a known shop first, then a part of a recipe, then an aisle, and otherwise a new shop', () => {
+test('a heading is a known shop first, then a part of a recipe, then an aisle, and otherwise a note', () => {
   for (const [before, after] of [
     ['', ':'],
     ['## ', ''],
@@ -93,14 +95,14 @@ test('a heading is a known shop first, then a part of a recipe, then an aisle, a
     const text = ['Padaria', 'Lácteos', 'Molho', 'Frutaria da Esquina']
       .map(name => `${before}${name}${after}\nx`)
       .join('\n')
-    assert.equal(parsePlaces(text), 'x#bakery x#dairy x x@Frutaria da Esquina (Molho)')
+    assert.equal(parsePlaces(text), 'x#bakery x#dairy x x>Frutaria da Esquina (Molho)')
     assert.match(parsePlaces(text, ['padaria']), /^x@Padaria x#dairy /)
     assert.match(text, POSSIBLE_SHOP_MENTION_REGEX)
   }
 })
 
 test('a heading of several aisles, or of a number alone, leaves the aisle to be guessed', () => {
-  assert.equal(parsePlaces('Meat & Fish:\ncod\nAisle 5:\nsalt'), 'cod salt (Meat & Fish) (Aisle 5)')
+  assert.equal(parsePlaces('Meat & Fish:\ncod\nAisle 5:\nsalt'), 'cod salt>Aisle 5 (Meat & Fish) (Aisle 5)')
 })
 
 test('an aisle’s heading that could be an item is reported', () => {
@@ -143,6 +145,6 @@ test('shops named like aisles survive being sent as text, on an account that doe
 test('the headings of a text that release 1.0 shared are shops', () => {
   const text = '- sal\n\n# Padaria\n- 2 pão\n  > fresco\n\n# Talho\n- [x] bife\n\n# Congelados\n- ervilhas'
   for (const lineEnding of ['\n', '\r\n'])
-    assert.equal(parsePlaces(text.replace(/\n/g, lineEnding)), 'sal pão@Padaria bife@Talho ervilhas@Congelados')
+    assert.equal(parsePlaces(text.replace(/\n/g, lineEnding)), 'sal pão>fresco@Padaria bife@Talho ervilhas@Congelados')
   assert.equal(parsePlaces('# Dairy\n- milk\n\n# Frozen\n- peas'), 'milk#dairy peas#frozen')
 })

@@ -29,7 +29,7 @@ test('a line with three or more names is split, with one item as the alternative
     '3|alhos|Lidl'
   )
   assertQuickEntryParsesTo('Leite: 2 L, Pão: 1, Ovos: 12', '2 l|Leite', '|Pão', '12|Ovos')
-  assertQuickEntryParsesTo('Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
+  assertQuickEntryParsesTo('@Lidl:\nleite, pão e ovos', '|leite|Lidl', '|pão|Lidl', '|ovos|Lidl')
 })
 
 test('an ambiguous pair stays one item, with two items as the alternative', () => {

@@ -2,7 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { MAX_QUICK_ENTRY_LINE_LENGTH, MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/quick-entry/entries.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../../src/shared/text.ts'
-import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
+import {
+  assertParsesWithKnownShops,
+  assertQuickEntryParsesTo,
+  getQuickEntryErrorsOrFail,
+  parseQuickEntryOrFail
+} from './entry-helpers.ts'
 
 test('parses a list copied from Mealie', () => {
   assertQuickEntryParsesTo(
@@ -21,7 +26,12 @@ test('parses plain, bulleted and numbered lines with any line ending', () => {
   assertQuickEntryParsesTo('leite\r\npão\rovos\u2028sal\n', '|leite', '|pão', '|ovos', '|sal')
   assertQuickEntryParsesTo('* leite\n• pão\n– 2 ovos', '|leite', '|pão', '2|ovos')
   assertQuickEntryParsesTo('1. leite\n2. 2 kg arroz\n3) 7up', '|leite', '2 kg|arroz', '|7up')
-  assertQuickEntryParsesTo('# Lidl\n1. leite\n# Aldi\n1. frango\n2. peru', '|leite|Lidl', '|frango|Aldi', '|peru|Aldi')
+  assertParsesWithKnownShops(
+    '# Lidl\n1. leite\n# Aldi\n1. frango\n2. peru',
+    '|leite|Lidl',
+    '|frango|Aldi',
+    '|peru|Aldi'
+  )
 })
 
 test('keeps leading numbers that do not number the lines', () => {
@@ -52,7 +62,7 @@ test('strips invisible characters at any position', () => {
       `${char}Lidl:${char}\n\r${char}~~${char}2 kg "${char}arroz${char}"${char}~~`,
       `2 kg arroz @Lidl,${char}Lidl${char},${char}`
     ]) {
-      assertQuickEntryParsesTo(line, '2 kg|arroz|Lidl')
+      assertParsesWithKnownShops(line, '2 kg|arroz|Lidl')
     }
     const [entry] = parseQuickEntryOrFail(`leite\n  >${char} ${char}meio gordo${char}`)
     assert.deepEqual([entry?.name, entry?.note], ['leite', 'meio gordo'])

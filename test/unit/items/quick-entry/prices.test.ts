@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
+import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import { inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../../src/lists/items/quantity.ts'
 import { resolveCurrency } from '../../../../src/lists/prices/currency.ts'
 import { CENTS_PER_UNIT, computeRowTotal, getPricePer, MAX_PRICE } from '../../../../src/lists/prices/price.ts'
-import { parseQuickEntryText, type QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
+import type { QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
 import { fc } from '../../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
@@ -12,7 +13,7 @@ import { formatParsedLineForTest, getQuickEntryErrorsOrFail, parseQuickEntryOrFa
 
 /** Parses a text, and formats each item with its total in cents and its currency: `3|iogurtes = 105 €`. */
 function parseTotals(text: string, options?: QuickEntryParseOptions): string {
-  const result = parseQuickEntryText(text, options)
+  const result = parsePastedText(text, options)
   assert.ok(result.ok, text)
   return result.entries
     .map(entry => {
@@ -31,7 +32,7 @@ test('a price has a sign, code or name of a currency, on either side and anywher
     'milk $1.29': '|milk = 129 $',
     'leite 1,29 €': '|leite = 129 €',
     'leite € 1,29': '|leite = 129 €',
-    'arroz 2 R$ 4,50': '2|arroz = 900 R$',
+    'arroz 2 R$ 4,50': '2|arroz = 900 BRL',
     'milk 1.29 USD': '|milk = 129 USD',
     'milk GBP 2': '|milk = 200 GBP',
     'leche 4,50 PEN': '|leche = 450 PEN',
@@ -55,7 +56,7 @@ test('a price has a sign, code or name of a currency, on either side and anywher
     '2 milk @ $1.29': '2|milk = 258 $',
     'leite 1,29€ @Lidl': '|leite|Lidl = 129 €',
     'leite @Pingo Doce 1,29€': '|leite|Pingo Doce = 129 €',
-    '@Lidl: leite 1,29€ x2': '2|leite|Lidl = 258 €',
+    '@Lidl: leite 1,29€ x2': '2|leite|Lidl = 258 EUR',
     'omega 3 9,99€': '|omega 3 = 999 €',
     'vitamina a 3€': '|vitamina a = 300 €',
     '"vale 5€" 4€': '|vale 5€ = 400 €'
@@ -132,7 +133,6 @@ test('a negative price, more than two decimals or more than a million is the lin
   for (const price of ['-1€', '−1,29 €', '-$1', '$-1', '1,299€', '0.3333 USD', '1000000,01€', '2 000 000 €'])
     assert.deepEqual(getQuickEntryErrorsOrFail(`pão\nleite ${price}`), ['2 field.price'], price)
   assert.deepEqual(getQuickEntryErrorsOrFail('leite 1€, pão -2€'), ['1 field.price'])
-  assert.deepEqual(getQuickEntryErrorsOrFail('Artigo\tPreço\nleite\t-1'), ['2 field.price'])
   assertTotals({ 'casa 1000000€': '|casa = 100000000 €' })
 })
 
@@ -140,10 +140,11 @@ test('a pasted table’s price column becomes the price', () => {
   assertTotals({
     'leite\t2\t1,29 €': '2|leite = 258 €',
     'arroz\t2\tR$ 4,50\tExtra': '2|arroz|Extra = 900 R$',
-    'Item\tQty\tPrice\tTotal\nmilk\t2\t3\t6': '2|milk = 600 > Total: 6',
-    'Artigo;Qtd;Preço (€/kg)\nfiambre;250 g;8,99': '250 g|fiambre = 225 €',
-    'Producto;Cantidad;Precio unitario\nleche;2 l;0,90 €': '2 l|leche = 180 €',
+    'Item\tQty\tPrice\tTotal\nmilk\t2\t3\t6': '2|milk = 600',
+    'Artigo;Qtd;Preço (€/kg)\nfiambre;250 g;8,99': '250 g|fiambre = 225 EUR',
+    'Producto;Cantidad;Precio unitario\nleche;2 l;0,90 €': '2 l|leche = 180 EUR',
     'Artigo;Qtd;Preço/kg\nmaçãs;3;1,99': '3|maçãs > Preço/kg: 1,99',
+    'Artigo\tPreço\nleite\t-1': '|leite > Preço: -1',
     'Item\tPrice\nmilk\tcheap': '|milk > Price: cheap'
   })
 })

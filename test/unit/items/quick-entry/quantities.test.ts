@@ -190,5 +190,5 @@ test('reports which fields were explicit, so that the others can be filled in', 
   assert.deepEqual(explicitParts('leite'), { quantity: false, unit: false, shop: false })
   assert.deepEqual(explicitParts('1 leite'), { quantity: true, unit: false, shop: false })
   assert.deepEqual(explicitParts('1 kg arroz @Lidl'), { quantity: true, unit: true, shop: true })
-  assert.deepEqual(explicitParts('# Lidl\narroz'), { quantity: false, unit: false, shop: true })
+  assert.deepEqual(explicitParts('@Lidl:\narroz'), { quantity: false, unit: false, shop: true })
 })

@@ -245,7 +245,7 @@ test('without a colon, only an unmistakable recipe heading is left out', () => {
 })
 
 test('a recipe’s title and nested headings are reported, and shops still work beside them', () => {
-  assert.deepEqual(parseWithIgnored('Lasanha:\nIngredientes:\nPara o molho:\nsal\nLidl:\npão'), [
+  assert.deepEqual(parseWithIgnored('Lasanha:\nIngredientes:\nPara o molho:\nsal\nLidl:\npão', ['Lidl']), [
     ['|sal', '|pão|Lidl'],
     ['Lasanha', 'Ingredientes', 'Para o molho']
   ])

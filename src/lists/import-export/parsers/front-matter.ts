@@ -1,8 +1,6 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
-import { SUM_WORDS, TEXT_TOTAL_WORDS, TOTAL_LABEL_WORDS } from './total-words.ts'
 
-/** Recognises the parts of an imported text that are neither items nor headings: code fences, front matter and totals. */
+/** Removes what Markdown puts around a list: code fences and front matter. */
 
 /** Matches a fence's line, which has at most the name of a language. A CSV row that starts with backticks has more. */
 const CODE_FENCE = /^ {0,3}(?:`{3,9}|~{3,9}) ?(?:csv|tsv|json[lc5]?|markdown|md|te?xt|plain(?:text)?|yaml)?[ \t]*$/gim
@@ -46,26 +44,4 @@ export function extractFrontMatter(text: string): { text: string; title: string;
     title: title?.value.trim().replace(/^(["'])(.*)\1$/, '$2') ?? '',
     others: (title ? body.replace(title.line, '') : body).trim()
   }
-}
-
-const MAX_TOTAL_LENGTH = 100
-
-/** Returns whether a line is only an amount of money, as one below `Total:` is. */
-export const isOnlyMoney = (line: string): boolean =>
-  line.length <= MAX_TOTAL_LENGTH && /\d/.test(line) && /^(?:\P{L}|R\$|EUR|USD|euros?)+$/u.test(line)
-
-/**
- * Returns whether a line sums up the list: `**Total a pagar:** 12,40 €`. `Total 0% iogurte` is an item, and so is a
- * bulleted `Total` without an amount. Without one, a heading such as `## Total` is a shop.
- */
-export function isTotalLine(line: string): boolean {
-  if (line.length > MAX_TOTAL_LENGTH) return false
-  const trimmed = line.trim()
-  const { text } = stripBulletsAndCheckboxes(trimmed)
-  const words = foldCaseAndAccents(text).match(/\p{L}+/gu) ?? []
-  if (/^\d|[%"@]/.test(text) || !words.every(word => TOTAL_LABEL_WORDS.has(word))) return false
-  if (/\d/.test(text)) return words.some(word => TEXT_TOTAL_WORDS.has(word))
-  return (
-    words.some(word => SUM_WORDS.has(word)) && (text === trimmed || text.startsWith('**')) && !/^#|:\**$/.test(text)
-  )
 }

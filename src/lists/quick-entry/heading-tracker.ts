@@ -1,0 +1,70 @@
+import type { Aisle } from '../aisles/aisle.ts'
+import { isAisleNumber } from '../aisles/headings.ts'
+import { type Heading, isExplicit, labelToNote } from './headings.ts'
+
+export interface TrackedHeading extends Heading {
+  line: number
+  /** Set once an item or a subheading has followed. */
+  hasLines?: boolean
+  /** Set once an item has followed without a subheading in between. */
+  hasOwnItems?: boolean
+  /** Set once it has applied to an item. */
+  isUsed?: boolean
+}
+
+/** What the headings above an item say about it. */
+export interface HeadingContext {
+  shop: string
+  aisle: Aisle | undefined
+  /** The text for the item's note. */
+  label: string
+}
+
+const mayBeShop = (heading: Heading): boolean =>
+  heading.kind === 'shop' || (heading.kind === 'label' && isExplicit(heading))
+
+/** A heading contains those with more hashes. A shop without items of its own also contains the aisles that follow. */
+const contains = (outer: TrackedHeading, inner: Heading): boolean =>
+  outer.level < inner.level || (mayBeShop(outer) && !outer.hasOwnItems && !mayBeShop(inner) && inner.kind !== 'title')
+
+/** Tracks which headings apply to the lines of a text or the rows of a table. */
+export function createHeadingTracker() {
+  const headings: TrackedHeading[] = []
+  let open: TrackedHeading[] = []
+
+  function use(kind: Heading['kind']): TrackedHeading | undefined {
+    const found = open.find(heading => heading.kind === kind)
+    if (found) found.isUsed = true
+    return found
+  }
+
+  return {
+    /** All headings so far. */
+    headings,
+
+    begin(heading: Heading, line: number): void {
+      const parents = open.filter(outer => contains(outer, heading))
+      for (const parent of parents) parent.hasLines = true
+      const tracked = { ...heading, line }
+      open = [...parents.filter(({ kind }) => kind !== heading.kind), tracked]
+      // An empty heading only ends the one before it.
+      if (heading.text !== '' || heading.kind === 'title') headings.push(tracked)
+    },
+
+    /** Ends the headings of this kind, or else all. */
+    end(kind?: Heading['kind']): void {
+      open = kind ? open.filter(heading => heading.kind !== kind) : []
+    },
+
+    /** Returns the context of the next item. A shop's heading does not apply to an item that names its own. */
+    applyToItem(hasOwnShop: boolean): HeadingContext {
+      Object.assign(open[open.length - 1] ?? {}, { hasLines: true, hasOwnItems: true })
+      const { aisle, text = '' } = use('aisle') ?? {}
+      return {
+        shop: hasOwnShop ? '' : (use('shop')?.text ?? ''),
+        aisle,
+        label: labelToNote(use('label')?.text ?? (isAisleNumber(text) ? text : ''))
+      }
+    }
+  }
+}

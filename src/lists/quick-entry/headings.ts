@@ -1,0 +1,123 @@
+/** Decides what one heading names, in a text or a table. */
+
+import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import type { Aisle } from '../aisles/aisle.ts'
+import { findAisleByHeading, findAislesByHeading, isAisleNumber, pickOnlyAisle } from '../aisles/headings.ts'
+import { joinShopNames } from '../shops/shop-names.ts'
+import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
+import type { HeadingKind } from './remarks.ts'
+import { OUTLINE_WORDS } from './words/outline.ts'
+import { toPattern } from './words/word-lists.ts'
+
+/** The level of a heading without hashes. */
+export const PLAIN_HEADING_LEVEL = 7
+
+export interface MarkedHeading {
+  /** The text without its marks. */
+  text: string
+  /** `emphasis` is bold or brackets, which may also be around an item. `none` is for a heading that the layout shows. */
+  mark: 'hashes' | 'colon' | 'rule' | 'atSign' | 'emphasis' | 'none'
+  /** The number of hashes, PLAIN_HEADING_LEVEL without any, and 0 for a title. */
+  level: number
+}
+
+export interface Heading extends MarkedHeading {
+  kind: HeadingKind
+  /** Undefined for a heading of several aisles, such as `Meat & fish`. */
+  aisle?: Aisle | undefined
+}
+
+export type ShopPredicate = (name: string) => boolean
+
+export function createKnownShopCheck(shops: Iterable<string>): ShopPredicate {
+  const folded = new Set(Array.from(shops, foldCaseAndAccents))
+  // A heading may name several: `Lidl, Aldi:`.
+  const isKnown = (name: string) => folded.has(foldCaseAndAccents(name))
+  return name =>
+    name !== '' && name.length <= 2 * MAX_TEXT_FIELD_LENGTH && (isKnown(name) || name.split(',').every(isKnown))
+}
+
+const HASHES = /^(#{1,6})(?:\s+(?:\*\*([^*]+)\*\*|(.+)))?$/
+/** Matches `--- Lidl ---`. Two stars are excluded, because they mean bold. */
+const RULED = /^(?:[-=*_~–—]{3,}|[-=]{2})([^-=*_~–—"]+)[-=*_~–—]{2,}$/
+const EMPHASISED = /^\*\*([^*]+?):?\*\*:?$|^\[([^[\]]{2,})\]$/
+
+export const toUnmarkedHeading = (text: string): MarkedHeading => ({ text, mark: 'none', level: PLAIN_HEADING_LEVEL })
+export const toTitle = (heading: MarkedHeading): Heading => ({ ...heading, kind: 'title', level: 0 })
+/** Returns whether a heading's marks leave no doubt that it is one. */
+export const isExplicit = ({ mark }: MarkedHeading): boolean => mark !== 'emphasis' && mark !== 'none'
+
+/** Parses `## Lidl`, `Lidl:`, `@Lidl @Aldi:`, `--- Lidl ---`, `**Lidl**` or `[Lidl]`. Undefined for any other line. */
+export function parseHeadingMarks(content: string): MarkedHeading | undefined {
+  if (!/^#|[-:：=*_~–—`\]]$/.test(content)) return undefined
+  const [, hashes, bold, label = bold ?? ''] = HASHES.exec(content) ?? []
+  if (hashes) return { text: label, mark: 'hashes', level: hashes.length }
+  const level = PLAIN_HEADING_LEVEL
+  const ruled = RULED.exec(content)?.[1]?.trim() ?? ''
+  if (hasVisibleCharacters(ruled)) return { text: ruled, mark: 'rule', level }
+  const [, starred, emphasised = starred ?? ''] = EMPHASISED.exec(content) ?? []
+  if (/^[^@]*\p{L}/u.test(emphasised)) return { text: emphasised, mark: 'emphasis', level }
+  const { text, done } = stripBulletsAndCheckboxes(content)
+  const name = /^([^:"]+)[:：]$/.exec(stripMarkdownEmphasis(text))?.[1]?.trim() ?? ''
+  if (done || !/\p{L}/u.test(name)) return undefined
+  const [before, ...shops] = ` ${name}`.split(/ @(?=[^\s@])/)
+  if (shops.length === 0) return { text: name.replace(/\s+/g, ' '), mark: 'colon', level }
+  return before === '' ? { text: joinShopNames(shops), mark: 'atSign', level } : undefined
+}
+
+export const stripHeadingMarks = (text: string): string =>
+  (text.length <= MAX_TEXT_FIELD_LENGTH && parseHeadingMarks(text)?.text) || text
+
+/** Returns the heading `@Padaria:`, which is always a shop's; undefined if the name would not parse back from it. */
+export const formatExplicitShopHeading = (shop: string): string | undefined =>
+  parseHeadingMarks(`@${shop}:`)?.text === shop ? `@${shop}:` : undefined
+
+/** Returns the folded words of a heading, without symbols, numbers and remarks in brackets. */
+export const toHeadingWords = (text: string): string =>
+  foldCaseAndAccents(text.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
+
+const { forThe, recipeParts, servingParts, ingredients, method, listTitles, listTitleStarts } = OUTLINE_WORDS
+const RECIPE_SECTION = new RegExp(
+  `^(?:${toPattern(forThe)} .+|(?:for )?${toPattern(recipeParts)}|(?:\\w+ )?${toPattern(ingredients)}(?: .+)?|` +
+    `${toPattern([...servingParts, ...method])})$`
+)
+const LIST_TITLE = new RegExp(`^${toPattern(listTitles)}$|^${toPattern(listTitleStarts)} `)
+
+export const isListTitle = (text: string): boolean => LIST_TITLE.test(toHeadingWords(text)) && !/^\d|["@:,;]/.test(text)
+export const isNameHeader = (text: string): boolean => OUTLINE_WORDS.nameHeaders.has(foldCaseAndAccents(text))
+
+/**
+ * A heading is a known shop first, then a part of a recipe, then an aisle, and otherwise a label.
+ * @param acceptsNewShop makes an unknown heading with explicit marks a shop
+ */
+export function classifyHeading(heading: MarkedHeading, isShop: ShopPredicate, acceptsNewShop = false): Heading {
+  const { text, mark } = heading
+  if (mark === 'atSign' || isShop(text)) return { ...heading, kind: 'shop' }
+  // The recipe's `Molho` and `Massa` come before the aisles `Molhos` and `Massas`, whose stems they share.
+  if (RECIPE_SECTION.test(toHeadingWords(text)) && !/["@]|[:：]./.test(text)) return { ...heading, kind: 'section' }
+  const aisles = findAislesByHeading(text)
+  if (aisles.length > 0 || isAisleNumber(text)) return { ...heading, kind: 'aisle', aisle: pickOnlyAisle(aisles) }
+  return { ...heading, kind: acceptsNewShop && isExplicit(heading) ? 'shop' : 'label' }
+}
+
+/** Returns what a text without marks can name, if a shop or an aisle is among its meanings. */
+export function classifyPlace(
+  text: string,
+  isShop?: ShopPredicate
+): 'shop' | 'aisle' | 'aisleOrShop' | 'aisleOrProduct' | undefined {
+  if (isShop?.(text)) return 'shop'
+  if (!findAisleByHeading(text)) return undefined
+  const words = foldCaseAndAccents(text).split(/\P{L}+/u)
+  if (words.some(word => OUTLINE_WORDS.departments.has(word))) return 'aisle'
+  if (words.some(word => OUTLINE_WORDS.smallShops.has(word))) return 'aisleOrShop'
+  const isCombined = /[&/]| (?:e|y|and) /i.test(text) && !words.some(word => OUTLINE_WORDS.staples.has(word))
+  return isCombined ? 'aisle' : 'aisleOrProduct'
+}
+
+/** Returns whether a text names a shop or an aisle, and no product. */
+export const isOnlyPlace = (text: string, isShop?: ShopPredicate): boolean =>
+  (classifyPlace(text, isShop) ?? 'aisleOrProduct') !== 'aisleOrProduct'
+
+/** Matches other applications' "no label" placeholders, in all three languages. */
+const NO_LABEL = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r[óo]tulo)/i
+export const labelToNote = (label: string): string => (NO_LABEL.test(label) ? '' : label)

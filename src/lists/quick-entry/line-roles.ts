@@ -1,0 +1,23 @@
+import type { Heading } from './headings.ts'
+import type { TextLine } from './text-lines.ts'
+
+/** A line with what the classifiers have found out about it. With neither `heading` nor `isAside`, it is an item. */
+export interface ClassifiedLine extends TextLine {
+  heading?: Heading | undefined
+  /** The items that follow a heading on its line: `Dairy: milk, eggs`. */
+  inlineItems?: string | undefined
+  isAside?: boolean
+  /** Set for an item that could also be a title or a heading. */
+  mayBeHeading?: boolean
+}
+
+export const isItemLine = ({ heading, isAside }: ClassifiedLine): boolean => !heading && !isAside
+
+/** Returns whether a line starts with a bullet, a list number or a checkbox. Tandoor indents its amounts instead. */
+export const isListEntry = (line: TextLine | undefined): boolean =>
+  line !== undefined &&
+  (/^(?:(?:[-*+·–—]|\d{1,3}[.)]|\[[ xX]\])\s|[•◦☐☑✓✔\u25a0-\u25ff])/.test(line.content) ||
+    (line.indent === 1 && /^\d/.test(line.content)))
+
+export const isCapitalised = (text: string): boolean => /^\P{L}*\p{Lu}/u.test(text)
+export const isInCapitals = (text: string): boolean => /\p{Lu}{2}/u.test(text) && !/\p{Ll}/u.test(text)

@@ -1,0 +1,38 @@
+/** Recognises the texts that we write by their layout, as they have no marker. In them, `# Padaria` is no aisle. */
+
+import { classifyHeading, formatExplicitShopHeading, toHeadingWords, toUnmarkedHeading } from './headings.ts'
+import { decodeTextLines, type TextLine } from './text-lines.ts'
+import { OUTLINE_WORDS } from './words/outline.ts'
+
+export interface OwnLayout {
+  kind: 'sentList' | 'export'
+  /** Empty if all headings are like `# Dairy`, as the text then is more likely someone's list by aisle. */
+  shops: string[]
+}
+
+const isLikelyShop = (name: string): boolean =>
+  classifyHeading(toUnmarkedHeading(name), () => false).kind === 'label' ||
+  !formatExplicitShopHeading(name) ||
+  toHeadingWords(name)
+    .split(' ')
+    .some(word => OUTLINE_WORDS.smallShops.has(word))
+
+function isLineOfSentList({ content, startsParagraph, indent }: TextLine, index: number, lines: readonly TextLine[]) {
+  if (/^# |^@.*:$/.test(content)) return startsParagraph && index < lines.length - 1
+  return /^- (?!\[ \])/.test(content) && (index === 0 || (!startsParagraph && indent === 0))
+}
+
+function isLineOfExport({ content }: TextLine, index: number, lines: readonly TextLine[]) {
+  if (index > 0 && /^- \[[ x]\] /.test(content)) return true
+  const isHeading = (index === 0 ? /^#(?: |$)/ : /^##?(?: |$)|^\*[^*]+\*$/).test(content)
+  return isHeading && (lines[index + 1]?.startsParagraph ?? index > 0)
+}
+
+export function findOwnLayout(lines: readonly TextLine[]): OwnLayout | undefined {
+  const kind = lines.every(isLineOfSentList) ? 'sentList' : lines.every(isLineOfExport) ? 'export' : undefined
+  if (!kind) return undefined
+  const shops = lines.flatMap(({ content }) => (kind === 'export' ? /^## (.+)/ : /^# (.+)/).exec(content)?.[1] ?? [])
+  return { kind, shops: shops.some(isLikelyShop) ? shops : [] }
+}
+
+export const findShopsOfSharedText = (text: string): string[] => findOwnLayout(decodeTextLines(text).lines)?.shops ?? []

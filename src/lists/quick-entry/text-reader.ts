@@ -1,0 +1,138 @@
+/** Reads the decoded lines of a typed or imported text: classifies them, and reads each item below its headings. */
+
+import type { FieldValidationResult } from '../../shared/field-error.ts'
+import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
+import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
+import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
+import { createKnownShopCheck } from './headings.ts'
+import {
+  EMPTY_MULTI_ITEM_RESULT,
+  type LineParseOptions,
+  type ParsedLine,
+  type ParsedQuickEntryItem,
+  parseItemLine,
+  parseMultiItemLine,
+  stripMarkersAndNumbering
+} from './line.ts'
+import { isItemLine } from './line-roles.ts'
+import { classifyLines } from './outline.ts'
+import { findOwnLayout } from './own-layouts.ts'
+import type { LineRemark, OutlineLine } from './remarks.ts'
+import type { DecodedText } from './text-lines.ts'
+
+export interface TextReadOptions extends Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> {
+  /** The account's known shops. */
+  shops?: readonly string[]
+}
+
+/** `label` is the unknown heading above the item, which is also the last line of its note. */
+export type TextEntry = ParsedLine & { label?: string }
+
+export interface TextReading {
+  entries: TextEntry[]
+  /**
+   * Each entry's text without shop and list markers, which as a whole may be a known name.
+   * @see findParsesWithNumberInName
+   */
+  texts: string[]
+  /** The other interpretation of a single line: as several items, or as one. */
+  alternatives: TextEntry[]
+  headings: TrackedHeading[]
+  asides: OutlineLine[]
+  /** The readings that are not certain. */
+  doubts: LineRemark[]
+  invalidLines: LineRemark[]
+}
+
+export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVisibleCharacters).join('\n')
+
+/**
+ * Reads a line as one item or as several, and returns the other interpretation too.
+ * @param maySplit whether the line stands alone. Among others it is one item, with a doubt if it looks like several.
+ */
+function readLine(
+  content: string,
+  maySplit: boolean,
+  options: LineParseOptions
+): FieldValidationResult<{ items: ParsedQuickEntryItem[]; others: ParsedQuickEntryItem[] }> {
+  const whole = parseItemLine(content, options)
+  const { text } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
+  const hasSeparator = /[,;]\D| (?:e|y|and) /i.test(text) && !options.isOwnFormat
+  const { items, isCertain, mayBeOne } =
+    maySplit || hasSeparator ? parseMultiItemLine(text, options) : EMPTY_MULTI_ITEM_RESULT
+  const areSeveral = items.length > 1
+  const canSplit = maySplit && text === content
+  if (canSplit && (isCertain || (whole.error && areSeveral)))
+    return { value: { items, others: whole.value && areSeveral && mayBeOne ? [whole.value] : [] } }
+  if (whole.error) return whole
+  if (isCertain && areSeveral) whole.value.doubt = { key: 'doubt.js.severalItems' }
+  return { value: { items: [whole.value], others: canSplit && areSeveral ? items : [] } }
+}
+
+export function readText(
+  decoded: DecodedText,
+  { shops = [], ...options }: TextReadOptions,
+  isFile: boolean
+): TextReading {
+  const ownLayout = findOwnLayout(decoded.lines)
+  const ownShops = ownLayout?.shops ?? []
+  const lines = classifyLines(decoded.lines, {
+    isShop: createKnownShopCheck([...shops, ...ownShops]),
+    isFile,
+    ownLayout
+  })
+  const itemLines = lines.filter(isItemLine)
+  const isNumbered = areLinesNumbered(itemLines.map(({ content }) => stripBulletsAndCheckboxes(content).text))
+  // If every line has a check mark, the marks are bullets.
+  const isBulleted =
+    itemLines.length > 1 && itemLines.every(({ content }) => stripMarkersAndNumbering(content, isNumbered).hasTick)
+  const knownShops = new Map(shops.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
+  const lineOptions = { ...options, knownShops, isNumbered, isOwnFormat: ownShops.length > 0 }
+  const { headings, begin, end, applyToItem } = createHeadingTracker()
+  const asides = [...decoded.asides]
+  const reading: TextReading = {
+    entries: [],
+    texts: [],
+    alternatives: [],
+    headings,
+    asides,
+    doubts: [],
+    invalidLines: []
+  }
+
+  for (const [index, { line, content, notes, heading, inlineItems, isAside, mayBeHeading }] of lines.entries()) {
+    if (heading) begin(heading, line)
+    if (isAside) asides.push({ line, text: content, kind: 'aside' })
+    const itemText = heading || isAside ? inlineItems : content
+    const standsAlone = ![lines[index - 1], lines[index + 1]].some(other => other && isItemLine(other))
+    const maySplit = inlineItems !== undefined || (standsAlone && notes.length === 0)
+    const { value, error } = itemText ? readLine(itemText, maySplit, lineOptions) : {}
+    const note = notes.join('\n').trim()
+    if (error) reading.invalidLines.push({ line, text: content, why: error })
+    if (!value) {
+      if (error || isAside) Object.assign(headings[headings.length - 1] ?? {}, { hasLines: true })
+      if (note) asides.push({ line: line + 1, text: note, kind: 'aside' })
+      continue
+    }
+    const { shop, aisle, label } = applyToItem(value.items.every(item => item.shop !== ''))
+    const toEntry = ({ text: _text, doubt: _doubt, ...item }: ParsedQuickEntryItem): TextEntry => ({
+      ...item,
+      done: item.done && !isBulleted,
+      shop: item.shop || shop,
+      note: joinItemNotes(item.note ?? '', note, label),
+      ...(aisle && { aisle }),
+      ...(label && { label }),
+      explicit: { ...item.explicit, shop: item.explicit.shop || shop !== '' },
+      line
+    })
+    for (const item of value.items) {
+      reading.entries.push(toEntry(item))
+      reading.texts.push(item.text)
+      const why = mayBeHeading && !heading ? ({ key: 'doubt.js.mayBeHeading' } as const) : item.doubt
+      if (why) reading.doubts.push({ line, text: content, why })
+    }
+    reading.alternatives = reading.entries.length === value.items.length ? value.others.map(toEntry) : []
+    if (heading) end(heading.kind)
+  }
+  return reading
+}
