@@ -85,7 +85,7 @@ test('every measure is a valid stored unit, whose singular and plural merge', ()
     assert.ok(plural.length <= MAX_UNIT_LENGTH, plural)
     assert.equal(toUnitComparisonKey(singular), toUnitComparisonKey(plural))
   }
-  for (const { unit } of Object.keys(MEASURES).flatMap(parseQuickEntryOrFail))
+  for (const { unit } of Object.keys(MEASURES).flatMap(line => parseQuickEntryOrFail(line)))
     assert.deepEqual(parseUnitField(unit), { value: unit })
 })
 
