@@ -25,8 +25,6 @@ const PREFIX_WITHOUT_PRICE = /^(?:@[^:]*: ?)?(?:\p{Co} \([\d.,]+ \p{L}[^()$]*\))
 const LEAD_IN = new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`)
 /** Matches what a row's label has between its total and its price: `4,00 € · 3 por 2,00 €`. */
 const LABEL_SEPARATOR = new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
-/** Matches the money that every release with prices has quoted in names. In an export, `89p` may be part of a name. */
-const MONEY_IN_OWN_FORMAT = /[€£]|(?:^|[\d R])\$|[.,]\d\d [A-Z]{3}$/
 
 /** Joins the texts before and after a price, without the brackets and punctuation that belonged to it. */
 function joinAroundPrice(before: string, after: string): string {
@@ -39,21 +37,19 @@ function joinAroundPrice(before: string, after: string): string {
  * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
  * or the amount describes the item, as in `vale de 5€`.
  * @param expectedCurrency the list's currency, or else the locale's
- * @param isOwnFormat whether the line is from an export or a sent list
  */
 export function extractPrice(
   text: string,
   knownShops?: KnownShopNameMap,
-  expectedCurrency = '',
-  isOwnFormat = false
+  expectedCurrency = ''
 ): FieldValidationResult<{ price: WrittenPrice; rest: string } | undefined> {
-  const amounts = findMoney(text, isOwnFormat ? '' : expectedCurrency)
+  const amounts = findMoney(text, expectedCurrency)
   if (amounts.length === 0) return { value: undefined }
   const skippedLength = PREFIX_WITHOUT_PRICE.exec(text)?.[0].length ?? 0
   const prices = []
   for (const { start, end, number, currency } of amounts) {
     const isShop = knownShops?.has(foldCaseAndAccents(text.slice(text.lastIndexOf('@', start) + 1, end)))
-    if (start < skippedLength || isShop || (isOwnFormat && !MONEY_IN_OWN_FORMAT.test(text.slice(start, end)))) continue
+    if (start < skippedLength || isShop) continue
     const { value: cents, error } = parsePriceNumber(number, resolveCurrency(currency, expectedCurrency))
     if (error) return { error }
     prices.push({ start, end, cents, currency })

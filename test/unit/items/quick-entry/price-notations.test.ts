@@ -14,12 +14,12 @@ import { findPricePer } from '../../../../src/lists/quick-entry/price-basis.ts'
 import { extractPrice } from '../../../../src/lists/quick-entry/prices.ts'
 import { fc } from '../../../helper/fast-check.ts'
 
-const extract = (text: string, expected: string, isOwnFormat = false) =>
-  extractPrice(joinPrintedThousands(text).replace(/\s/g, ' '), undefined, expected, isOwnFormat)
+const extract = (text: string, expected: string) =>
+  extractPrice(joinPrintedThousands(text).replace(/\s/g, ' '), undefined, expected)
 
 /** Returns `rest = cents currency`, an error's key, or the text if it has no price. */
-function read(text: string, expected: string, isOwnFormat = false): string {
-  const { value, error } = extract(text, expected, isOwnFormat)
+function read(text: string, expected: string): string {
+  const { value, error } = extract(text, expected)
   if (!value) return error?.key ?? text
   return `${value.rest} = ${value.price.cents} ${resolveCurrency(value.price.currency, expected)}`
 }
@@ -77,13 +77,6 @@ test('a sign or code that is also a word counts where its currency is expected',
   assertReads('PEN', { 'leche 2 S/ 4.50': 'leche 2 = 450 PEN', 'leche 4 PEN': 'leche = 400 PEN' })
   assertReads('PYG', { 'yerba Gs. 15.000': 'yerba = 1500000 PYG' })
   assertReads('KWD', { 'milk 1.250 KWD': 'milk = 125 KWD' })
-})
-
-test('in an export, the notations that earlier releases left in names stay there', () => {
-  for (const name of ['cucumber 89p', 'gum 99 cents', 'voucher A$50', 'BIC 2 PEN']) {
-    assert.equal(read(name, 'PEN', true), name)
-    assert.equal(read(`${name} 1.00 PEN`, 'PEN', true), `${name} = 100 PEN`)
-  }
 })
 
 test('printed money, labels and sent lines are read back, in every currency and language', () => {
