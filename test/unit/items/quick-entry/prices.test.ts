@@ -32,7 +32,7 @@ test('a price has a sign, code or name of a currency, on either side and anywher
     'milk $1.29': '|milk = 129 $',
     'leite 1,29 €': '|leite = 129 €',
     'leite € 1,29': '|leite = 129 €',
-    'arroz 2 R$ 4,50': '2|arroz = 900 BRL',
+    'arroz 2 R$ 4,50': '2|arroz = 900 R$',
     'milk 1.29 USD': '|milk = 129 USD',
     'milk GBP 2': '|milk = 200 GBP',
     'leche 4,50 PEN': '|leche = 450 PEN',
@@ -56,7 +56,7 @@ test('a price has a sign, code or name of a currency, on either side and anywher
     '2 milk @ $1.29': '2|milk = 258 $',
     'leite 1,29€ @Lidl': '|leite|Lidl = 129 €',
     'leite @Pingo Doce 1,29€': '|leite|Pingo Doce = 129 €',
-    '@Lidl: leite 1,29€ x2': '2|leite|Lidl = 258 EUR',
+    '@Lidl: leite 1,29€ x2': '2|leite|Lidl = 258 €',
     'omega 3 9,99€': '|omega 3 = 999 €',
     'vitamina a 3€': '|vitamina a = 300 €',
     '"vale 5€" 4€': '|vale 5€ = 400 €'
@@ -138,8 +138,8 @@ test('a negative price, more than two decimals or more than a million is the lin
 
 test('a pasted table’s price column becomes the price', () => {
   assertTotals({
-    'leite\t2\t1,29 €': '2|leite = 258 €',
-    'arroz\t2\tR$ 4,50\tExtra': '2|arroz|Extra = 900 R$',
+    'leite\t2\t1,29 €': '2|leite = 258 EUR',
+    'arroz\t2\tR$ 4,50\tExtra': '2|arroz|Extra = 900 BRL',
     'Item\tQty\tPrice\tTotal\nmilk\t2\t3\t6': '2|milk = 600',
     'Artigo;Qtd;Preço (€/kg)\nfiambre;250 g;8,99': '250 g|fiambre = 225 EUR',
     'Producto;Cantidad;Precio unitario\nleche;2 l;0,90 €': '2 l|leche = 180 EUR',
